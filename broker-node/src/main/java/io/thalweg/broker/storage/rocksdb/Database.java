@@ -29,6 +29,7 @@ final class Database implements AutoCloseable {
         NativeLibrary.load();
     }
 
+    private final Path directory;
     private final Faults faults;
     private final RocksFiles files;
     private final WriteOptions unlogged = new WriteOptions().setDisableWAL(true);
@@ -42,6 +43,7 @@ final class Database implements AutoCloseable {
      * the database holds all writes up to the damage. Before the first write comes {@link #begin}.
      */
     Database(Path directory, StorageSettings settings, Consumer<StorageFault> onFault) {
+        this.directory = directory;
         faults = new Faults(onFault);
         RocksEvents events = new RocksEvents();
         files = RocksFiles.open(directory, settings, events);
@@ -55,6 +57,11 @@ final class Database implements AutoCloseable {
             close();
             throw e;
         }
+    }
+
+    /** What the disk still takes; 0 if it does not say. */
+    long freeBytes() {
+        return directory.toFile().getUsableSpace();
     }
 
     /** Begins a new journal; the replayed one is gone then, damage and all. */

@@ -23,14 +23,13 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The log store in RocksDB; docs/design/storage.md describes its rows, options and recovery. */
 public final class RocksDbLogStore implements LogStore {
-    private static final int TOLERATED_BUFFERS = 4;
-
     /** Readers, writers and syncs share it; only close() takes it alone, so that nobody uses freed native memory. */
     private final ReadWriteLock life = new ReentrantReadWriteLock();
 
@@ -45,18 +44,20 @@ public final class RocksDbLogStore implements LogStore {
     private boolean closed;
 
     RocksDbLogStore(Database database, StorageSettings settings) {
-        this(database, settings, database::sync);
+        this(database, settings, database::sync, database::freeBytes);
     }
 
-    /** @param beforeRemoval makes what was written durable, before files are removed that it no longer needs */
-    RocksDbLogStore(Database database, StorageSettings settings, Runnable beforeRemoval) {
+    /**
+     * @param beforeRemoval makes what was written durable, before files are removed that it no longer needs
+     * @param freeBytes of the disk
+     */
+    RocksDbLogStore(Database database, StorageSettings settings, Runnable beforeRemoval, LongSupplier freeBytes) {
         this.database = database;
         heads = new Heads(database);
         data = new DataReader(database);
         reader = new LogReader(database, heads, data);
         writer = new SerialWriter(database, heads, data);
-        reclaimer = new SpaceReclaimer(
-                database, heads, writer, beforeRemoval, TOLERATED_BUFFERS * settings.dataWriteBufferBytes());
+        reclaimer = new SpaceReclaimer(database, heads, writer, settings, beforeRemoval, freeBytes);
     }
 
     /**
@@ -220,6 +221,7 @@ public final class RocksDbLogStore implements LogStore {
 
     @Override
     public void close() {
+        reclaimer.stop();
         life.writeLock().lock();
         try {
             if (closed) {

@@ -6,32 +6,58 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.function.LongSupplier;
+import org.rocksdb.Range;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.SizeApproximationFlag;
+import org.rocksdb.Slice;
 
 /**
  * Gives dead space back. Files below the lowest live batch are dropped whole. When what is left is mostly dead, because
- * a quiet log keeps old batches among those of busy ones, the oldest live batches are moved to the front, a bounded
- * amount each time; their files go with the next call. For one thread at a time.
+ * a quiet log keeps old batches among those of busy ones, the oldest live batches are moved to the front, step by step,
+ * until half of the dead bytes lie below them; those files go with the next call. For one thread at a time.
  */
 final class SpaceReclaimer {
-    private static final long MOVE_BYTES = 32L << 20;
+    private static final int TOLERATED_BUFFERS = 4;
+    private static final int STEPS_OF_BUFFER = 2;
+    private static final int MOST_STEPS = 32;
+    /** Moved batches are on the disk twice until the next call. Beyond the first step they take 1/8 of the room. */
+    private static final int PART_OF_ROOM = 8;
 
     private final Database database;
     private final Heads heads;
     private final SerialWriter writer;
     private final Runnable sync;
+    private final LongSupplier freeBytes;
+    /** Dead bytes that are left alone, beside as much as is live. */
     private final long toleratedBytes;
+
+    private final long stepBytes;
+    private volatile boolean stopped;
 
     /**
      * @param sync makes durable what was written
-     * @param toleratedBytes dead bytes that are left alone, beside as much as is live
+     * @param freeBytes of the disk
      */
-    SpaceReclaimer(Database database, Heads heads, SerialWriter writer, Runnable sync, long toleratedBytes) {
+    SpaceReclaimer(
+            Database database,
+            Heads heads,
+            SerialWriter writer,
+            StorageSettings settings,
+            Runnable sync,
+            LongSupplier freeBytes) {
         this.database = database;
         this.heads = heads;
         this.writer = writer;
         this.sync = sync;
-        this.toleratedBytes = toleratedBytes;
+        this.freeBytes = freeBytes;
+        this.toleratedBytes = TOLERATED_BUFFERS * settings.dataWriteBufferBytes();
+        this.stepBytes = settings.dataWriteBufferBytes() / STEPS_OF_BUFFER;
+    }
+
+    /** A call that is moving batches ends after its step; from any thread. */
+    void stop() {
+        stopped = true;
     }
 
     /** @return bytes of files removed */
@@ -48,16 +74,31 @@ final class SpaceReclaimer {
         }
         database.tablesRemoved();
         long left = fileBytes();
-        if (left > 2 * liveBytes() + toleratedBytes) {
-            moveOldest(oldest, nextPosition);
+        long live = liveBytes();
+        if (left > 2 * live + toleratedBytes) {
+            moveUntilFreed((left - live) / 2, oldest, nextPosition);
         }
         return Math.max(0, before - left);
     }
 
-    private void moveOldest(PriorityQueue<OldestBatch> oldest, long nextPosition) {
+    /** Each step is synced, so that no producer's sync has more than one of them to wait for. */
+    private void moveUntilFreed(long wantedBytes, PriorityQueue<OldestBatch> oldest, long nextPosition) {
+        long mostBytes = Math.min(MOST_STEPS * stepBytes, freeBytes.getAsLong() / PART_OF_ROOM);
+        long moved = moveStep(oldest, nextPosition);
+        while (!stopped
+                && !oldest.isEmpty()
+                && moved + stepBytes <= mostBytes
+                && fileBytesBelow(oldest.element().entry().position()) - moved < wantedBytes) {
+            sync.run();
+            moved += moveStep(oldest, nextPosition);
+        }
+    }
+
+    /** @return bytes moved */
+    private long moveStep(PriorityQueue<OldestBatch> oldest, long nextPosition) {
         long moved = 0;
         try (IndexCursor cursor = IndexCursor.over(database)) {
-            while (moved < MOVE_BYTES && !oldest.isEmpty()) {
+            while (moved < stepBytes && !oldest.isEmpty()) {
                 OldestBatch batch = oldest.remove();
                 moved += writer.move(batch.log(), batch.entry());
                 IndexEntry next = cursor.ceiling(batch.log(), batch.entry().nextOffset());
@@ -66,6 +107,7 @@ final class SpaceReclaimer {
                 }
             }
         }
+        return moved;
     }
 
     private PriorityQueue<OldestBatch> oldestOfEachLog() {
@@ -93,6 +135,15 @@ final class SpaceReclaimer {
                     .deleteFilesInRanges(database.data(), List.of(DataReader.key(0), DataReader.key(position)), false);
         } catch (RocksDBException e) {
             throw database.fail("deleting files", e);
+        }
+    }
+
+    private long fileBytesBelow(long position) {
+        try (Slice from = new Slice(DataReader.key(0));
+                Slice to = new Slice(DataReader.key(position))) {
+            return database.rocks()
+                    .getApproximateSizes(
+                            database.data(), List.of(new Range(from, to)), SizeApproximationFlag.INCLUDE_FILES)[0];
         }
     }
 

@@ -73,7 +73,7 @@ class PowerCutAfterReclaimTest {
             copy(DatabaseJournal.folderIn(live), DatabaseJournal.folderIn(cut));
             lost.accept(log[0]);
         };
-        try (RocksDbLogStore store = new RocksDbLogStore(database, SMALL, sync)) {
+        try (RocksDbLogStore store = new RocksDbLogStore(database, SMALL, sync, database::freeBytes)) {
             store.recover();
             database.rocks().pauseBackgroundWork();
             log[0] = TestLog.existing(store, TestLog.ID);

@@ -2,6 +2,7 @@ package io.thalweg.broker.storage.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.log.StorageFault;
 import io.thalweg.broker.log.testing.TestLog;
@@ -23,16 +24,23 @@ class RocksDbSpaceTest {
     private static final long MEBIBYTE = 1 << 20;
     private static final StorageSettings SMALL =
             new StorageSettings(MEBIBYTE, 2, MEBIBYTE, 8 * MEBIBYTE, MEBIBYTE, 8 * MEBIBYTE, 2);
+    private static final int BATCHES_OF_STEP = 8;
     private static final LogId QUIET = new LogId(3);
 
     @TempDir
     Path folder;
 
+    private Database database;
     private RocksDbLogStore store;
 
     @BeforeEach
     void open() {
-        store = RocksDbLogStore.open(folder, SMALL, RocksDbSpaceTest::unexpected);
+        open(Long.MAX_VALUE);
+    }
+
+    private void open(long freeBytes) {
+        database = new Database(folder, SMALL, RocksDbSpaceTest::unexpected);
+        store = new RocksDbLogStore(database, SMALL, database::sync, () -> freeBytes);
         store.recover();
     }
 
@@ -70,6 +78,51 @@ class RocksDbSpaceTest {
         store.close();
         open();
         assertThat(store.read(QUIET, 0, 10, 1 << 20).nextOffset()).isEqualTo(10);
+    }
+
+    @Test
+    void shouldMoveALargeQuietLogInOneCall() {
+        TestLog quiet = pinDeadFiles(Long.MAX_VALUE, 64, 0);
+
+        assertThat(movedByOneCall()).isEqualTo(64);
+        reclaimUntilBelow(8 * MEBIBYTE);
+        assertThat(store.read(QUIET, 0, quiet.end(), 8 << 20).nextOffset()).isEqualTo(64);
+    }
+
+    @Test
+    void shouldLeaveLiveBatchesBehindTheDeadOnesWhereTheyAre() {
+        pinDeadFiles(Long.MAX_VALUE, 1, 64);
+
+        assertThat(movedByOneCall()).isEqualTo(BATCHES_OF_STEP);
+    }
+
+    @Test
+    void shouldMoveOnlyOneStepOnANearlyFullDisk() {
+        pinDeadFiles(4 * MEBIBYTE, 64, 0);
+
+        assertThat(movedByOneCall()).isEqualTo(BATCHES_OF_STEP);
+    }
+
+    /** Opens the store anew, and writes live batches before and behind 20 MiB of dead ones. */
+    @CanIgnoreReturnValue
+    private TestLog pinDeadFiles(long freeBytes, int before, int behind) {
+        store.close();
+        open(freeBytes);
+        TestLog quiet = TestLog.created(store, QUIET);
+        TestLog busy = TestLog.created(store);
+        quiet.valueBytes(64 << 10);
+        busy.valueBytes(64 << 10);
+        fill(quiet, before);
+        fill(busy, 320);
+        fill(quiet, behind);
+        busy.state(busy.end(), busy.end(), busy.end());
+        return quiet;
+    }
+
+    private long movedByOneCall() {
+        long before = database.counters().nextPosition();
+        store.reclaim();
+        return database.counters().nextPosition() - before;
     }
 
     @Test
