@@ -4,6 +4,7 @@ import io.thalweg.broker.group.GroupRow;
 import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.PlainRecord;
+import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.action.Appended;
 import io.thalweg.broker.runtime.access.AppendListener;
@@ -41,6 +42,9 @@ final class RowAppender {
     /** The piece that is under way and has others behind it. */
     private @Nullable Piece awaited;
 
+    /** The newest batch, while it has no answer. The next is appended only right behind it, never behind a refusal. */
+    private @Nullable RecordBatch last;
+
     RowAppender(PartitionAccess partitions, PartitionId partition) {
         this.partitions = partitions;
         this.partition = partition;
@@ -58,6 +62,7 @@ final class RowAppender {
     void drop() {
         held.clear();
         awaited = null;
+        last = null;
     }
 
     private void sendHeld() {
@@ -110,10 +115,41 @@ final class RowAppender {
         }
     }
 
+    /** Lets go of a batch that has its answer. */
+    private final class Sent implements AppendListener {
+        private final RecordBatch batch;
+        private final AppendListener listener;
+
+        Sent(RecordBatch batch, AppendListener listener) {
+            this.batch = batch;
+            this.listener = listener;
+        }
+
+        @Override
+        public void appended(Appended outcome) {
+            forget();
+            listener.appended(outcome);
+        }
+
+        @Override
+        public void refused(Refusal refusal) {
+            forget();
+            listener.refused(refusal);
+        }
+
+        private void forget() {
+            if (batch.equals(last)) {
+                last = null;
+            }
+        }
+    }
+
     private void send(List<GroupRow> rows, long nowMillis, AppendListener listener) {
-        var batch = new BatchBuilder(seed);
-        rows.forEach(row -> batch.add(PlainRecord.of(row.key(), row.value(), nowMillis)));
-        partitions.append(
-                new AppendRequest(partition, batch.build(), Acks.ALL, OptionalLong.empty(), TIMEOUT_MILLIS), listener);
+        var builder = new BatchBuilder(seed);
+        rows.forEach(row -> builder.add(PlainRecord.of(row.key(), row.value(), nowMillis)));
+        RecordBatch batch = builder.build();
+        var request = new AppendRequest(partition, batch, Acks.ALL, OptionalLong.empty(), TIMEOUT_MILLIS, last);
+        last = batch;
+        partitions.append(request, new Sent(batch, listener));
     }
 }

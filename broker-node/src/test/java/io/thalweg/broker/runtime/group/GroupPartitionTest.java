@@ -109,6 +109,24 @@ final class GroupPartitionTest {
     }
 
     @Test
+    void shouldStoreNoDecisionBehindOneThatWasRefused() {
+        // given
+        commit(6, "stored");
+        log.commitAll();
+        commit(7, "refused");
+        commit(8, "behind it");
+
+        // when
+        log.refuse(new Rejection.Overloaded());
+        partition.onTick(nowMillis);
+        log.commitAll();
+        ask("offsets");
+
+        // then
+        assertThat(heard).endsWith("offsets 6");
+    }
+
+    @Test
     void shouldServeAgainOnlyWhenEverythingInDoubtIsDecided() {
         // given
         commit(7, "doubtful");

@@ -41,7 +41,7 @@ final class ScriptedPartition implements PartitionAccess {
     private @Nullable GroupPartition applier;
 
     /** An append without outcome, and whether its listener was told of a failure meanwhile. */
-    private record Waiting(RecordBatch batch, AppendListener listener) {}
+    private record Waiting(RecordBatch batch, @Nullable RecordBatch predecessor, AppendListener listener) {}
 
     ScriptedPartition(PartitionId id) {
         this.id = id;
@@ -77,15 +77,20 @@ final class ScriptedPartition implements PartitionAccess {
         apply(log.remove());
     }
 
-    /** The oldest append is refused and leaves no trace. */
+    /** The oldest append is refused and leaves no trace, and so is one that had to follow it. */
     void refuse(Rejection rejection) {
-        log.remove().listener.refused(new Refusal.ByReplica(rejection));
+        Waiting oldest = log.remove();
+        boolean nextMustFollow = !log.isEmpty() && oldest.batch.equals(log.element().predecessor);
+        oldest.listener.refused(new Refusal.ByReplica(rejection));
+        if (nextMustFollow) {
+            refuse(new Rejection.LogEndMismatch(-1, logEnd));
+        }
     }
 
     /** The newest append is answered with an outcome that may still come; it stays in the log. */
     void doubtNewest() {
         Waiting newest = log.removeLast();
-        log.add(new Waiting(newest.batch, new Deaf()));
+        log.add(new Waiting(newest.batch, newest.predecessor, new Deaf()));
         newest.listener.refused(new Refusal.ByReplica(new Rejection.TimedOut()));
     }
 
@@ -129,7 +134,7 @@ final class ScriptedPartition implements PartitionAccess {
         assertThat(request.batch().length()).as("what followers take").isLessThan(16 << 20);
         request.batch().stamp(logEnd, EPOCH, 0);
         logEnd = request.batch().nextOffset();
-        log.add(new Waiting(request.batch(), listener));
+        log.add(new Waiting(request.batch(), request.predecessor(), listener));
     }
 
     @Override
