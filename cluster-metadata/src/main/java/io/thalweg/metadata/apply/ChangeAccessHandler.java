@@ -48,7 +48,7 @@ final class ChangeAccessHandler implements AccessChange.Handler<CommandReply> {
         if (!reply.accepted() || !next.changed()) {
             return reply;
         }
-        if (command.version() != before.version()) {
+        if (isStale(command)) {
             return CommandReply.rejected(
                     RejectionReason.STALE_VERSION, "others changed users or rules at the same time; try again");
         }
@@ -64,6 +64,15 @@ final class ChangeAccessHandler implements AccessChange.Handler<CommandReply> {
             edit.access(after);
         }
         return bounded;
+    }
+
+    /** A password is replaced as a whole, so it must be planned on the one that the user has now. */
+    private boolean isStale(Command.ChangeAccess command) {
+        User replaced = command.change() instanceof AccessChange.AlterUser alter && alter.verifiers() != null
+                ? before.user(alter.name())
+                : null;
+        return before.version() > command.plannedIndex()
+                || replaced != null && replaced.sessionEpoch() > command.plannedIndex();
     }
 
     @Override

@@ -374,12 +374,12 @@ public sealed interface Command {
     /**
      * Changes users, tokens, rules, quotas or the mode. Sent for a user whose rights the proposer has checked.
      *
-     * @param version of the access image in which it checked them
+     * @param plannedIndex of the image in which it checked them
      * @param bySuperUser only such a change makes a new version, so that no user can keep an administrator's changes
      *     stale by changing its own tokens
      * @param saltSeed random bytes for an image that has none yet, else empty
      */
-    record ChangeAccess(long version, boolean bySuperUser, SecretBytes saltSeed, AccessChange change)
+    record ChangeAccess(long plannedIndex, boolean bySuperUser, SecretBytes saltSeed, AccessChange change)
             implements Command {
 
         @Override

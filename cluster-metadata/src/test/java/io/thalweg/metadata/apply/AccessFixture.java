@@ -57,7 +57,7 @@ public final class AccessFixture {
 
     /** Of a super user, planned on that image. */
     static Command command(ClusterImage image, AccessChange change) {
-        return new Command.ChangeAccess(image.access().version(), true, bytes(32, (int) image.index()), change);
+        return new Command.ChangeAccess(image.index(), true, bytes(32, (int) image.index()), change);
     }
 
     static List<ScramVerifier> password(int which) {

@@ -108,12 +108,40 @@ final class ChangeAccessTest {
     @Test
     void shouldNotLetAUserMakeTheCommandThatDisablesItStale() {
         Command disable = command(cluster.image(), new AccessChange.AlterUser("alice", null, true, null));
-        cluster.accept(new Command.ChangeAccess(
-                access().version(), false, SecretBytes.EMPTY, new AccessChange.CreateToken(token(1, "alice", 0, 0))));
+        cluster.accept(ofAlice(new AccessChange.CreateToken(token(1, "alice", 0, 0))));
+        cluster.accept(ofAlice(newPassword(2)));
 
         cluster.accept(disable);
 
         assertThat(alice().disabled()).isTrue();
+    }
+
+    @Test
+    void shouldNotBringAPasswordBackByALateCopyOfItsCommand() {
+        Command first = ofAlice(newPassword(2));
+        cluster.accept(first);
+        cluster.accept(ofAlice(newPassword(3)));
+
+        assertThat(cluster.reject(first)).isEqualTo(RejectionReason.STALE_VERSION);
+        assertThat(alice().verifiers()).isEqualTo(password(3));
+    }
+
+    @Test
+    void shouldNotKeepAVerifierThatItsUserHasReplacedMeanwhile() {
+        var oneMechanism = List.of(password(2).get(0), password(1).get(1));
+        Command ofAdministrator =
+                command(cluster.image(), new AccessChange.AlterUser("alice", null, null, oneMechanism));
+        cluster.accept(ofAlice(newPassword(3)));
+
+        assertThat(cluster.reject(ofAdministrator)).isEqualTo(RejectionReason.STALE_VERSION);
+    }
+
+    private Command ofAlice(AccessChange change) {
+        return new Command.ChangeAccess(cluster.image().index(), false, SecretBytes.EMPTY, change);
+    }
+
+    private static AccessChange newPassword(int which) {
+        return new AccessChange.AlterUser("alice", null, null, password(which));
     }
 
     @Test

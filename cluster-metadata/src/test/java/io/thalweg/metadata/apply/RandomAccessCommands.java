@@ -50,9 +50,9 @@ final class RandomAccessCommands {
             return new Command.ReportSecurity(
                     oneOf(List.copyOf(image.brokers())).identity(), security());
         }
-        long version = image.access().version() - (random.nextInt(10) == 0 ? 1 : 0);
+        long planned = random.nextInt(10) == 0 ? image.access().version() - 1 : image.index();
         return new Command.ChangeAccess(
-                version, random.nextInt(4) != 0, AccessFixture.bytes(32, random.nextInt()), change(image));
+                planned, random.nextInt(4) != 0, AccessFixture.bytes(32, random.nextInt()), change(image));
     }
 
     private AccessChange change(ClusterImage image) {

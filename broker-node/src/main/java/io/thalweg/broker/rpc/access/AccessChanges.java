@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Makes changes of access. Each is checked and tried on a fresh image, then proposed for that image's version, so it
+ * Makes changes of access. Each is checked and tried on a fresh image, then proposed with that image's index, so it
  * takes effect only while its caller still has the right: two super users cannot delete each other. Thread-safe, never
  * blocks.
  */
@@ -89,7 +89,7 @@ final class AccessChanges {
         AccessImage access = image.access();
         AccessRights.check(call, asked, access);
         AccessChange change = kept.addTo(asked, access);
-        Command command = command(call, change, access);
+        Command command = command(call, change, image);
         Applied trial = CommandApply.apply(image, command, image.index() + 1);
         if (!trial.changes().access() || AccessRights.isHidden(call, change, access)) {
             return Replies.accepted(trial.reply())
@@ -104,14 +104,15 @@ final class AccessChanges {
                                 .thenApply(index -> new ChangeResult(index, change, true, access)));
     }
 
-    private Command command(AccessCall call, AccessChange change, AccessImage access) {
+    private Command command(AccessCall call, AccessChange change, ClusterImage image) {
+        AccessImage access = image.access();
         SecretBytes saltSeed = SecretBytes.EMPTY;
         if (access.saltSeed().length() == 0) {
             byte[] bytes = new byte[SALT_SEED_BYTES];
             random.get().nextBytes(bytes);
             saltSeed = SecretBytes.of(bytes);
         }
-        return new Command.ChangeAccess(access.version(), call.isSuperUserIn(access), saltSeed, change);
+        return new Command.ChangeAccess(image.index(), call.isSuperUserIn(access), saltSeed, change);
     }
 
     /** A caller that gave up may have gone on through another broker; this change must not undo its later ones. */

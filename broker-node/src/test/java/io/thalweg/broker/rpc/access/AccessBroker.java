@@ -124,7 +124,7 @@ final class AccessBroker {
 
     /** What a super user asks of another broker. */
     Command command(AccessChange change) {
-        return new Command.ChangeAccess(access().version(), true, SecretBytes.EMPTY, change);
+        return new Command.ChangeAccess(metadata.image().index(), true, SecretBytes.EMPTY, change);
     }
 
     static CreateUserRequest.Builder user(String name) {

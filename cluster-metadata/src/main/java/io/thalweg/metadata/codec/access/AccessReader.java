@@ -37,7 +37,7 @@ public final class AccessReader {
 
     public static Command.ChangeAccess command(ChangeAccess message) {
         return new Command.ChangeAccess(
-                message.getVersion(), message.getBySuperUser(), secret(message.getSaltSeed()), change(message));
+                message.getPlannedIndex(), message.getBySuperUser(), secret(message.getSaltSeed()), change(message));
     }
 
     private static AccessChange change(ChangeAccess message) {

@@ -31,7 +31,7 @@ public final class AccessWriter {
     public static ChangeAccess command(Command.ChangeAccess command) {
         return command.change()
                 .dispatch(new ChangeWriter())
-                .setVersion(command.version())
+                .setPlannedIndex(command.plannedIndex())
                 .setBySuperUser(command.bySuperUser())
                 .setSaltSeed(bytes(command.saltSeed()))
                 .build();
