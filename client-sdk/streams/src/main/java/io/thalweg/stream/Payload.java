@@ -31,6 +31,11 @@ public final class Payload implements AutoCloseable {
         this.bytes = buffer.nioBuffer();
     }
 
+    /** The readable bytes of a direct buffer, which it releases in the end. */
+    public static Payload of(ByteBuf buffer) {
+        return new Payload(buffer);
+    }
+
     /** All of the memory; nobody touches it after {@link #close}. */
     public ByteBuffer bytes() {
         return bytes;

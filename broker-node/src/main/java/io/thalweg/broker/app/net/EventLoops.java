@@ -26,6 +26,7 @@ public final class EventLoops implements AutoCloseable {
 
     private final EventLoopGroup group;
     private final ByteBufAllocator memory;
+    private final ReadBuffers reads;
 
     /**
      * @param name what the threads are called
@@ -33,6 +34,7 @@ public final class EventLoops implements AutoCloseable {
      */
     public EventLoops(String name, int threads, Consumer<Throwable> onFatal) {
         memory = new WatchedAllocator(System::nanoTime, onFatal);
+        reads = new ReadBuffers(memory);
         group = new MultiThreadIoEventLoopGroup(
                 threads, new DefaultThreadFactory(name, true), NioIoHandler.newFactory());
     }
@@ -53,7 +55,7 @@ public final class EventLoops implements AutoCloseable {
 
     /** Memory for what goes from the disk to the network. */
     public Payload.Source payloads() {
-        return Payload.Source.of(memory);
+        return reads;
     }
 
     /** A listening socket that has no more than so many connections at once, and takes direct streams out of them. */
@@ -69,5 +71,6 @@ public final class EventLoops implements AutoCloseable {
     @Override
     public void close() {
         group.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
+        reads.close();
     }
 }
