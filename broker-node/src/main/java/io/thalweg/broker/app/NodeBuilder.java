@@ -42,10 +42,12 @@ import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.Voter;
 import io.thalweg.metadata.model.access.AccessMode;
+import io.thalweg.proto.v1.CreateTopicRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
@@ -147,6 +149,8 @@ final class NodeBuilder {
         state.serving().thenRun(clientPort::open);
         session.start();
         voter.running().thenRun(session::searchNow);
+        // Protobuf builds descriptors at the first map or error detail, which would hold up that request.
+        CompletableFuture.supplyAsync(CreateTopicRequest::getDescriptor, readers);
         return new NodeParts(
                 new NodeParts.Identity(self, state),
                 storage,
