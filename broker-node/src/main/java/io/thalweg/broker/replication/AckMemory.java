@@ -22,7 +22,7 @@ final class AckMemory {
 
     private final ReplicaContext context;
     private final Map<BrokerId, Long> durableEnds = new HashMap<>(FEW);
-    private Map<BrokerId, Long> settledFaults = Map.of();
+    private Map<BrokerId, Long> handledFaults = Map.of();
     private Map<BrokerId, Loss> losses = Map.of();
 
     AckMemory(ReplicaContext context) {
@@ -37,9 +37,9 @@ final class AckMemory {
     /** A follower begins, or begins again. */
     void followed(PeerStream stream, FollowerMessage.Follow follow) {
         BrokerId peer = stream.peer();
-        if (follow.settledFault() > settledFaults.getOrDefault(peer, 0L)) {
-            settledFaults = settledFaults.isEmpty() ? new HashMap<>(FEW) : settledFaults;
-            settledFaults.put(peer, follow.settledFault());
+        if (follow.handledFault() > handledFaults.getOrDefault(peer, 0L)) {
+            handledFaults = handledFaults.isEmpty() ? new HashMap<>(FEW) : handledFaults;
+            handledFaults.put(peer, follow.handledFault());
             durableEnds.remove(peer);
             if (!losses.isEmpty()) {
                 losses.remove(peer);
@@ -65,7 +65,7 @@ final class AckMemory {
             } else if (counts(loss.entry) && context.nowMillis() >= loss.reportAtMillis) {
                 loss.reportAtMillis = context.nowMillis() + context.settings().retryMillis();
                 context.outbox()
-                        .add(new ReplicaAction.ReportAmnesia(loss.entry, loss.follow.settledFault(), loss.toString()));
+                        .add(new ReplicaAction.ReportAmnesia(loss.entry, loss.follow.handledFault(), loss.toString()));
             }
         }
     }

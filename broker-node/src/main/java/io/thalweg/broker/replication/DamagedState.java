@@ -92,7 +92,7 @@ final class DamagedState implements ReplicaState {
         } else if (!context.log().damageIsDurable()) {
             return;
         } else if (mayForget(view)) {
-            context.settleFault();
+            context.handleFault();
             context.log().forget(context.outbox());
             context.reconsider();
         } else if (!isReported(view) && context.nowMillis() >= reportAtMillis) {
@@ -102,7 +102,7 @@ final class DamagedState implements ReplicaState {
     }
 
     private boolean isReported(PartitionView view) {
-        return registeredAsLossy || view.fault(self()) > context.settledFault();
+        return registeredAsLossy || view.fault(self()) > context.handledFault();
     }
 
     private boolean mayForget(PartitionView view) {

@@ -13,7 +13,7 @@ import io.thalweg.metadata.model.BrokerId;
  */
 final class FollowerProgress {
     private final PeerStream stream;
-    private final long settledFault;
+    private final long handledFault;
     /** Acknowledged as written; at first only what the Follow called durable. */
     private long logEnd;
     /** Acknowledged as durable. */
@@ -32,7 +32,7 @@ final class FollowerProgress {
 
     FollowerProgress(PeerStream stream, FollowerMessage.Follow follow, CatchUpClock catchUp) {
         this.stream = stream;
-        this.settledFault = follow.settledFault();
+        this.handledFault = follow.handledFault();
         this.durableEnd = Math.min(follow.durableEnd(), follow.logEnd());
         this.logEnd = durableEnd;
         this.nextOffset = follow.logEnd();
@@ -52,8 +52,8 @@ final class FollowerProgress {
     }
 
     /** Image index of the newest fault of the follower's replica that its acknowledgements take in. */
-    long settledFault() {
-        return settledFault;
+    long handledFault() {
+        return handledFault;
     }
 
     /** Takes over an acknowledgement; false if it is not one that this follower can send. */

@@ -66,9 +66,9 @@ final class FollowerSet {
         }
         boolean same = progress.brokerEpoch().equals(entry.epoch())
                 || !context.rules().keeps(ReplicationRules.Rule.ACK_OF_ENTRY_EPOCH);
-        boolean settled = progress.settledFault() >= context.view().fault(entry.broker())
+        boolean handled = progress.handledFault() >= context.view().fault(entry.broker())
                 || !context.rules().keeps(ReplicationRules.Rule.ACK_AFTER_FAULT);
-        return same && settled ? progress.end(durable) : CommitRule.NOTHING;
+        return same && handled ? progress.end(durable) : CommitRule.NOTHING;
     }
 
     /** Whether a broker at an epoch has this leader's EpochStart and everything committed. */

@@ -126,8 +126,8 @@ final class FollowingState implements ReplicaState, LeaderMessage.Handler {
         copy = null;
         rewinding = false;
         followAtMillis = NEVER;
-        context.settleFault();
-        toldFault = context.settledFault();
+        context.handleFault();
+        toldFault = context.handledFault();
         awaitAnswer();
         ReplicaLog log = context.log();
         context.outbox()
@@ -147,7 +147,7 @@ final class FollowingState implements ReplicaState, LeaderMessage.Handler {
 
     @Override
     public void matched(LeaderMessage.Matched message) {
-        if (message.fromOffset() != context.log().logEnd() || stream == null || context.hasUnsettledFault()) {
+        if (message.fromOffset() != context.log().logEnd() || stream == null || context.hasUnhandledFault()) {
             retryLater();
         } else if (context.recoveredCuts().startsTooLate(message.logStart())) {
             beginAnew();

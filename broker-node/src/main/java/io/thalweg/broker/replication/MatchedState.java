@@ -50,7 +50,7 @@ final class MatchedState implements ReplicaState, LeaderMessage.Handler {
 
     @Override
     public void onView() {
-        if (context.hasUnsettledFault()) {
+        if (context.hasUnhandledFault()) {
             askAgain();
             return;
         }

@@ -270,9 +270,9 @@ public final class PartitionReplica {
         return context.takeActions();
     }
 
-    /** Image index of the newest reported fault of this replica that it has settled in this life, 0 for none. */
-    public long settledFault() {
-        return context.settledFault();
+    /** Image index of the newest reported fault of this replica that it has handled in this life, 0 for none. */
+    public long handledFault() {
+        return context.handledFault();
     }
 
     /** What the replica is now. */

@@ -35,7 +35,7 @@ final class ReplicaContext {
     private long followAttempt;
     private boolean leased = true;
     private boolean diskSpace = true;
-    private long settledFault;
+    private long handledFault;
     private int surrenders;
 
     ReplicaContext(ReplicaIdentity identity, ReplicaLog log, ReplicationSettings settings, ReplicationRules rules) {
@@ -96,19 +96,19 @@ final class ReplicaContext {
         releaseParked();
     }
 
-    /** Settles the newest reported fault of this replica: its acknowledgements from now on count again. */
-    void settleFault() {
-        settledFault = Math.max(settledFault, view().fault(identity.broker()));
+    /** Handles the newest reported fault of this replica: its acknowledgements from now on count again. */
+    void handleFault() {
+        handledFault = Math.max(handledFault, view().fault(identity.broker()));
     }
 
-    /** Image index of the newest fault of this replica that it has settled in this life, 0 for none. */
-    long settledFault() {
-        return settledFault;
+    /** Image index of the newest fault of this replica that it has handled in this life, 0 for none. */
+    long handledFault() {
+        return handledFault;
     }
 
-    /** Whether the view knows of a fault of this replica that it has not settled. */
-    boolean hasUnsettledFault() {
-        return view().fault(identity.broker()) > settledFault;
+    /** Whether the view knows of a fault of this replica that it has not handled. */
+    boolean hasUnhandledFault() {
+        return view().fault(identity.broker()) > handledFault;
     }
 
     private ReplicaState choose(PartitionView next) {

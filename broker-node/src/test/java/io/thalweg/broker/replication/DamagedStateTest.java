@@ -142,10 +142,10 @@ final class DamagedStateTest {
         fixture.view(1, 30);
         fixture.holders(1, 3);
         List<ReplicaAction> stale = fixture.view(1, 30);
-        List<ReplicaAction> settled = follow(chain, 31);
+        List<ReplicaAction> handled = follow(chain, 31);
 
         assertThat(only(ReplicaAction.ProposeHolders.class, stale)).isEmpty();
-        assertThat(only(ReplicaAction.ProposeHolders.class, settled))
+        assertThat(only(ReplicaAction.ProposeHolders.class, handled))
                 .singleElement()
                 .satisfies(propose -> assertThat(propose.proposal().holders()).contains(ReplicaFixture.holder(2)));
     }
@@ -164,14 +164,14 @@ final class DamagedStateTest {
                 .containsExactly(new FollowerMessage.Unfollow(EPOCH));
         assertThat(only(ReplicaAction.SendToLeader.class, again))
                 .singleElement()
-                .satisfies(send -> assertThat(((FollowerMessage.Follow) send.message()).settledFault())
+                .satisfies(send -> assertThat(((FollowerMessage.Follow) send.message()).handledFault())
                         .isEqualTo(31));
     }
 
-    private List<ReplicaAction> follow(long chain, long settledFault) {
+    private List<ReplicaAction> follow(long chain, long handledFault) {
         long end = fixture.replica.positions().logEnd();
         return fixture.replica.onFollowerMessage(
-                stream(2), new FollowerMessage.Follow(EPOCH, 0, 0, end, end, 30, chain, settledFault, ++attempts));
+                stream(2), new FollowerMessage.Follow(EPOCH, 0, 0, end, end, 30, chain, handledFault, ++attempts));
     }
 
     private void damaged() {

@@ -69,7 +69,7 @@ final class Damage {
 
     /** The broker found it, noted it, and tells the metadata. */
     void reported(SimReplica replica) {
-        reported.put(new Copy(replica.uid, replica.broker.id()), replica.core.settledFault());
+        reported.put(new Copy(replica.uid, replica.broker.id()), replica.core.handledFault());
     }
 
     /** The damaged bytes are gone; others may be damaged later without anybody knowing. */
@@ -91,9 +91,9 @@ final class Damage {
     void check(ClusterImage image, Partition before, Partition after) {
         for (Holder holder : after.holders()) {
             Copy copy = new Copy(after.uid(), holder.broker());
-            Long settled = reported.get(copy);
-            if (settled != null
-                    && before.fault(holder.broker()) > settled
+            Long handled = reported.get(copy);
+            if (handled != null
+                    && before.fault(holder.broker()) > handled
                     && image.validated(holder)
                     && !before.holders().contains(holder)) {
                 Oracle.require(

@@ -197,7 +197,7 @@ final class SimExecutor {
         @Override
         public void reportDamage(ReplicaAction.ReportDamage action) {
             BrokerIdentity self = new BrokerIdentity(broker.id(), broker.epoch());
-            Command command = new Command.ReportFault(self, replica.uid, replica.core.settledFault(), action.cause());
+            Command command = new Command.ReportFault(self, replica.uid, replica.core.handledFault(), action.cause());
             simulation.metadata().propose(broker, command, reply -> {}, () -> {});
         }
 

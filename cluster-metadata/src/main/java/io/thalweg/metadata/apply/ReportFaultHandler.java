@@ -32,7 +32,7 @@ final class ReportFaultHandler {
         BrokerId broker = command.broker().id();
         Holder entry = partition.holder(broker);
         boolean concerned = entry != null || partition.replicas().contains(broker);
-        if (!concerned || partition.fault(broker) > command.settledFault()) {
+        if (!concerned || partition.fault(broker) > command.handledFault()) {
             return CommandReply.done();
         }
         Partition faulty = partition.withFault(broker, edit.index());

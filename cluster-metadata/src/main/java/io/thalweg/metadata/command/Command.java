@@ -231,10 +231,10 @@ public sealed interface Command {
      * The broker's replica lacks records that it acknowledged, or holds damaged ones. Sent by that broker, or in its
      * name by the leader that noticed.
      *
-     * @param settledFault log index of the fault that the replica had settled before; a newer one in the image is this
+     * @param handledFault log index of the fault that the replica had handled before; a newer one in the image is this
      *     one, reported again
      */
-    record ReportFault(BrokerIdentity broker, PartitionUid partition, long settledFault, String cause)
+    record ReportFault(BrokerIdentity broker, PartitionUid partition, long handledFault, String cause)
             implements Command {
 
         @Override

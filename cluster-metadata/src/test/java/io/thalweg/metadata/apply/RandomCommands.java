@@ -233,8 +233,8 @@ public final class RandomCommands {
     /** Of a replica that knows of the fault before, or does not. */
     private Command fault(ClusterImage image, Partition partition) {
         BrokerIdentity broker = identity(image);
-        long settled = random.nextBoolean() ? partition.fault(broker.id()) : 0;
-        return new Command.ReportFault(broker, partition.uid(), settled, "fault");
+        long handled = random.nextBoolean() ? partition.fault(broker.id()) : 0;
+        return new Command.ReportFault(broker, partition.uid(), handled, "fault");
     }
 
     private Command recover(ClusterImage image, Partition partition) {

@@ -273,9 +273,9 @@ public sealed interface ReplicaAction {
      * A follower lost what it had acknowledged, and its entry still counts: raise the alarm, tell the metadata with
      * ReportFault in the follower's name. The replica repeats it.
      *
-     * @param settledFault of the follower's Follow; goes into the command
+     * @param handledFault of the follower's Follow; goes into the command
      */
-    record ReportAmnesia(Holder follower, long settledFault, String cause) implements ReplicaAction {
+    record ReportAmnesia(Holder follower, long handledFault, String cause) implements ReplicaAction {
         @Override
         public void dispatch(Handler handler) {
             handler.reportAmnesia(this);

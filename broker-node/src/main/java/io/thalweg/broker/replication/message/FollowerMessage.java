@@ -29,7 +29,7 @@ public sealed interface FollowerMessage {
      * @param durableEnd below it the follower's log survives a power loss
      * @param lastEpoch epoch of its last batch, 0 for an empty log
      * @param chain chain hash of everything below {@code logEnd}
-     * @param settledFault image index of the newest reported fault of this replica that it has settled, 0 for none:
+     * @param handledFault image index of the newest reported fault of this replica that it has handled, 0 for none:
      *     what it says here and acknowledges later is about bytes that it has had or copied since
      * @param attempt grows with each Follow of the replica in a life of its broker, whatever the lane: streams of two
      *     lanes keep no order between them, so the leader needs it to know which Follow is the newest
@@ -42,7 +42,7 @@ public sealed interface FollowerMessage {
             long durableEnd,
             long lastEpoch,
             long chain,
-            long settledFault,
+            long handledFault,
             long attempt)
             implements FollowerMessage {
         @Override

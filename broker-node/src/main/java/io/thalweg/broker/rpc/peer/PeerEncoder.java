@@ -39,7 +39,7 @@ final class PeerEncoder {
                 .setDurableEnd(message.durableEnd())
                 .setLastEpoch(message.lastEpoch())
                 .setChain(message.chain())
-                .setSettledFault(message.settledFault())
+                .setSettledFault(message.handledFault())
                 .setAttempt(message.attempt())
                 .build();
     }

@@ -71,7 +71,7 @@ final class ActionExecutor implements ReplicaAction.Handler {
 
     void reportFault(String cause) {
         proposals.fault(
-                partition.self(), partition.name().uid(), partition.replica().settledFault(), cause);
+                partition.self(), partition.name().uid(), partition.replica().handledFault(), cause);
     }
 
     @Override
@@ -223,7 +223,7 @@ final class ActionExecutor implements ReplicaAction.Handler {
         BrokerIdentity follower =
                 new BrokerIdentity(action.follower().broker(), action.follower().epoch());
         LOG.error("Partition {}: {}.", partition.name().text(), action.cause());
-        proposals.fault(follower, partition.name().uid(), action.settledFault(), action.cause());
+        proposals.fault(follower, partition.name().uid(), action.handledFault(), action.cause());
         environment.listener().faulted(partition.name().id(), action.cause());
     }
 

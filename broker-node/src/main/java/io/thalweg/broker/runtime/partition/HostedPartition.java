@@ -131,7 +131,7 @@ public final class HostedPartition implements TurnMember {
         succession.want(Succession.of(image, partition), round.monotonicMillis());
         call(round, () -> replica.onView(resources.tracker().wasCleaned() ? view.asCompacted() : view));
         if (report != null) {
-            report.known(partition.fault(self.id()) > replica.settledFault());
+            report.known(partition.fault(self.id()) > replica.handledFault());
         }
         requestTickIfNeeded();
     }

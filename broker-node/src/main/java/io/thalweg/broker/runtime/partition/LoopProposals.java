@@ -53,8 +53,8 @@ public final class LoopProposals {
         handOffs.add(round, proposer, item, onOutcome);
     }
 
-    void fault(BrokerIdentity broker, PartitionUid partition, long settledFault, String cause) {
-        metadata.propose(new Command.ReportFault(broker, partition, settledFault, cause));
+    void fault(BrokerIdentity broker, PartitionUid partition, long handledFault, String cause) {
+        metadata.propose(new Command.ReportFault(broker, partition, handledFault, cause));
     }
 
     /** Items of one turn and who waits for their outcomes. */
