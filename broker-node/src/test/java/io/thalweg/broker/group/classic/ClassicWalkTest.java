@@ -71,7 +71,7 @@ final class ClassicWalkTest {
                             .isEqualTo(group.size());
                 }
             }
-            settle();
+            becomeStable();
             dieOut();
             return history.generations();
         }
@@ -168,18 +168,18 @@ final class ClassicWalkTest {
             shard = table.restore(nowMillis);
         }
 
-        private void settle() {
+        private void becomeStable() {
             clients.add(new WalkClient(random, history, ""));
             work(3 * REBALANCE_MILLIS);
-            ClassicDescription settled = classic();
-            assertThat(settled.state()).isEqualTo(ClassicState.STABLE);
-            assertThat(clients).hasSameSizeAs(settled.members()).allMatch(client -> client.worksIn(settled));
+            ClassicDescription stable = classic();
+            assertThat(stable.state()).isEqualTo(ClassicState.STABLE);
+            assertThat(clients).hasSameSizeAs(stable.members()).allMatch(client -> client.worksIn(stable));
             assertThat(waiting).isEmpty();
 
             failOver();
             work(2 * SESSION_MILLIS);
 
-            assertThat(classic()).as("no rebalance for a failover").isEqualTo(settled);
+            assertThat(classic()).as("no rebalance for a failover").isEqualTo(stable);
         }
 
         private void work(int millis) {

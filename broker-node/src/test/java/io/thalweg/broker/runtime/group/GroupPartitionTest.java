@@ -136,14 +136,14 @@ final class GroupPartitionTest {
 
         // when: the marker is appended after what is in doubt, and both are committed
         partition.onTick(nowMillis);
-        ask("settling");
+        ask("deciding");
         log.commit();
         ask("between");
         log.commit();
         ask("after");
 
         // then
-        assertThat(heard).containsExactly("settling refused", "between refused", "after 7");
+        assertThat(heard).containsExactly("deciding refused", "between refused", "after 7");
     }
 
     @Test

@@ -41,7 +41,7 @@ public final class ReplicatedPartition implements AutoCloseable {
         }
         List<BrokerId> replicas = List.of(new BrokerId(1), new BrokerId(2), new BrokerId(3));
         metadata.apply(new Command.CreateTopic(ID.topic(), "orders", false, settings, List.of(replicas)));
-        awaitSettled();
+        awaitInSync();
     }
 
     /** Changes settings of the topic, and waits until all brokers have them. */
@@ -84,7 +84,7 @@ public final class ReplicatedPartition implements AutoCloseable {
         assertThat(broker.fatal()).isNull();
         stopped.put(id, broker.epoch());
         metadata.apply(new Command.FenceBrokers(List.of(broker.identity())));
-        awaitSettled();
+        awaitInSync();
     }
 
     /** Starts a broker again on this store, which is its own or a new one, and waits until it is in sync. */
@@ -97,10 +97,10 @@ public final class ReplicatedPartition implements AutoCloseable {
                 isNew
                         ? LocalBroker.startOnNewDisk(id, store, earlier, metadata)
                         : LocalBroker.start(id, store, earlier, metadata));
-        awaitSettled();
+        awaitInSync();
     }
 
-    private void awaitSettled() {
+    private void awaitInSync() {
         await().atMost(Duration.ofMinutes(1))
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> metadata.image().inSync(partition()).size() == brokers.size());

@@ -48,7 +48,7 @@ final class ElectLeadersApi implements ApiTable.Handler<ElectLeadersRequestData>
     private static final ItemError UNKNOWN =
             new ItemError(Errors.UNKNOWN_TOPIC_OR_PARTITION, "There is no such partition.");
 
-    record Seat(String topic, int partition) {}
+    record NamedPartition(String topic, int partition) {}
 
     private final KafkaParts parts;
 
@@ -67,40 +67,40 @@ final class ElectLeadersApi implements ApiTable.Handler<ElectLeadersRequestData>
         long untilNanos = parts.nanos().getAsLong() + waitNanos;
         return parts.freshImages()
                 .next()
-                .thenComposeAsync(image -> settled(standings(image, request), untilNanos), parts.readers())
+                .thenComposeAsync(image -> awaitElections(standings(image, request), untilNanos), parts.readers())
                 .thenApply(ElectLeadersApi::response);
     }
 
     /** Who asks for all partitions hears only of those that need something. */
-    private static Map<Seat, ItemError> standings(ClusterImage image, ElectLeadersRequestData request) {
-        List<Seat> seats = new ArrayList<>();
+    private static Map<NamedPartition, ItemError> standings(ClusterImage image, ElectLeadersRequestData request) {
+        List<NamedPartition> named = new ArrayList<>();
         if (request.topicPartitions() == null) {
             image.topics().stream()
                     .filter(topic -> !topic.internal())
                     .forEach(topic -> IntStream.range(0, topic.partitions().size())
-                            .forEach(at -> seats.add(new Seat(topic.name(), at))));
+                            .forEach(at -> named.add(new NamedPartition(topic.name(), at))));
         } else {
             request.topicPartitions()
-                    .forEach(topic -> topic.partitions().forEach(at -> seats.add(new Seat(topic.topic(), at))));
+                    .forEach(topic -> topic.partitions().forEach(at -> named.add(new NamedPartition(topic.topic(), at))));
         }
-        Map<Seat, ItemError> standings = new LinkedHashMap<>();
-        seats.forEach(seat -> standings.put(seat, standing(image, seat, request.electionType() == PREFERRED)));
+        Map<NamedPartition, ItemError> standings = new LinkedHashMap<>();
+        named.forEach(wanted -> standings.put(wanted, standing(image, wanted, request.electionType() == PREFERRED)));
         if (request.topicPartitions() == null) {
             standings.values().removeIf(NOT_NEEDED::equals);
         }
         return standings;
     }
 
-    static ItemError standing(ClusterImage image, Seat seat, boolean preferred) {
-        Topic topic = image.topic(seat.topic());
+    static ItemError standing(ClusterImage image, NamedPartition wanted, boolean preferred) {
+        Topic topic = image.topic(wanted.topic());
         if (topic == null
                 || topic.internal()
-                || seat.partition() < 0
-                || seat.partition() >= topic.partitions().size()) {
+                || wanted.partition() < 0
+                || wanted.partition() >= topic.partitions().size()) {
             return UNKNOWN;
         }
         Partition partition =
-                Objects.requireNonNull(image.partition(topic.partitions().get(seat.partition())));
+                Objects.requireNonNull(image.partition(topic.partitions().get(wanted.partition())));
         if (!preferred) {
             return partition.leader() == null ? NOT_UNCLEAN : NOT_NEEDED;
         }
@@ -112,34 +112,34 @@ final class ElectLeadersApi implements ApiTable.Handler<ElectLeadersRequestData>
         return next != null && next.target().equals(first) ? UNDER_WAY : NOT_AVAILABLE;
     }
 
-    private CompletableFuture<Map<Seat, ItemError>> settled(Map<Seat, ItemError> standings, long untilNanos) {
+    private CompletableFuture<Map<NamedPartition, ItemError>> awaitElections(Map<NamedPartition, ItemError> standings, long untilNanos) {
         if (!standings.containsValue(UNDER_WAY) || parts.nanos().getAsLong() - untilNanos >= 0) {
             return CompletableFuture.completedFuture(standings);
         }
-        CompletableFuture<Map<Seat, ItemError>> later = new CompletableFuture<>();
+        CompletableFuture<Map<NamedPartition, ItemError>> later = new CompletableFuture<>();
         parts.timer().schedule(() -> later.complete(standings), LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
-        return later.thenComposeAsync(before -> settled(lookAgain(before), untilNanos), parts.readers());
+        return later.thenComposeAsync(before -> awaitElections(lookAgain(before), untilNanos), parts.readers());
     }
 
-    private Map<Seat, ItemError> lookAgain(Map<Seat, ItemError> standings) {
+    private Map<NamedPartition, ItemError> lookAgain(Map<NamedPartition, ItemError> standings) {
         ClusterImage image = parts.view().image();
-        standings.replaceAll((seat, before) -> {
+        standings.replaceAll((wanted, before) -> {
             if (!before.equals(UNDER_WAY)) {
                 return before;
             }
-            ItemError now = standing(image, seat, true);
+            ItemError now = standing(image, wanted, true);
             return now.equals(NOT_NEEDED) ? ItemError.NONE : now;
         });
         return standings;
     }
 
-    private static ElectLeadersResponseData response(Map<Seat, ItemError> standings) {
+    private static ElectLeadersResponseData response(Map<NamedPartition, ItemError> standings) {
         Map<String, ReplicaElectionResult> topics = new LinkedHashMap<>();
-        standings.forEach((seat, error) -> topics.computeIfAbsent(
-                        seat.topic(), name -> new ReplicaElectionResult().setTopic(name))
+        standings.forEach((wanted, error) -> topics.computeIfAbsent(
+                        wanted.topic(), name -> new ReplicaElectionResult().setTopic(name))
                 .partitionResult()
                 .add(new PartitionResult()
-                        .setPartitionId(seat.partition())
+                        .setPartitionId(wanted.partition())
                         .setErrorCode(error.code())
                         .setErrorMessage(error.message())));
         return new ElectLeadersResponseData().setReplicaElectionResults(List.copyOf(topics.values()));
