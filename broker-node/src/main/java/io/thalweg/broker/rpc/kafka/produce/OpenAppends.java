@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 final class OpenAppends {
 
     /** A quarter of what a leader takes; the rest is for the one batch that each connection may still have open. */
-    private static final long CROWDED_BYTES = 4 << 20;
+    private static final long OVERLAP_BYTES = 4 << 20;
 
     /** A leader also bounds their number. */
     private static final int LEAST_BYTES = 2 << 10;
@@ -21,9 +21,9 @@ final class OpenAppends {
 
     private final AtomicLongArray bytes = new AtomicLongArray(COUNTERS);
 
-    /** Counts an append; gives whether its partition is crowded now. */
+    /** Counts an append; gives whether its partition is at its limit now. */
     boolean open(AppendRequest append) {
-        return bytes.addAndGet(counter(append), weight(append)) > CROWDED_BYTES;
+        return bytes.addAndGet(counter(append), weight(append)) > OVERLAP_BYTES;
     }
 
     void close(AppendRequest append) {

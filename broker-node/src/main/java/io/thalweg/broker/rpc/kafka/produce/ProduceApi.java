@@ -38,7 +38,7 @@ final class ProduceApi {
         ProduceAnswer answer = new ProduceAnswer(parts, call, request.acks() == 0, refused);
         KafkaIntake intake = new KafkaIntake(parts.view().image(), request, call.version(), call.caller());
         long bytes = 0;
-        boolean crowded = false;
+        boolean atLimit = false;
         for (TopicProduceData topic : request.topicData()) {
             answer.beginTopic(topic.name());
             for (PartitionProduceData partition : topic.partitionData()) {
@@ -47,29 +47,29 @@ final class ProduceApi {
                         : ByteBuffer.allocate(0);
                 bytes += sent.remaining();
                 ProduceAnswer.Slot slot = answer.expect(partition.index(), KafkaHeader.beginsSequence(sent));
-                crowded |= append(intake, topic.name(), partition.index(), sent, slot);
+                atLimit |= append(intake, topic.name(), partition.index(), sent, slot);
             }
         }
         BackPressure pressure = new BackPressure(call.connection()::pauseReading, call.connection()::onClose);
         CompletableFuture<ProduceResponseData> done =
                 answer.complete(pressure.charge(call.caller().throttle(Direction.PRODUCE), bytes));
         pressure.awaitRoom(parts.data().produce().budget(), done);
-        if (crowded) {
+        if (atLimit) {
             pressure.awaitAnswer(done);
         }
         return done;
     }
 
-    /** Gives whether the partition is crowded. */
+    /** Gives whether the partition is at its limit. */
     private boolean append(KafkaIntake intake, String topic, int index, ByteBuffer sent, ProduceAnswer.Slot slot) {
         try {
             AppendRequest append = intake.read(topic, index, sent);
-            boolean crowded = openAppends.open(append);
+            boolean atLimit = openAppends.open(append);
             appender.append(append, outcome -> {
                 openAppends.close(append);
                 slot.answer(append.partition(), outcome);
             });
-            return crowded;
+            return atLimit;
         } catch (RejectedException e) {
             parts.listener().onError(e.failure().reason());
             slot.refuse(ProduceErrors.of(e.failure()), e.failure().message());
