@@ -166,7 +166,7 @@ public final class Cleaner {
             task.run();
         } catch (LogDamage damage) {
             backOff(state);
-            partition.loop().post(round -> partition.onDamage(round, damage));
+            partition.loop().post(turn -> partition.onDamage(turn, damage));
         } catch (StorageFault fault) {
             throw fault;
         } catch (RuntimeException bug) {

@@ -39,7 +39,7 @@ public final class Hosting {
     /** Streams whose followers were held back may send again. */
     public void sendAgain(List<PeerStream> streams) {
         streams.forEach(stream -> loops.of(stream)
-                .post(round -> round.atEnd(() -> environment.senders().pump(stream, round))));
+                .post(turn -> turn.atEnd(() -> environment.senders().pump(stream, turn))));
     }
 
     /**
@@ -69,7 +69,7 @@ public final class Hosting {
     /** Lets every partition store what a clean stop should not lose. */
     public void closePartitions() {
         for (PartitionLoop loop : loops.all()) {
-            loop.post(round -> hosted.of(loop).forEach(partition -> partition.onClose(round)));
+            loop.post(turn -> hosted.of(loop).forEach(partition -> partition.onClose(turn)));
         }
     }
 }

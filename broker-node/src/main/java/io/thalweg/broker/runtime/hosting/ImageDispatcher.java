@@ -69,19 +69,19 @@ public final class ImageDispatcher {
         }
         peers.onImage(image, identity.epoch());
         applied.begin(image.index(), hostings.size());
-        hostings.forEach(hosting -> hosting.loop().post(round -> act(round, hosting, image, seen, identity)));
+        hostings.forEach(hosting -> hosting.loop().post(turn -> act(turn, hosting, image, seen, identity)));
         listener.hosted(
                 image.partitionsLedBy(self).size(), image.partitionsOf(self).size());
     }
 
     private void act(
-            Turn round, LoopHosting hosting, ClusterImage image, ImageChanges changes, BrokerIdentity identity) {
+            Turn turn, LoopHosting hosting, ClusterImage image, ImageChanges changes, BrokerIdentity identity) {
         boolean deleted =
-                hosting.onImage(round, image, changes, identity, uid -> loops.of(uid.value()) == hosting.loop());
+                hosting.onImage(turn, image, changes, identity, uid -> loops.of(uid.value()) == hosting.loop());
         if (deleted) {
-            round.touch(new SyncedDeletion(hosting, image.index()));
+            turn.touch(new SyncedDeletion(hosting, image.index()));
         } else {
-            round.atEnd(() -> applied.finish(image.index()));
+            turn.atEnd(() -> applied.finish(image.index()));
         }
     }
 
@@ -101,17 +101,17 @@ public final class ImageDispatcher {
         }
 
         @Override
-        public void afterWrite(Turn round) {
+        public void afterWrite(Turn turn) {
             hosting.loop().awaitSync(this, true);
         }
 
         @Override
-        public void onSynced(Turn round, long sequence) {
-            round.atEnd(() -> applied.finish(index));
+        public void onSynced(Turn turn, long sequence) {
+            turn.atEnd(() -> applied.finish(index));
         }
 
         @Override
-        public Next onTick(Turn round) {
+        public Next onTick(Turn turn) {
             return Next.LATER;
         }
     }

@@ -69,21 +69,21 @@ final class LoopHosting {
      * @param mine decides which partitions belong to this loop
      * @return whether data was deleted
      */
-    boolean onImage(Turn round, ClusterImage image, ImageChanges changes, BrokerIdentity self, LoopShare mine) {
+    boolean onImage(Turn turn, ClusterImage image, ImageChanges changes, BrokerIdentity self, LoopShare mine) {
         boolean deleted = false;
         for (Tombstone tombstone : tombstones(image, changes)) {
             for (PartitionUid uid : tombstone.partitions()) {
-                deleted |= mine.owns(uid) && delete(round, uid);
+                deleted |= mine.owns(uid) && delete(turn, uid);
             }
         }
         for (PartitionUid uid : touched(image, changes, self, mine)) {
             Partition partition = image.partition(uid);
             if (partition == null) {
-                drop(round, uid);
+                drop(turn, uid);
             } else if (partition.replicas().contains(self.id())) {
-                update(round, image, partition, self);
+                update(turn, image, partition, self);
             } else {
-                deleted |= leave(round, image, partition, self);
+                deleted |= leave(turn, image, partition, self);
             }
         }
         return deleted;
@@ -124,24 +124,24 @@ final class LoopHosting {
                 .toList();
     }
 
-    private void update(Turn round, ClusterImage image, Partition partition, BrokerIdentity self) {
+    private void update(Turn turn, ClusterImage image, Partition partition, BrokerIdentity self) {
         HostedPartition present = hosted.get(partition.uid());
         if (present == null && !broken.contains(partition.uid())) {
-            deleteLeftBehind(round, partition.uid());
-            present = host(round, image, partition, self);
+            deleteLeftBehind(turn, partition.uid());
+            present = host(turn, image, partition, self);
         }
         if (present != null) {
-            present.onImage(round, image, partition, views.of(image, partition));
+            present.onImage(turn, image, partition, views.of(image, partition));
         }
     }
 
-    private @Nullable HostedPartition host(Turn round, ClusterImage image, Partition partition, BrokerIdentity self) {
+    private @Nullable HostedPartition host(Turn turn, ClusterImage image, Partition partition, BrokerIdentity self) {
         Topic topic = image.topic(partition.id().topic());
         CommittedApplierFactory applier = topic != null && topic.internal() ? appliers.get(topic.name()) : null;
         StoredLog stored = unclaimed.remove(new LogId(partition.uid().value()));
         try {
             HostedPartition made =
-                    factory.host(round, HostedName.of(partition, image.nameOf(partition.id())), self, stored, applier);
+                    factory.host(turn, HostedName.of(partition, image.nameOf(partition.id())), self, stored, applier);
             hosted.add(made);
             return made;
         } catch (StorageFault fault) {
@@ -154,33 +154,33 @@ final class LoopHosting {
         }
     }
 
-    private boolean delete(Turn round, PartitionUid uid) {
+    private boolean delete(Turn turn, PartitionUid uid) {
         HostedPartition present = hosted.get(uid);
         if (present != null) {
             hosted.remove(present);
-            present.onRemoved(round, true);
+            present.onRemoved(turn, true);
             return true;
         }
         StoredLog stored = unclaimed.remove(new LogId(uid.value()));
         if (stored != null) {
-            round.changes().delete(stored.id());
+            turn.changes().delete(stored.id());
             return true;
         }
-        return deleteLeftBehind(round, uid);
+        return deleteLeftBehind(turn, uid);
     }
 
     /**
      * The partition has its replicas on other brokers, by an image that is newer than any that gave it to this broker:
      * the registration of this process came after those. The log goes as soon as nobody needs it.
      */
-    private boolean leave(Turn round, ClusterImage image, Partition partition, BrokerIdentity self) {
+    private boolean leave(Turn turn, ClusterImage image, Partition partition, BrokerIdentity self) {
         PartitionUid uid = partition.uid();
         boolean free = image.heldElsewhere(partition, self.id());
         HostedPartition present = hosted.get(uid);
         if (present != null) {
             LOG.info("Partition {} has moved to brokers {}.", image.nameOf(partition.id()), partition.replicas());
             hosted.remove(present);
-            present.onRemoved(round, free);
+            present.onRemoved(turn, free);
             if (!free) {
                 leftBehind.add(uid);
             }
@@ -193,29 +193,29 @@ final class LoopHosting {
                     image.nameOf(partition.id()),
                     partition.replicas());
             unclaimed.remove(stored.id());
-            round.changes().delete(stored.id());
+            turn.changes().delete(stored.id());
             return true;
         }
-        return free && deleteLeftBehind(round, uid);
+        return free && deleteLeftBehind(turn, uid);
     }
 
     /** A log whose replica left the holder set; if the partition comes back, it begins with an empty one. */
-    private boolean deleteLeftBehind(Turn round, PartitionUid uid) {
+    private boolean deleteLeftBehind(Turn turn, PartitionUid uid) {
         boolean here = leftBehind.remove(uid);
         if (here) {
-            round.changes().delete(new LogId(uid.value()));
+            turn.changes().delete(new LogId(uid.value()));
         }
         return here;
     }
 
-    private void drop(Turn round, PartitionUid uid) {
+    private void drop(Turn turn, PartitionUid uid) {
         HostedPartition present = hosted.get(uid);
         if (present != null) {
             LOG.warn(
                     "Partition {} is no longer hosted here; its data is kept.",
                     present.name().text());
             hosted.remove(present);
-            present.onRemoved(round, false);
+            present.onRemoved(turn, false);
         }
     }
 }

@@ -49,7 +49,7 @@ final class PeerEvents implements PeerListener {
     public void leaderConnected(PeerStream stream) {
         for (PartitionLoop loop : loops.all()) {
             loop.postUnlessWaiting(
-                    stream, round -> hosted.of(loop).forEach(each -> each.onLeaderConnected(round, stream)));
+                    stream, turn -> hosted.of(loop).forEach(each -> each.onLeaderConnected(turn, stream)));
         }
     }
 
@@ -62,7 +62,7 @@ final class PeerEvents implements PeerListener {
     public void disconnected(PeerStream stream) {
         senders.close(stream);
         for (PartitionLoop loop : loops.all()) {
-            loop.post(round -> hosted.of(loop).forEach(each -> each.onDisconnected(round, stream)));
+            loop.post(turn -> hosted.of(loop).forEach(each -> each.onDisconnected(turn, stream)));
         }
     }
 
@@ -70,7 +70,7 @@ final class PeerEvents implements PeerListener {
     public void fromFollower(PeerStream stream, PartitionUid uid, FollowerMessage message) {
         HostedPartition partition = hosted.get(uid);
         if (partition != null) {
-            partition.loop().post(round -> partition.onFollowerMessage(round, stream, message));
+            partition.loop().post(turn -> partition.onFollowerMessage(turn, stream, message));
         } else if (message instanceof FollowerMessage.Follow) {
             peers.send(stream, uid, notHosted(message));
             peers.flush();
@@ -86,8 +86,8 @@ final class PeerEvents implements PeerListener {
         }
         partition.loop().post(new LoopTask() {
             @Override
-            public void run(Turn round) {
-                partition.onLeaderMessage(round, stream, message, bytes);
+            public void run(Turn turn) {
+                partition.onLeaderMessage(turn, stream, message, bytes);
             }
 
             @Override
@@ -105,7 +105,7 @@ final class PeerEvents implements PeerListener {
     @Override
     public void credit(PeerStream stream, long bytes) {
         if (senders.granted(stream, bytes)) {
-            loops.of(stream).post(round -> round.atEnd(() -> senders.pump(stream, round)));
+            loops.of(stream).post(turn -> turn.atEnd(() -> senders.pump(stream, turn)));
         }
     }
 

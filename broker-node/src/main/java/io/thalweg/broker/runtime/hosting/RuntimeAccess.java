@@ -117,7 +117,7 @@ public final class RuntimeAccess implements PartitionAccess {
     public void startLog(PartitionId partition, long offset) {
         HostedPartition found = hosted.get(partition);
         if (found != null) {
-            found.loop().offer(round -> found.shortener().startAt(round, offset));
+            found.loop().offer(turn -> found.shortener().startAt(turn, offset));
         }
     }
 
@@ -159,7 +159,7 @@ public final class RuntimeAccess implements PartitionAccess {
         try {
             return found.reader().recordsFrom(offset);
         } catch (LogDamage damage) {
-            found.loop().post(round -> found.onDamage(round, damage));
+            found.loop().post(turn -> found.onDamage(turn, damage));
             return OptionalLong.empty();
         }
     }
@@ -187,15 +187,15 @@ public final class RuntimeAccess implements PartitionAccess {
     }
 
     private static Refusal damaged(HostedPartition partition, LogDamage damage) {
-        partition.loop().post(round -> partition.onDamage(round, damage));
+        partition.loop().post(turn -> partition.onDamage(turn, damage));
         return new Refusal.ByReplica(new Rejection.Faulted(String.valueOf(damage.getMessage()), true));
     }
 
     private record AppendTask(HostedPartition partition, AppendRequest request, AppendListener listener)
             implements LoopTask {
         @Override
-        public void run(Turn round) {
-            partition.onAppend(round, request, listener);
+        public void run(Turn turn) {
+            partition.onAppend(turn, request, listener);
         }
 
         @Override

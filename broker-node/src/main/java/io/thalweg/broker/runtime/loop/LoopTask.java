@@ -4,7 +4,7 @@ package io.thalweg.broker.runtime.loop;
 @FunctionalInterface
 public interface LoopTask {
     /** Runs on the loop, before the turn's write. Must not block. */
-    void run(Turn round);
+    void run(Turn turn);
 
     /** Bytes of batches that the task carries; they count against the bounds of the mailbox and of a turn. */
     default long bytes() {

@@ -20,7 +20,7 @@ public final class PartitionLoop {
     private final StoreWriter writer;
     private final LoopEvents events;
     private final Mailbox mailbox;
-    private final Turn round;
+    private final Turn turn;
     private final Thread thread;
     private final Set<Object> waitingKeys = ConcurrentHashMap.newKeySet();
     // Only for the loop's thread.
@@ -39,13 +39,13 @@ public final class PartitionLoop {
         this.writer = writer;
         this.events = events;
         this.mailbox = new Mailbox(settings.mailboxEntries(), settings.mailboxBytes());
-        this.round = new Turn(number);
+        this.turn = new Turn(number);
         this.thread = new Thread(this::run, "thalweg-loop-" + number);
     }
 
     /** Number of the loop, from 0. */
     public int number() {
-        return round.loop();
+        return turn.loop();
     }
 
     /** Puts a task of a client into the mailbox. @return false if it is full or the loop has ended */
@@ -95,7 +95,7 @@ public final class PartitionLoop {
      * @param urgent whether somebody waits for it; else it may take a tenth of a second
      */
     public void awaitSync(TurnMember member, boolean urgent) {
-        long sequence = round.writtenSequence();
+        long sequence = turn.writtenSequence();
         unsynced.add(new Unsynced(sequence, member));
         boolean known = wantedSequence == sequence && (wantedUrgently || !urgent);
         if (!known) {
@@ -144,33 +144,33 @@ public final class PartitionLoop {
         long wait = Math.max(0, nextTickNanos - clock.nanos().getAsLong());
         int waiting = mailbox.drain(drained, settings.turnEntries(), settings.turnBytes(), wait);
         long start = clock.nanos().getAsLong();
-        round.begin(start / 1_000_000L, clock.wallMillis().getAsLong());
+        turn.begin(start / 1_000_000L, clock.wallMillis().getAsLong());
         for (LoopTask task : drained) {
-            task.run(round);
+            task.run(turn);
         }
         tickIfDue(start);
-        if (!round.isEmpty()) {
+        if (!turn.isEmpty()) {
             finish();
             events.listener()
-                    .turned(round.loop(), drained.size(), waiting, clock.nanos().getAsLong() - start);
+                    .turned(turn.loop(), drained.size(), waiting, clock.nanos().getAsLong() - start);
         }
         drained.clear();
     }
 
     /** Writes and runs what follows; that may ask for more writes, so until nothing is left. */
     private void finish() {
-        while (!round.isEmpty()) {
-            if (!round.changes().isEmpty()) {
+        while (!turn.isEmpty()) {
+            if (!turn.changes().isEmpty()) {
                 long start = clock.nanos().getAsLong();
-                long bytes = round.changes().bytes();
-                round.written(writer.write(round.changes()));
-                events.listener().wrote(round.loop(), bytes, clock.nanos().getAsLong() - start);
+                long bytes = turn.changes().bytes();
+                turn.written(writer.write(turn.changes()));
+                events.listener().wrote(turn.loop(), bytes, clock.nanos().getAsLong() - start);
             }
-            for (TurnMember member : round.takeTouched()) {
+            for (TurnMember member : turn.takeTouched()) {
                 ticks.schedule(member, TurnMember.Next.SOON);
-                member.afterWrite(round);
+                member.afterWrite(turn);
             }
-            round.takeAfterMembers().forEach(Runnable::run);
+            turn.takeAfterMembers().forEach(Runnable::run);
             events.afterPass().run();
         }
         events.afterTurn().run();
@@ -182,7 +182,7 @@ public final class PartitionLoop {
         }
         nextTickNanos = nowNanos + tickNanos();
         for (TurnMember member : ticks.advance()) {
-            ticks.schedule(member, member.onTick(round));
+            ticks.schedule(member, member.onTick(turn));
         }
     }
 

@@ -32,7 +32,7 @@ final class ActionExecutor implements ReplicaAction.Handler {
     private final PartitionResources resources;
     private final LoopProposals proposals;
     private final LogId log;
-    private @Nullable Turn round;
+    private @Nullable Turn turn;
     private ReplicaAction.@Nullable RequestLink requestedLink;
     private boolean wrote;
 
@@ -49,7 +49,7 @@ final class ActionExecutor implements ReplicaAction.Handler {
     }
 
     void execute(ReplicaAction action, Turn current) {
-        round = current;
+        turn = current;
         action.dispatch(this);
     }
 
@@ -268,7 +268,7 @@ final class ActionExecutor implements ReplicaAction.Handler {
     }
 
     private Turn turn() {
-        Turn current = round;
+        Turn current = turn;
         if (current == null) {
             throw new IllegalStateException("an action outside a turn");
         }

@@ -41,13 +41,13 @@ final class FollowerReads implements SendingPartition {
     }
 
     /** Learns which followers are throttled. */
-    void onImage(Turn round, Partition now) {
+    void onImage(Turn turn, Partition now) {
         Map<BrokerId, ThrottledCopy> before = copies;
         Reassignment move = now.reassignment();
         copies = move == null || move.throttle() == 0 ? Map.of() : copiesOf(now, move);
         before.forEach((follower, copy) -> {
             if (!copies.containsKey(follower)) {
-                copy.release(round);
+                copy.release(turn);
             }
         });
     }
@@ -68,19 +68,19 @@ final class FollowerReads implements SendingPartition {
     }
 
     /** A follower needs batches. */
-    void request(Turn round, SendRequest request) {
+    void request(Turn turn, SendRequest request) {
         ThrottledCopy copy = copies.get(request.stream().peer());
         if (copy == null) {
-            askForGrant(round, request);
+            askForGrant(turn, request);
         } else {
-            copy.request(round, request);
+            copy.request(turn, request);
         }
     }
 
-    private void askForGrant(Turn round, SendRequest request) {
+    private void askForGrant(Turn turn, SendRequest request) {
         if (!partition.isGone()) {
             environment.senders().request(this, request);
-            round.atEnd(() -> environment.senders().pump(request.stream(), round));
+            turn.atEnd(() -> environment.senders().pump(request.stream(), turn));
         }
     }
 
@@ -90,23 +90,23 @@ final class FollowerReads implements SendingPartition {
     }
 
     @Override
-    public void send(Turn round, SendGrant grant) {
+    public void send(Turn turn, SendGrant grant) {
         PartitionLoop loop = partition.loop();
-        if (round.loop() == loop.number()) {
-            read(round, grant);
+        if (turn.loop() == loop.number()) {
+            read(turn, grant);
         } else if (!loop.post(own -> read(own, grant))) {
             finish(grant, List.of());
         }
     }
 
-    private void read(Turn round, SendGrant grant) {
+    private void read(Turn turn, SendGrant grant) {
         SendRequest request = grant.request();
         long end = resources.logEnd();
         TailSlice recent = resources.recent(request.fromOffset(), end, grant.maxBytes());
         if (recent != null) {
-            deliver(round, grant, recent.batches(), end, true);
+            deliver(turn, grant, recent.batches(), end, true);
         } else if (request.fromOffset() >= end || partition.isGone()) {
-            deliver(round, grant, List.of(), end, true);
+            deliver(turn, grant, List.of(), end, true);
         } else {
             environment.readers().of(request.stream().lane()).execute(() -> readFromDisk(grant, end));
         }
@@ -119,22 +119,22 @@ final class FollowerReads implements SendingPartition {
                     .store()
                     .read(partition.name().log(), grant.request().fromOffset(), end, grant.maxBytes());
             List<ByteBuffer> pieces = slice.isEmpty() ? List.of() : List.of(slice.batches());
-            loop.post(round -> deliver(round, grant, pieces, end, false));
+            loop.post(turn -> deliver(turn, grant, pieces, end, false));
         } catch (LogDamage damage) {
-            loop.post(round -> partition.onDamage(round, damage));
+            loop.post(turn -> partition.onDamage(turn, damage));
         } catch (StorageFault fault) {
             throw fault;
         } catch (RuntimeException bug) {
-            loop.post(round -> partition.fail(round, bug));
+            loop.post(turn -> partition.fail(turn, bug));
         }
     }
 
-    private void deliver(Turn round, SendGrant grant, List<ByteBuffer> pieces, long logEnd, boolean fromMemory) {
+    private void deliver(Turn turn, SendGrant grant, List<ByteBuffer> pieces, long logEnd, boolean fromMemory) {
         List<RecordBatch> batches = new ArrayList<>();
         for (ByteBuffer piece : pieces) {
             RecordBatches.of(piece).forEach(batches::add);
         }
-        boolean sent = partition.onBatchesRead(round, grant.request(), batches);
+        boolean sent = partition.onBatchesRead(turn, grant.request(), batches);
         finish(grant, sent ? batches : List.of());
         ThrottledCopy copy = copies.get(grant.request().stream().peer());
         if (copy != null) {
@@ -144,7 +144,7 @@ final class FollowerReads implements SendingPartition {
             copy.onSent(grant.request(), sent ? bytes(batches) : 0, toLogEnd);
         }
         environment.listener().read(fromMemory, bytes(batches));
-        round.atEnd(() -> environment.senders().pump(grant.request().stream(), round));
+        turn.atEnd(() -> environment.senders().pump(grant.request().stream(), turn));
     }
 
     /** The grant is used, whether or not something was sent. */

@@ -124,12 +124,12 @@ public final class HostedPartition implements TurnMember {
     }
 
     /** The image changed in what concerns this partition. */
-    public void onImage(Turn round, ClusterImage image, Partition partition, PartitionView view) {
+    public void onImage(Turn turn, ClusterImage image, Partition partition, PartitionView view) {
         resources.config(image.topic(partition.id().topic()));
         replicas = partition.replicas();
-        followerReads.onImage(round, partition);
-        succession.want(Succession.of(image, partition), round.monotonicMillis());
-        call(round, () -> replica.onView(resources.tracker().wasCleaned() ? view.asCompacted() : view));
+        followerReads.onImage(turn, partition);
+        succession.want(Succession.of(image, partition), turn.monotonicMillis());
+        call(turn, () -> replica.onView(resources.tracker().wasCleaned() ? view.asCompacted() : view));
         if (report != null) {
             report.known(partition.fault(self.id()) > replica.handledFault());
         }
@@ -137,18 +137,18 @@ public final class HostedPartition implements TurnMember {
     }
 
     /** A producer's batch; the listener hears of it on this loop. */
-    public void onAppend(Turn round, AppendRequest request, AppendListener listener) {
+    public void onAppend(Turn turn, AppendRequest request, AppendListener listener) {
         if (resources.isLeading() && environment.disk().nearlyFull()) {
             AppendListeners.refuse(
                     listener, new Refusal.DiskFull(environment.disk().freeBytes()));
-            leadWhereThereIsSpace(round);
+            leadWhereThereIsSpace(turn);
         } else {
-            onOwnAppend(round, request, listener);
+            onOwnAppend(turn, request, listener);
         }
     }
 
     /** A batch that may use the reserve of the disk, as it serves to give space back. */
-    void onOwnAppend(Turn round, AppendRequest request, AppendListener listener) {
+    void onOwnAppend(Turn turn, AppendRequest request, AppendListener listener) {
         if (gone || resources.isStopped()) {
             AppendListeners.refuse(listener, resources.refusalOfStopped());
             return;
@@ -159,134 +159,134 @@ public final class HostedPartition implements TurnMember {
                 request.batch(),
                 request.acks(),
                 request.expectedLogEnd().orElse(ProducerAppend.ANY_LOG_END),
-                round.monotonicMillis() + request.timeoutMillis(),
+                turn.monotonicMillis() + request.timeoutMillis(),
                 request.predecessor());
-        call(round, () -> replica.onAppend(append));
+        call(turn, () -> replica.onAppend(append));
     }
 
     /** A replica with space takes over. Without one the leader stays: leadership that moves on would fill the disks. */
-    private void leadWhereThereIsSpace(Turn round) {
+    private void leadWhereThereIsSpace(Turn turn) {
         List<BrokerId> withSpace =
                 replicas.stream().filter(environment.peerDisks()::haveSpace).toList();
         if (!withSpace.isEmpty()) {
-            call(round, () -> replica.onHandOff(withSpace));
+            call(turn, () -> replica.onHandOff(withSpace));
         }
     }
 
     /** There is a stream to a broker; answers the replica if it wants one to that broker. */
-    public void onLeaderConnected(Turn round, PeerStream stream) {
+    public void onLeaderConnected(Turn turn, PeerStream stream) {
         if (executor.takeRequestedLink(stream)) {
-            call(round, () -> replica.onLeaderConnected(stream));
+            call(turn, () -> replica.onLeaderConnected(stream));
         }
     }
 
     /** A stream is gone, whoever dialled it. */
-    public void onDisconnected(Turn round, PeerStream stream) {
-        call(round, () -> replica.onLeaderGone(stream));
-        call(round, () -> replica.onFollowerGone(stream));
+    public void onDisconnected(Turn turn, PeerStream stream) {
+        call(turn, () -> replica.onLeaderGone(stream));
+        call(turn, () -> replica.onFollowerGone(stream));
     }
 
     /** A message of the leader; its bytes are released when they are stored or dropped. */
-    public void onLeaderMessage(Turn round, PeerStream stream, LeaderMessage message, long bytes) {
+    public void onLeaderMessage(Turn turn, PeerStream stream, LeaderMessage message, long bytes) {
         if (bytes > 0) {
             releases = releases.isEmpty() ? new ArrayList<>(1) : releases;
             releases.add(() -> environment.peers().release(stream, bytes));
-            round.touch(this);
+            turn.touch(this);
         }
-        call(round, () -> replica.onLeaderMessage(stream, message));
+        call(turn, () -> replica.onLeaderMessage(stream, message));
     }
 
     /** A message of a follower. */
-    public void onFollowerMessage(Turn round, PeerStream stream, FollowerMessage message) {
+    public void onFollowerMessage(Turn turn, PeerStream stream, FollowerMessage message) {
         if (message instanceof FollowerMessage.Ack ack) {
             environment.senders().acked(stream, followerReads.slot(), ack.logEnd());
-            round.atEnd(() -> environment.senders().pump(stream, round));
+            turn.atEnd(() -> environment.senders().pump(stream, turn));
         }
-        call(round, () -> replica.onFollowerMessage(stream, message));
+        call(turn, () -> replica.onFollowerMessage(stream, message));
     }
 
     /** Batches were read for a follower. @return whether the replica sends them */
-    boolean onBatchesRead(Turn round, SendRequest request, List<RecordBatch> batches) {
+    boolean onBatchesRead(Turn turn, SendRequest request, List<RecordBatch> batches) {
         List<ReplicaAction> actions = call(
-                round,
+                turn,
                 () -> replica.onBatchesRead(request.stream(), request.leaderEpoch(), request.fromOffset(), batches));
         return actions.stream().anyMatch(HostedPartition::isData);
     }
 
     /** How a submission of the replica ended. */
-    void onOutcome(Turn round, long attempt, ProposalOutcome outcome) {
-        call(round, () -> replica.onProposalOutcome(attempt, outcome));
+    void onOutcome(Turn turn, long attempt, ProposalOutcome outcome) {
+        call(turn, () -> replica.onProposalOutcome(attempt, outcome));
     }
 
     /** What the replica wanted in quarantine is there. */
-    void onQuarantined(Turn round) {
-        call(round, replica::onQuarantined);
+    void onQuarantined(Turn turn) {
+        call(turn, replica::onQuarantined);
     }
 
     /** What the replica wanted in quarantine could not be copied. */
-    void onQuarantineFailed(Turn round, String cause) {
-        call(round, () -> replica.onQuarantineFailed(cause));
+    void onQuarantineFailed(Turn turn, String cause) {
+        call(turn, () -> replica.onQuarantineFailed(cause));
     }
 
     /** The stored log should begin at this batch boundary. */
-    void onLogStart(Turn round, long logStart) {
-        call(round, () -> replica.onLogStart(logStart));
+    void onLogStart(Turn turn, long logStart) {
+        call(turn, () -> replica.onLogStart(logStart));
     }
 
     /** Producers that were silent for longer may be forgotten. */
-    public void onProducerExpiry(Turn round, long appendedBeforeMillis) {
-        call(round, () -> replica.onProducerExpiry(appendedBeforeMillis));
+    public void onProducerExpiry(Turn turn, long appendedBeforeMillis) {
+        call(turn, () -> replica.onProducerExpiry(appendedBeforeMillis));
     }
 
     /** The store found damaged bytes in this log. */
-    public void onDamage(Turn round, LogDamage damage) {
+    public void onDamage(Turn turn, LogDamage damage) {
         String cause = String.valueOf(damage.getMessage());
         if (!gone && !resources.isStopped() && resources.isNewDamage(cause)) {
             LOG.error("Partition {} has damaged bytes on this broker: {}.", name.text(), cause);
             environment.listener().faulted(name.id(), cause);
         }
-        call(round, () -> replica.onDamage(cause));
+        call(turn, () -> replica.onDamage(cause));
     }
 
     /** Runs a task of the applier's services in the partition's turn. */
-    void run(Turn round, Runnable task) {
-        call(round, () -> {
+    void run(Turn turn, Runnable task) {
+        call(turn, () -> {
             task.run();
-            round.touch(this);
+            turn.touch(this);
             return List.of();
         });
     }
 
     /** The broker stops: store what a clean stop should not lose, answer who waits. */
-    public void onClose(Turn round) {
-        call(round, replica::onClose);
-        round.atEnd(() -> resources.pending().rejectAll(lostLeadership()));
+    public void onClose(Turn turn) {
+        call(turn, replica::onClose);
+        turn.atEnd(() -> resources.pending().rejectAll(lostLeadership()));
     }
 
     /** No replica of the partition belongs here any more. */
-    public void onRemoved(Turn round, boolean deleteData) {
+    public void onRemoved(Turn turn, boolean deleteData) {
         gone = true;
         loop.remove(this);
         deferred = List.of();
         resources.remove(lostLeadership());
         if (deleteData) {
-            round.changes().delete(name.log());
+            turn.changes().delete(name.log());
         }
-        round.touch(this);
+        turn.touch(this);
     }
 
     @Override
-    public Next onTick(Turn round) {
-        call(round, replica::onTick);
-        BrokerId target = resources.isLeading() ? succession.due(round.monotonicMillis()) : null;
+    public Next onTick(Turn turn) {
+        call(turn, replica::onTick);
+        BrokerId target = resources.isLeading() ? succession.due(turn.monotonicMillis()) : null;
         if (target != null && (succession.isUrgent() || environment.peerDisks().haveSpace(target))) {
-            call(round, () -> replica.onHandOff(target));
+            call(turn, () -> replica.onHandOff(target));
         }
-        call(round, () -> {
-            resources.tick(round.monotonicMillis());
+        call(turn, () -> {
+            resources.tick(turn.monotonicMillis());
             return List.of();
         });
-        if (report != null && !gone && report.due(round.monotonicMillis())) {
+        if (report != null && !gone && report.due(turn.monotonicMillis())) {
             executor.reportFault(report.cause());
         }
         if (needsNextTick()) {
@@ -303,15 +303,15 @@ public final class HostedPartition implements TurnMember {
     }
 
     @Override
-    public void onSynced(Turn round, long sequence) {
-        call(round, () -> replica.onSynced(sequence));
+    public void onSynced(Turn turn, long sequence) {
+        call(turn, () -> replica.onSynced(sequence));
         // Also when nothing follows from it: others may wait to see how much is durable.
-        round.touch(this);
+        turn.touch(this);
     }
 
     @Override
-    public void afterWrite(Turn round) {
-        carryOut(round);
+    public void afterWrite(Turn turn) {
+        carryOut(turn);
         requestTickIfNeeded();
     }
 
@@ -322,7 +322,7 @@ public final class HostedPartition implements TurnMember {
         }
     }
 
-    private void carryOut(Turn round) {
+    private void carryOut(Turn turn) {
         releases.forEach(Runnable::run);
         releases = List.of();
         if (gone || resources.isStopped()) {
@@ -331,8 +331,8 @@ public final class HostedPartition implements TurnMember {
         try {
             boolean written = executor.takeWrote();
             if (written) {
-                resources.onWritten(round.loop(), replica.role().leads());
-                absorb(round, replica.onWritten(round.writtenSequence()));
+                resources.onWritten(turn.loop(), replica.role().leads());
+                absorb(turn, replica.onWritten(turn.writtenSequence()));
                 if (replica.awaitsSync()) {
                     loop.awaitSync(this, resources.isFsync());
                 }
@@ -341,43 +341,43 @@ public final class HostedPartition implements TurnMember {
             resources.publish(replica);
             List<ReplicaAction> due = deferred;
             deferred = List.of();
-            due.forEach(action -> executor.execute(action, round));
+            due.forEach(action -> executor.execute(action, turn));
             if (!gone) {
                 resources.wakeReaders();
             }
         } catch (StorageFault fault) {
             throw fault;
         } catch (LogDamage damage) {
-            onDamageInside(round, damage);
+            onDamageInside(turn, damage);
         } catch (RuntimeException bug) {
-            fail(round, bug);
+            fail(turn, bug);
         }
     }
 
     /** Damage met while actions were carried out: those that are left go no further, and nobody waits for them. */
-    private void onDamageInside(Turn round, LogDamage damage) {
-        onDamage(round, damage);
+    private void onDamageInside(Turn turn, LogDamage damage) {
+        onDamage(turn, damage);
         if (replica.role() == ReplicaRole.DAMAGED) {
             resources.pending().rejectAll(new Rejection.Faulted(String.valueOf(damage.getMessage()), false));
         } else {
-            fail(round, damage);
+            fail(turn, damage);
         }
     }
 
     /** A bug or damaged bytes: this replica stops, keeps its bytes and answers nothing but rejections. */
-    void fail(Turn round, RuntimeException cause) {
+    void fail(Turn turn, RuntimeException cause) {
         LOG.error("Partition {} stops on this broker: its replica failed.", name.text(), cause);
-        stop(round, String.valueOf(cause.getMessage()));
+        stop(turn, String.valueOf(cause.getMessage()));
     }
 
     /** The replica asked to be stopped, or failed. */
-    void stop(Turn round, String cause) {
+    void stop(Turn turn, String cause) {
         if (!gone && !resources.isStopped()) {
             deferred = List.of();
             resources.stop(cause);
             report = new FaultReport(cause);
             environment.listener().faulted(name.id(), cause);
-            round.touch(this);
+            turn.touch(this);
         }
     }
 
@@ -387,49 +387,49 @@ public final class HostedPartition implements TurnMember {
      *
      * @return what it asked for
      */
-    private List<ReplicaAction> call(Turn round, Supplier<List<ReplicaAction>> event) {
+    private List<ReplicaAction> call(Turn turn, Supplier<List<ReplicaAction>> event) {
         List<ReplicaAction> actions = List.of();
         if (gone || resources.isStopped()) {
             return actions;
         }
         try {
-            if (lastTurn != round.number()) {
-                lastTurn = round.number();
-                replica.onTime(round.monotonicMillis(), round.wallMillis());
-                lookAtLease(round);
-                lookAtDisk(round);
+            if (lastTurn != turn.number()) {
+                lastTurn = turn.number();
+                replica.onTime(turn.monotonicMillis(), turn.wallMillis());
+                lookAtLease(turn);
+                lookAtDisk(turn);
             }
             actions = event.get();
-            absorb(round, actions);
+            absorb(turn, actions);
         } catch (StorageFault fault) {
             throw fault;
         } catch (RuntimeException bug) {
-            fail(round, bug);
+            fail(turn, bug);
         }
         return actions;
     }
 
-    private void lookAtLease(Turn round) {
+    private void lookAtLease(Turn turn) {
         boolean held = environment.leased().getAsBoolean();
         if (held != leased) {
             leased = held;
-            absorb(round, replica.onLease(held));
+            absorb(turn, replica.onLease(held));
         }
     }
 
-    private void lookAtDisk(Turn round) {
+    private void lookAtDisk(Turn turn) {
         boolean there = !environment.disk().tooFullToFollow();
         if (there != diskSpace) {
             diskSpace = there;
-            absorb(round, replica.onDiskSpace(there));
+            absorb(turn, replica.onDiskSpace(there));
         }
     }
 
-    private void absorb(Turn round, List<ReplicaAction> actions) {
+    private void absorb(Turn turn, List<ReplicaAction> actions) {
         for (ReplicaAction action : actions) {
-            round.touch(this);
+            turn.touch(this);
             if (action instanceof ReplicaAction.StoreAction) {
-                executor.execute(action, round);
+                executor.execute(action, turn);
             } else {
                 deferred = deferred.isEmpty() ? new ArrayList<>() : deferred;
                 deferred.add(action);

@@ -46,10 +46,10 @@ public final class LogShortener {
     /** As {@code PartitionAccess.trim}. */
     public CompletableFuture<Outcome<Long>> trim(long offset) {
         Answer answer = new Answer(appendedAt -> layout().logStart());
-        return offer(answer, round -> trim(round, offset, answer));
+        return offer(answer, turn -> trim(turn, offset, answer));
     }
 
-    private void trim(Turn round, long offset, Answer answer) {
+    private void trim(Turn turn, long offset, Answer answer) {
         ReplicaPositions now = partition.replica().positions();
         LogLayout layout = layout();
         if (!resources.isLeading() || !now.role().leads()) {
@@ -66,21 +66,21 @@ public final class LogShortener {
         } else {
             // What retention has deleted is named too: the answer is a promise, and retention makes none.
             long logStart = Math.max(Math.min(offset, layout.recordsEnd()), layout.logStart());
-            append(round, CompactionRecords.trim(partition.name().seed(), logStart), answer);
+            append(turn, CompactionRecords.trim(partition.name().seed(), logStart), answer);
         }
     }
 
     /** Carries out what retention has found, unless the log has changed under it. */
     public void retain(RetentionWish wish) {
-        partition.loop().post(round -> {
+        partition.loop().post(turn -> {
             LogLayout now = layout();
             if (!wish.fits(now) || resources.tracker().isClosing()) {
                 return;
             }
             if (!wish.dropsParts()) {
-                startAt(round, wish.logStart());
+                startAt(turn, wish.logStart());
             } else if (!mayHoldAppends()) {
-                append(round, wish.closing(partition.name().seed(), now), new Answer(LongUnaryOperator.identity()));
+                append(turn, wish.closing(partition.name().seed(), now), new Answer(LongUnaryOperator.identity()));
             }
         });
     }
@@ -89,22 +89,22 @@ public final class LogShortener {
      * Makes the log begin at the end of a batch, and tells nobody. On the loop. While a clean section is being closed
      * nothing is done: it would bring back what is deleted here.
      */
-    public void startAt(Turn round, long logStart) {
+    public void startAt(Turn turn, long logStart) {
         if (resources.tracker().isClosing()) {
             return;
         }
         if (layout().isInCleanSection(logStart - 1)) {
-            trim(round, logStart, new Answer(LongUnaryOperator.identity()));
+            trim(turn, logStart, new Answer(LongUnaryOperator.identity()));
         } else {
-            partition.onLogStart(round, logStart);
+            partition.onLogStart(turn, logStart);
         }
     }
 
     /** Lets store and followers drop what lies below a batch boundary, which no client can read any more. */
     public void release(long leaderEpoch, long offset) {
-        partition.loop().post(round -> {
+        partition.loop().post(turn -> {
             if (leads(leaderEpoch)) {
-                partition.onLogStart(round, offset);
+                partition.onLogStart(turn, offset);
             }
         });
     }
@@ -112,13 +112,13 @@ public final class LogShortener {
     /** Appends a part of a cleaning that began in this epoch. Gives its offset once it is committed. */
     public CompletableFuture<Outcome<Long>> appendPart(long leaderEpoch, RecordBatch part) {
         Answer answer = new Answer(LongUnaryOperator.identity());
-        return offer(answer, round -> {
+        return offer(answer, turn -> {
             if (!leads(leaderEpoch)) {
                 answer.refused(resources.refusalOfStopped());
             } else if (environment.disk().tooFullToFollow()) {
                 answer.refused(new Refusal.DiskFull(environment.disk().freeBytes()));
             } else {
-                append(round, part, answer);
+                append(turn, part, answer);
             }
         });
     }
@@ -132,7 +132,7 @@ public final class LogShortener {
     public CompletableFuture<Outcome<Long>> close(
             long leaderEpoch, @Nullable CleanSection began, LongFunction<RecordBatch> closing) {
         Answer answer = new Answer(LongUnaryOperator.identity());
-        return offer(answer, round -> {
+        return offer(answer, turn -> {
             LogLayout layout = layout();
             boolean same = layout.cleanSection() == null || Objects.equals(layout.cleanSection(), began);
             if (!leads(leaderEpoch)) {
@@ -142,7 +142,7 @@ public final class LogShortener {
             } else if (mayHoldAppends()) {
                 answer.refused(new Refusal.ByReplica(new Rejection.Overloaded()));
             } else {
-                append(round, closing.apply(layout.logStart()), answer);
+                append(turn, closing.apply(layout.logStart()), answer);
             }
         });
     }
@@ -166,10 +166,10 @@ public final class LogShortener {
         return resources.layout(partition.replica().positions());
     }
 
-    private void append(Turn round, RecordBatch batch, Answer answer) {
+    private void append(Turn turn, RecordBatch batch, Answer answer) {
         AppendRequest request =
                 new AppendRequest(partition.name().id(), batch, Acks.ALL, OptionalLong.empty(), TIMEOUT_MILLIS);
-        partition.onOwnAppend(round, request, answer);
+        partition.onOwnAppend(turn, request, answer);
     }
 
     private CompletableFuture<Outcome<Long>> offer(Answer answer, LoopTask task) {

@@ -44,13 +44,13 @@ public final class LoopProposals {
     }
 
     /** Proposes at the end of the turn. */
-    void holders(Turn round, BrokerIdentity proposer, HolderProposal item, Consumer<ProposalOutcome> onOutcome) {
-        holders.add(round, proposer, item, onOutcome);
+    void holders(Turn turn, BrokerIdentity proposer, HolderProposal item, Consumer<ProposalOutcome> onOutcome) {
+        holders.add(turn, proposer, item, onOutcome);
     }
 
     /** Proposes at the end of the turn. */
-    void handOff(Turn round, BrokerIdentity proposer, HandOffProposal item, Consumer<ProposalOutcome> onOutcome) {
-        handOffs.add(round, proposer, item, onOutcome);
+    void handOff(Turn turn, BrokerIdentity proposer, HandOffProposal item, Consumer<ProposalOutcome> onOutcome) {
+        handOffs.add(turn, proposer, item, onOutcome);
     }
 
     void fault(BrokerIdentity broker, PartitionUid partition, long handledFault, String cause) {
@@ -67,9 +67,9 @@ public final class LoopProposals {
             this.command = command;
         }
 
-        void add(Turn round, BrokerIdentity proposer, T item, Consumer<ProposalOutcome> onOutcome) {
+        void add(Turn turn, BrokerIdentity proposer, T item, Consumer<ProposalOutcome> onOutcome) {
             if (items.isEmpty()) {
-                round.atEnd(() -> flush(proposer));
+                turn.atEnd(() -> flush(proposer));
             }
             items.add(item);
             waiting.add(onOutcome);

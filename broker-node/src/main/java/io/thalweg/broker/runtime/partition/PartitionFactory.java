@@ -35,13 +35,13 @@ public final class PartitionFactory {
      * @param appliers makes the applier of an internal topic; null for others
      */
     public HostedPartition host(
-            Turn round,
+            Turn turn,
             HostedName name,
             BrokerIdentity self,
             @Nullable StoredLog stored,
             @Nullable CommittedApplierFactory appliers) {
         if (stored == null) {
-            round.changes().create(name.log(), name.seed());
+            turn.changes().create(name.log(), name.seed());
         } else if (!stored.seed().equals(name.seed())) {
             throw new IllegalStateException("the log of partition " + name.uid() + " was made for another partition");
         }
@@ -90,6 +90,6 @@ public final class PartitionFactory {
     }
 
     private static PartitionMailbox mailbox(HostedPartition hosted) {
-        return task -> hosted.loop().offer(round -> hosted.run(round, task));
+        return task -> hosted.loop().offer(turn -> hosted.run(turn, task));
     }
 }

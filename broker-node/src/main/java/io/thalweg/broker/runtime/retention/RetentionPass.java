@@ -67,7 +67,7 @@ public final class RetentionPass {
             }
             if (positions.leading()) {
                 long appendedBeforeMillis = time.earliestMillis() - producerExpiryMillis;
-                partition.loop().post(round -> partition.onProducerExpiry(round, appendedBeforeMillis));
+                partition.loop().post(turn -> partition.onProducerExpiry(turn, appendedBeforeMillis));
             }
         }
         tell(anyHeldBack);
@@ -89,7 +89,7 @@ public final class RetentionPass {
             }
             return heldByDoubt;
         } catch (LogDamage damage) {
-            partition.loop().post(round -> partition.onDamage(round, damage));
+            partition.loop().post(turn -> partition.onDamage(turn, damage));
             return false;
         } catch (StorageFault fault) {
             throw fault;

@@ -50,13 +50,13 @@ public final class FollowerSenders {
     }
 
     /** Gives grants to the partitions of a stream while there is credit. */
-    public void pump(PeerStream stream, Turn round) {
+    public void pump(PeerStream stream, Turn turn) {
         StreamSender sender = senders.get(stream);
         if (sender == null) {
             return;
         }
         boolean bulk = stream.lane() == Lane.BULK;
-        while (!bulk || throttle.lets(stream, round.monotonicMillis())) {
+        while (!bulk || throttle.lets(stream, turn.monotonicMillis())) {
             StreamSender.Granted next = sender.next();
             if (next == null) {
                 return;
@@ -64,7 +64,7 @@ public final class FollowerSenders {
             if (bulk) {
                 throttle.take(next.grant().maxBytes());
             }
-            next.partition().send(round, next.grant());
+            next.partition().send(turn, next.grant());
         }
     }
 

@@ -12,5 +12,5 @@ public interface SendingPartition {
      *
      * @param round the turn of the calling loop, which may not be the partition's own
      */
-    void send(Turn round, SendGrant grant);
+    void send(Turn turn, SendGrant grant);
 }

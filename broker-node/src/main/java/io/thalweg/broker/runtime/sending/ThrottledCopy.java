@@ -29,11 +29,11 @@ public final class ThrottledCopy {
     }
 
     /** The follower needs batches. The request replaces one that waits. */
-    public void request(Turn round, SendRequest request) {
+    public void request(Turn turn, SendRequest request) {
         if (held != null) {
             held = request;
         } else if (request.stream().equals(caughtUp)) {
-            send.accept(round, request);
+            send.accept(turn, request);
         } else {
             held = request;
             throttle.await(() -> loop.post(this::onAdmitted));
@@ -52,20 +52,20 @@ public final class ThrottledCopy {
     }
 
     /** Sends what waits, as when the replica is not throttled any more. */
-    public void release(Turn round) {
+    public void release(Turn turn) {
         SendRequest request = held;
         held = null;
         if (request != null) {
-            send.accept(round, request);
+            send.accept(turn, request);
         }
     }
 
-    private void onAdmitted(Turn round) {
+    private void onAdmitted(Turn turn) {
         // Nothing waits any more, or the read before this one was dropped with its stream.
         if (held == null || charged) {
             throttle.onRead(0);
         }
         charged = held != null;
-        release(round);
+        release(turn);
     }
 }
