@@ -94,7 +94,7 @@ public final class Journal implements AutoCloseable {
      * @param next sequence of the first frame to come
      * @param position of the first batch to come
      * @param segmentBytes size at which a file is full
-     * @param onWork called by the appending thread when a file is full ({@link #handOver}) or a spare one is wanted
+     * @param onWork called by the appending thread when a file is full ({@link #ingestFullFiles}) or a spare one is wanted
      *     ({@link #wantsSpare}); must not block
      * @throws DiskFullException if the file system is full
      */
@@ -250,7 +250,7 @@ public final class Journal implements AutoCloseable {
 
     /** Takes a table into the database, durably, and leaves its file in place. */
     @FunctionalInterface
-    public interface Taker<E extends Exception> {
+    public interface Ingester<E extends Exception> {
         void take(Path table) throws E;
     }
 
@@ -259,7 +259,7 @@ public final class Journal implements AutoCloseable {
      * durable, and so is the name of the next one, which tells a replay that nothing is missing where the table's own
      * part begins. By one thread at a time.
      */
-    public <E extends Exception> void handOver(Taker<E> database) throws IOException, E {
+    public <E extends Exception> void ingestFullFiles(Ingester<E> database) throws IOException, E {
         for (List<Segment> left = untaken; left.size() > 1; left = untaken) {
             Segment full = left.get(0);
             sync();

@@ -186,7 +186,7 @@ final class DatabaseJournal implements AutoCloseable {
     private void tidy() {
         woken.set(false);
         try {
-            begun().handOver(tables::take);
+            begun().ingestFullFiles(tables::take);
             long flushed = flushed();
             begun().release(flushed);
             if (begun().bytes() > settings.maxJournalBytes() && flushed >= askedUpTo) {

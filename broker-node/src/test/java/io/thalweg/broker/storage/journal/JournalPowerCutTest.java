@@ -97,7 +97,7 @@ final class JournalPowerCutTest {
                 case 4 -> {
                     sync(journal);
                     disk.beforeAppend();
-                    journal.handOver(this::take);
+                    journal.ingestFullFiles(this::take);
                 }
                 default -> {
                     disk.beforeAppend();
