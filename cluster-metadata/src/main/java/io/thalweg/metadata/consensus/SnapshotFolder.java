@@ -61,7 +61,7 @@ final class SnapshotFolder implements StateMachineStorage {
             try {
                 Loaded loaded = verified(file);
                 DurableFiles.force(file);
-                forceNames();
+                syncDirectory();
                 MD5Hash md5 = MD5FileUtil.computeMd5ForFile(file.toFile());
                 MD5FileUtil.saveMD5File(file.toFile(), md5);
                 latest = new SingleFileSnapshotInfo(new FileInfo(file, md5), loaded.position());
@@ -99,7 +99,7 @@ final class SnapshotFolder implements StateMachineStorage {
         MD5Hash md5 = MD5FileUtil.computeMd5ForFile(temporary.toFile());
         MD5FileUtil.saveMD5File(file.toFile(), md5);
         Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        forceNames();
+        syncDirectory();
         latest = new SingleFileSnapshotInfo(new FileInfo(file, md5), position);
     }
 
@@ -166,7 +166,7 @@ final class SnapshotFolder implements StateMachineStorage {
     }
 
     /** An install renames the folder itself, so its name must be durable too. */
-    private void forceNames() throws IOException {
+    private void syncDirectory() throws IOException {
         Path folder = folder();
         DurableFiles.force(folder);
         Path parent = folder.getParent();

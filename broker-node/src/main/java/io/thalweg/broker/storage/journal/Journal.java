@@ -126,7 +126,7 @@ public final class Journal implements AutoCloseable {
             removed = true;
         }
         if (removed) {
-            SegmentFile.forceNames(folder);
+            SegmentFile.syncDirectory(folder);
         }
     }
 
@@ -142,7 +142,7 @@ public final class Journal implements AutoCloseable {
             file.force();
         }
         if (!files.isEmpty()) {
-            SegmentFile.forceNames(folder);
+            SegmentFile.syncDirectory(folder);
         }
     }
 
@@ -347,7 +347,7 @@ public final class Journal implements AutoCloseable {
             }
         }
         if (newest != named) {
-            SegmentFile.forceNames(folder);
+            SegmentFile.syncDirectory(folder);
             named = newest;
         }
     }

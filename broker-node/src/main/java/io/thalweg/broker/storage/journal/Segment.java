@@ -79,7 +79,7 @@ final class Segment {
             segment.write(file.header(first, position));
             segment.channel.force(true);
             Files.move(fresh, file.path(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            SegmentFile.forceNames(folder);
+            SegmentFile.syncDirectory(folder);
         });
     }
 

@@ -119,7 +119,7 @@ record SegmentFile(Path path, long first) {
     }
 
     /** Makes names in a folder durable, and that others are gone. */
-    static void forceNames(Path folder) throws IOException {
+    static void syncDirectory(Path folder) throws IOException {
         force(folder);
     }
 
