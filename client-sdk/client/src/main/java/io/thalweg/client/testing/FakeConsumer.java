@@ -13,7 +13,7 @@ import io.thalweg.client.api.consumer.GroupSettings;
 import io.thalweg.client.api.consumer.RebalanceListener;
 import io.thalweg.client.internal.runtime.cluster.ClientOptions;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
-import io.thalweg.client.internal.runtime.cluster.Occupancy;
+import io.thalweg.client.internal.runtime.cluster.SingleThreadGuard;
 import io.thalweg.client.internal.runtime.group.TopicPatterns;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,7 +55,7 @@ public final class FakeConsumer<K, V> implements Consumer<K, V> {
 
     private final FakeTopics topics;
     private final ConsumerSettings<K, V> settings;
-    private final Occupancy occupancy = new Occupancy();
+    private final SingleThreadGuard threadGuard = new SingleThreadGuard();
     private final Map<TopicPartition, FakeCursor<K, V>> cursors = new ConcurrentSkipListMap<>();
     private final Queue<ErrorReason> pollFaults = new ConcurrentLinkedQueue<>();
     private final Queue<ErrorReason> commitFaults = new ConcurrentLinkedQueue<>();
@@ -356,11 +356,11 @@ public final class FakeConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void close(Duration timeout) {
-        if (!occupancy.beginClose()) {
+        if (!threadGuard.beginClose()) {
             return;
         }
         try {
-            occupancy
+            threadGuard
                     .vacated()
                     .orTimeout(Clocks.nanosOf(timeout), TimeUnit.NANOSECONDS)
                     .join();
@@ -400,7 +400,7 @@ public final class FakeConsumer<K, V> implements Consumer<K, V> {
 
     private void requireOpen() {
         if (closed) {
-            throw Occupancy.closed();
+            throw SingleThreadGuard.closed();
         }
     }
 
@@ -413,11 +413,11 @@ public final class FakeConsumer<K, V> implements Consumer<K, V> {
 
     private <T> T call(Supplier<T> work) {
         requireOpen();
-        occupancy.enter();
+        threadGuard.enter();
         try {
             return work.get();
         } finally {
-            occupancy.exit();
+            threadGuard.exit();
         }
     }
 }

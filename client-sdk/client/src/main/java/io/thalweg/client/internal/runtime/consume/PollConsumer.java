@@ -15,7 +15,7 @@ import io.thalweg.client.internal.runtime.cluster.Answers;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
 import io.thalweg.client.internal.runtime.cluster.Deadline;
-import io.thalweg.client.internal.runtime.cluster.Occupancy;
+import io.thalweg.client.internal.runtime.cluster.SingleThreadGuard;
 import io.thalweg.client.internal.runtime.group.GroupOffsets;
 import io.thalweg.client.internal.runtime.group.TopicPatterns;
 import java.time.Duration;
@@ -49,7 +49,7 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
     private final FetchSession session;
     private final ConsumerLag lag;
     private final ConsumerGauges gauges;
-    private final Occupancy occupancy = new Occupancy();
+    private final SingleThreadGuard threadGuard = new SingleThreadGuard();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private @Nullable Thread poller;
     private boolean warned;
@@ -157,7 +157,7 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
                 if (closeBy != null) {
                     return new ConsumerRecords<>(Map.of()); // its listener has closed it
                 }
-                occupancy.requireNoCloser();
+                threadGuard.requireNoCloser();
                 ConsumerRecords<K, V> records = reader.read();
                 long left = deadline - core.clocks().nowNanos();
                 boolean interrupted = Thread.currentThread().isInterrupted();
@@ -177,7 +177,7 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
             throw ThalwegException.of(ErrorReason.CLOSED, "the client of this consumer is closed");
         }
         requireOpen();
-        occupancy.requireNoCloser();
+        threadGuard.requireNoCloser();
         ThalwegException lockOut = core.watch().lockOut();
         if (lockOut != null) {
             throw lockOut;
@@ -397,15 +397,15 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
     @Override
     public void close(Duration timeout) {
         Deadline deadline = Deadline.after(core.clocks(), timeout);
-        if (!occupancy.beginClose()) {
-            if (!occupancy.isMine()) {
+        if (!threadGuard.beginClose()) {
+            if (!threadGuard.isMine()) {
                 deadline.await(ended);
             }
             return;
         }
         buffer.wake();
         try {
-            if (deadline.await(occupancy.vacated())) {
+            if (deadline.await(threadGuard.vacated())) {
                 finish(deadline);
             } else {
                 LOG.warn("a consumer is closed while another thread is still in it, after {}", timeout);
@@ -417,7 +417,7 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
     }
 
     private void finish(Deadline deadline) {
-        occupancy.enter();
+        threadGuard.enter();
         try {
             closeBy = deadline;
             if (group != null) {
@@ -448,7 +448,7 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
     private void requireOpen() {
         if (closed) {
             throw ended.isDone()
-                    ? Occupancy.closed()
+                    ? SingleThreadGuard.closed()
                     : ThalwegException.of(ErrorReason.CLOSED, "the client of this consumer is closed");
         }
     }
@@ -456,19 +456,19 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
     /** As {@link #enter()}, but also for a listener that commits while the consumer closes. */
     private void enterToCommit() {
         requireOpen();
-        occupancy.enter();
+        threadGuard.enter();
     }
 
     private void enter() {
         requireOpen();
-        occupancy.enter();
+        threadGuard.enter();
         if (closeBy != null) {
             exit();
-            throw Occupancy.closed();
+            throw SingleThreadGuard.closed();
         }
     }
 
     private void exit() {
-        occupancy.exit();
+        threadGuard.exit();
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Lets one thread at a time use a consumer, and lets any thread close it. Once a thread wants to close, nobody else
  * gets in; calls from within, as those of a rebalance listener, are the same thread. Thread-safe.
  */
-public final class Occupancy {
+public final class SingleThreadGuard {
     private final CompletableFuture<Void> vacated = new CompletableFuture<>();
     private @Nullable Thread user;
     private int depth;
