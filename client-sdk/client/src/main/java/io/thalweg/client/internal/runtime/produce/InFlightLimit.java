@@ -52,7 +52,7 @@ final class InFlightLimit {
     }
 
     /** Whether the queues are to empty, so that the least delay can be seen. */
-    boolean isDraining(long now) {
+    boolean isProbingRtt(long now) {
         delays.at(now);
         return delays.sinceBegin(now) < DRAIN_NANOS;
     }
@@ -62,7 +62,7 @@ final class InFlightLimit {
         bytes.at(now);
         delays.at(now);
         long least = Arrays.stream(delays.values).min().orElse(Long.MAX_VALUE);
-        if (least == Long.MAX_VALUE || isDraining(now)) {
+        if (least == Long.MAX_VALUE || isProbingRtt(now)) {
             return MIN_BYTES;
         }
         long most = Arrays.stream(bytes.values).max().orElse(0);

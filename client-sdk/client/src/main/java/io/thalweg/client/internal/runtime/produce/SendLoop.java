@@ -262,7 +262,7 @@ final class SendLoop {
         long now = now();
         long stalledSince = now - Math.max(STALLED_NANOS, 2 * inFlightLimit.meanDelayNanos(now));
         senders.values().forEach(sender -> sender.updateStalled(stalledSince));
-        long uncounted = unknownTopicBytes() + stalledBytes() + (inFlightLimit.isDraining(now) ? 0 : fillingBytes());
+        long uncounted = unknownTopicBytes() + stalledBytes() + (inFlightLimit.isProbingRtt(now) ? 0 : fillingBytes());
         budget.setSoftLimit(inFlightLimit.limit(now) + uncounted);
         for (BrokerConnection connection : List.copyOf(connections.values())) {
             connection.partialBatches().dropSentBefore(stalledSince);
