@@ -59,7 +59,7 @@ final class SendLoop {
     private final Loop loop;
     private final long deliveryNanos;
     private final long lingerNanos;
-    private final Identities identities;
+    private final ProducerIdentities identities;
     private final Map<String, TopicQueue> topics = new ConcurrentHashMap<>();
     private final ConcurrentLinkedQueue<PartitionQueue> ready = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean draining = new AtomicBoolean();
@@ -86,7 +86,7 @@ final class SendLoop {
         this.deliveryNanos = Clocks.nanosOf(settings.delivery().deliveryTimeout());
         this.codec = Codec.of(settings.batching().compression());
         this.loop = new Loop(name);
-        this.identities = new Identities(core::initProducer, loop::execute);
+        this.identities = new ProducerIdentities(core::initProducer, loop::execute);
         core.watch().addListener(viewListener);
         loop.every(TICK_MILLIS, this::tick);
     }
@@ -321,7 +321,7 @@ final class SendLoop {
         return codec;
     }
 
-    Identities identities() {
+    ProducerIdentities identities() {
         return identities;
     }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The producer ids of one producer. The partitions share one until a partition needs a fresh one; a partition never
  * gets an id twice. Belongs to the send loop.
  */
-final class Identities {
+final class ProducerIdentities {
     private final Supplier<CompletableFuture<ProducerIdentity>> source;
     private final Consumer<Runnable> loop;
 
@@ -28,7 +28,7 @@ final class Identities {
     private boolean asked;
     private @Nullable ThalwegException refusal;
 
-    Identities(Supplier<CompletableFuture<ProducerIdentity>> source, Consumer<Runnable> loop) {
+    ProducerIdentities(Supplier<CompletableFuture<ProducerIdentity>> source, Consumer<Runnable> loop) {
         this.source = source;
         this.loop = loop;
     }
