@@ -147,7 +147,7 @@ final class ReplicaLog {
         cutTo(fromOffset, chainThere.getAsLong());
         chains.clear();
         chains.put(fromOffset, chain);
-        outbox.add(new ReplicaAction.RewindLog(logStart(), fromOffset, watermarkEpoch()));
+        outbox.add(new ReplicaAction.TruncateCommitted(logStart(), fromOffset, watermarkEpoch()));
         if (rules.keeps(ReplicationRules.Rule.ROWS_GO_BACK_WITH_LOG)) {
             producers.replace(producerRows);
             storeProducers(outbox);
@@ -193,7 +193,7 @@ final class ReplicaLog {
         unsyncedAcks.dropped();
         damaged.dropped();
         condition = LogCondition.WHOLE;
-        outbox.add(new ReplicaAction.ForgetLog());
+        outbox.add(new ReplicaAction.WipeLog());
     }
 
     /** The log has nothing any more, and begins at an offset. */

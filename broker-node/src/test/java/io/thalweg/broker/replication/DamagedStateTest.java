@@ -61,7 +61,7 @@ final class DamagedStateTest {
 
         List<ReplicaAction> actions = fixture.view(null, 32);
 
-        assertThat(only(ReplicaAction.ForgetLog.class, actions)).isEmpty();
+        assertThat(only(ReplicaAction.WipeLog.class, actions)).isEmpty();
         assertThat(fixture.replica.positions().logEnd()).isEqualTo(3);
     }
 
@@ -71,7 +71,7 @@ final class DamagedStateTest {
 
         List<ReplicaAction> actions = fixture.view(2, 30);
 
-        assertThat(only(ReplicaAction.ForgetLog.class, actions)).isEmpty();
+        assertThat(only(ReplicaAction.WipeLog.class, actions)).isEmpty();
     }
 
     @Test
@@ -82,7 +82,7 @@ final class DamagedStateTest {
         List<ReplicaAction> actions = fixture.view(2, 30);
         List<ReplicaAction> linked = fixture.replica.onLeaderConnected(stream(2));
 
-        assertThat(actions).contains(new ReplicaAction.ForgetLog());
+        assertThat(actions).contains(new ReplicaAction.WipeLog());
         assertThat(only(ReplicaAction.SendToLeader.class, linked))
                 .extracting(ReplicaAction.SendToLeader::message)
                 .containsExactly(new FollowerMessage.Follow(EPOCH, 0, 0, 0, 0, 0, 0, 31, 2));

@@ -128,7 +128,7 @@ final class LanesTest {
         List<ReplicaAction> actions = fixture.replica.onFollowerMessage(HOT, heldUp);
 
         // then
-        assertThat(only(ReplicaAction.ReportAmnesia.class, actions)).isEmpty();
+        assertThat(only(ReplicaAction.ReportLostRecords.class, actions)).isEmpty();
         assertThat(only(ReplicaAction.SendToFollower.class, actions)).isEmpty();
     }
 

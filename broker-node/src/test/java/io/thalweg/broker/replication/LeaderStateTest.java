@@ -366,8 +366,8 @@ final class LeaderStateTest {
         List<ReplicaAction> sound = followAgain(2, 1);
         List<ReplicaAction> forgetful = followAgain(1, 2);
 
-        assertThat(only(ReplicaAction.ReportAmnesia.class, sound)).isEmpty();
-        assertThat(only(ReplicaAction.ReportAmnesia.class, forgetful))
+        assertThat(only(ReplicaAction.ReportLostRecords.class, sound)).isEmpty();
+        assertThat(only(ReplicaAction.ReportLostRecords.class, forgetful))
                 .singleElement()
                 .satisfies(report -> assertThat(report.follower()).isEqualTo(holder(2)));
     }
@@ -386,9 +386,9 @@ final class LeaderStateTest {
         fixture.time(2_000);
         List<ReplicaAction> later = fixture.replica.onTick();
 
-        assertThat(only(ReplicaAction.ReportAmnesia.class, again)).hasSize(1);
-        assertThat(only(ReplicaAction.ReportAmnesia.class, seen)).isEmpty();
-        assertThat(only(ReplicaAction.ReportAmnesia.class, later)).isEmpty();
+        assertThat(only(ReplicaAction.ReportLostRecords.class, again)).hasSize(1);
+        assertThat(only(ReplicaAction.ReportLostRecords.class, seen)).isEmpty();
+        assertThat(only(ReplicaAction.ReportLostRecords.class, later)).isEmpty();
     }
 
     /** Broker 2 comes back on another stream with a log of that end. */

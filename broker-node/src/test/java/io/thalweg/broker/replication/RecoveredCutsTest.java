@@ -59,7 +59,7 @@ final class RecoveredCutsTest {
                 .satisfies(follow -> assertThat(follow.logEnd()).isEqualTo(5));
         assertThat(asks)
                 .containsExactly(new ReplicaAction.SendToLeader(stream(3), new FollowerMessage.AskRows(EPOCH, 0, 0)));
-        assertThat(cut).contains(new ReplicaAction.RewindLog(0, 2, 30));
+        assertThat(cut).contains(new ReplicaAction.TruncateCommitted(0, 2, 30));
         assertThat(follows(cut)).singleElement().satisfies(follow -> {
             assertThat(follow.logEnd()).isEqualTo(2);
             assertThat(follow.highWatermark()).isEqualTo(2);
@@ -105,7 +105,7 @@ final class RecoveredCutsTest {
 
         // then
         assertThat(first).containsExactly(new ReplicaAction.Quarantine(0, 5, 40));
-        assertThat(second).contains(new ReplicaAction.ForgetLog());
+        assertThat(second).contains(new ReplicaAction.WipeLog());
         assertThat(fixture.replica.positions().logEnd()).isZero();
     }
 
@@ -121,7 +121,7 @@ final class RecoveredCutsTest {
         fixture.replica.onQuarantined();
 
         // then
-        assertThat(diverged(2, 2)).contains(new ReplicaAction.ForgetLog());
+        assertThat(diverged(2, 2)).contains(new ReplicaAction.WipeLog());
     }
 
     /** The leader may lack the clean section for which this log gave up its first records. */
@@ -137,7 +137,7 @@ final class RecoveredCutsTest {
         List<ReplicaAction> matched = hear(new LeaderMessage.Matched(EPOCH, 5, 0, 3));
 
         // then
-        assertThat(matched).contains(new ReplicaAction.ForgetLog());
+        assertThat(matched).contains(new ReplicaAction.WipeLog());
     }
 
     /** A recovery may make it leader, and then it should lack no more than the end of the log. */
@@ -300,7 +300,7 @@ final class RecoveredCutsTest {
         assertThat(matched)
                 .containsExactly(new ReplicaAction.SendToLeader(
                         stream(2), new FollowerMessage.AskRows(new LeaderEpoch(50), 0, 0)));
-        assertThat(rows).contains(new ReplicaAction.RewindLog(0, 2, 30));
+        assertThat(rows).contains(new ReplicaAction.TruncateCommitted(0, 2, 30));
         assertThat(only(ReplicaAction.StoreProducer.class, rows))
                 .singleElement()
                 .satisfies(removed -> assertThat(removed.row().value()).isNull());

@@ -121,13 +121,13 @@ final class Oracle {
             recoveries.onCut(replica, truncate.fromOffsetInclusive());
             replica.truncated(truncate.fromOffsetInclusive());
             cuts.add(replica.uid);
-        } else if (action instanceof ReplicaAction.RewindLog rewind) {
+        } else if (action instanceof ReplicaAction.TruncateCommitted rewind) {
             onRewind(replica, rewind);
         } else if (action instanceof ReplicaAction.ResetLog reset) {
             recoveries.onReset(replica);
             replica.reset(reset.logStart(), reset.epochAtStart().chain());
             cuts.add(replica.uid);
-        } else if (action instanceof ReplicaAction.ForgetLog) {
+        } else if (action instanceof ReplicaAction.WipeLog) {
             onForget(replica);
             replica.reset(0, 0);
             cuts.add(replica.uid);
@@ -141,7 +141,7 @@ final class Oracle {
     }
 
     /** The replica's positions are those after it already. */
-    private void onRewind(SimReplica replica, ReplicaAction.RewindLog rewind) {
+    private void onRewind(SimReplica replica, ReplicaAction.TruncateCommitted rewind) {
         require(
                 recoveries.recovered(replica.uid),
                 "S7",

@@ -142,13 +142,13 @@ final class RareEvents {
     void onAction(ReplicaAction action) {
         if (action instanceof ReplicaAction.Truncate) {
             seen(Kind.TRUNCATION);
-        } else if (action instanceof ReplicaAction.RewindLog) {
+        } else if (action instanceof ReplicaAction.TruncateCommitted) {
             seen(Kind.CUT_BELOW_WATERMARK);
         } else if (action instanceof ReplicaAction.ResetLog) {
             seen(Kind.LOG_RESET);
         } else if (action instanceof ReplicaAction.ReportDamage) {
             seen(Kind.DAMAGE_REPORTED);
-        } else if (action instanceof ReplicaAction.ForgetLog) {
+        } else if (action instanceof ReplicaAction.WipeLog) {
             seen(Kind.DAMAGED_LOG_FORGOTTEN);
         } else if (action instanceof ReplicaAction.ProposeHandOff) {
             seen(Kind.HAND_OFF_PROPOSED);

@@ -25,7 +25,7 @@ public sealed interface ReplicaAction {
 
         void truncate(Truncate action);
 
-        void rewindLog(RewindLog action);
+        void rewindLog(TruncateCommitted action);
 
         void resetLog(ResetLog action);
 
@@ -37,7 +37,7 @@ public sealed interface ReplicaAction {
 
         void setDamaged(SetDamaged action);
 
-        void forgetLog(ForgetLog action);
+        void forgetLog(WipeLog action);
 
         void sendToFollower(SendToFollower action);
 
@@ -61,7 +61,7 @@ public sealed interface ReplicaAction {
 
         void reportDamage(ReportDamage action);
 
-        void reportAmnesia(ReportAmnesia action);
+        void reportAmnesia(ReportLostRecords action);
 
         void quarantine(Quarantine action);
 
@@ -100,7 +100,7 @@ public sealed interface ReplicaAction {
      * @param fromOffsetInclusive the log end, high watermark and applied offset from now on
      * @param watermarkEpoch epoch in which that high watermark was learned
      */
-    record RewindLog(long logStart, long fromOffsetInclusive, long watermarkEpoch) implements StoreAction {
+    record TruncateCommitted(long logStart, long fromOffsetInclusive, long watermarkEpoch) implements StoreAction {
         @Override
         public void dispatch(Handler handler) {
             handler.rewindLog(this);
@@ -158,7 +158,7 @@ public sealed interface ReplicaAction {
     }
 
     /** Drops the whole log, its derived tables and its flags, as if the partition had just been created. */
-    record ForgetLog() implements StoreAction {
+    record WipeLog() implements StoreAction {
         @Override
         public void dispatch(Handler handler) {
             handler.forgetLog(this);
@@ -275,7 +275,7 @@ public sealed interface ReplicaAction {
      *
      * @param handledFault of the follower's Follow; goes into the command
      */
-    record ReportAmnesia(Holder follower, long handledFault, String cause) implements ReplicaAction {
+    record ReportLostRecords(Holder follower, long handledFault, String cause) implements ReplicaAction {
         @Override
         public void dispatch(Handler handler) {
             handler.reportAmnesia(this);
