@@ -58,7 +58,7 @@ public final class MetadataSession implements AutoCloseable {
     private final ScheduledExecutorService executor;
     private final ProcessClock clock;
     private final LeaderSearch search;
-    private final ImageFeedReader follower;
+    private final ImageFeedReader feedReader;
 
     private volatile Lease lease = Lease.NONE;
     private volatile ClusterImage image;
@@ -107,7 +107,7 @@ public final class MetadataSession implements AutoCloseable {
         this.clock = clock;
         this.search = new LeaderSearch(settings.voters(), random);
         this.image = ClusterImage.empty(settings.clusterId());
-        this.follower = new ImageFeedReader(image);
+        this.feedReader = new ImageFeedReader(image);
     }
 
     /** Begins to look for the metadata leader. */
@@ -189,7 +189,7 @@ public final class MetadataSession implements AutoCloseable {
             return;
         }
         Endpoint voter = search.next();
-        follower.onStream();
+        feedReader.onStream();
         Attempt attempt = new Attempt(voter);
         current = attempt;
         attempt.open();
@@ -253,7 +253,7 @@ public final class MetadataSession implements AutoCloseable {
 
     private void publish(@Nullable ImageChanges changes) {
         if (changes != null) {
-            image = follower.image();
+            image = feedReader.image();
             listener.onImage(image, changes);
             security.onImage(image);
             Attempt attempt = current;
@@ -293,7 +293,7 @@ public final class MetadataSession implements AutoCloseable {
         private long sessionTimeoutMillis;
         private final ArrayDeque<SentHeartbeat> sent = new ArrayDeque<>();
         private long lastHeardNanos = clock.nanos().getAsLong();
-        private @Nullable ScheduledFuture<?> pulse;
+        private @Nullable ScheduledFuture<?> heartbeatTask;
 
         Attempt(Endpoint voter) {
             this.voter = voter;
@@ -313,7 +313,7 @@ public final class MetadataSession implements AutoCloseable {
             channel.send(SessionRequest.newBuilder()
                     .setOpen(OpenSession.newBuilder()
                             .setClusterId(settings.clusterId().toString())
-                            .setImageIndex(follower.image().index())
+                            .setImageIndex(feedReader.image().index())
                             .setRegistration(registration))
                     .build());
         }
@@ -326,8 +326,8 @@ public final class MetadataSession implements AutoCloseable {
             lastHeardNanos = clock.nanos().getAsLong();
             switch (event.getEventCase()) {
                 case OPENED -> onOpened(event.getOpened());
-                case IMAGE -> publish(follower.onChunk(event.getImage()));
-                case ENTRIES -> publish(follower.onEntries(event.getEntries().getEntriesList()));
+                case IMAGE -> publish(feedReader.onChunk(event.getImage()));
+                case ENTRIES -> publish(feedReader.onEntries(event.getEntries().getEntriesList()));
                 case BEAT -> onHeartbeatAnswer(event.getBeat());
                 case QUESTION -> onQuestion(event.getQuestion());
                 case EVENT_NOT_SET -> LOG.debug("the metadata leader sent an event of a newer version");
@@ -349,7 +349,7 @@ public final class MetadataSession implements AutoCloseable {
                 onVoters(VoterCodec.ofProto(opened.getVoters()));
             }
             long interval = Math.max(1, opened.getBeatIntervalMillis());
-            pulse = executor.scheduleAtFixedRate(this::pulse, 0, interval, TimeUnit.MILLISECONDS);
+            heartbeatTask = executor.scheduleAtFixedRate(this::heartbeatIfDue, 0, interval, TimeUnit.MILLISECONDS);
         }
 
         private void onHeartbeatAnswer(BeatAnswer answer) {
@@ -390,7 +390,7 @@ public final class MetadataSession implements AutoCloseable {
          * Sends a heartbeat and catches every exception. The executor cancels a periodic task that throws, and without
          * heartbeats this broker would be fenced.
          */
-        private void pulse() {
+        private void heartbeatIfDue() {
             try {
                 heartbeat();
             } catch (RuntimeException e) {
@@ -425,7 +425,7 @@ public final class MetadataSession implements AutoCloseable {
 
         @Override
         public void onEnd(VoterRefusal cause) {
-            ScheduledFuture<?> running = pulse;
+            ScheduledFuture<?> running = heartbeatTask;
             if (running != null) {
                 running.cancel(false);
             }
