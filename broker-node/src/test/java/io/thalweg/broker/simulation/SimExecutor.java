@@ -202,7 +202,7 @@ final class SimExecutor {
         }
 
         @Override
-        public void reportAmnesia(ReplicaAction.ReportLostRecords action) {
+        public void reportLostRecords(ReplicaAction.ReportLostRecords action) {
             throw new Violation("S2", replica + " takes a sound follower for one that forgot: " + action.cause());
         }
 
@@ -231,7 +231,7 @@ final class SimExecutor {
         public void truncate(ReplicaAction.Truncate action) {}
 
         @Override
-        public void rewindLog(ReplicaAction.TruncateCommitted action) {}
+        public void truncateCommitted(ReplicaAction.TruncateCommitted action) {}
 
         @Override
         public void resetLog(ReplicaAction.ResetLog action) {}
@@ -249,6 +249,6 @@ final class SimExecutor {
         public void setDamaged(ReplicaAction.SetDamaged action) {}
 
         @Override
-        public void forgetLog(ReplicaAction.WipeLog action) {}
+        public void wipeLog(ReplicaAction.WipeLog action) {}
     }
 }

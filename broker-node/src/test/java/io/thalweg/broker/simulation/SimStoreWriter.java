@@ -31,7 +31,7 @@ final class SimStoreWriter implements ReplicaAction.Handler {
     }
 
     @Override
-    public void rewindLog(ReplicaAction.TruncateCommitted action) {
+    public void truncateCommitted(ReplicaAction.TruncateCommitted action) {
         long end = action.fromOffsetInclusive();
         changes.state(log, new LogState(action.logStart(), end, end, action.watermarkEpoch()))
                 .truncate(log, end);
@@ -77,7 +77,7 @@ final class SimStoreWriter implements ReplicaAction.Handler {
     }
 
     @Override
-    public void forgetLog(ReplicaAction.WipeLog action) {
+    public void wipeLog(ReplicaAction.WipeLog action) {
         changes.delete(log).create(log, seed);
     }
 
@@ -137,7 +137,7 @@ final class SimStoreWriter implements ReplicaAction.Handler {
     }
 
     @Override
-    public void reportAmnesia(ReplicaAction.ReportLostRecords action) {
+    public void reportLostRecords(ReplicaAction.ReportLostRecords action) {
         throw new IllegalStateException("not a store action");
     }
 

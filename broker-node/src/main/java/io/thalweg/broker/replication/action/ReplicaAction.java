@@ -25,7 +25,7 @@ public sealed interface ReplicaAction {
 
         void truncate(Truncate action);
 
-        void rewindLog(TruncateCommitted action);
+        void truncateCommitted(TruncateCommitted action);
 
         void resetLog(ResetLog action);
 
@@ -37,7 +37,7 @@ public sealed interface ReplicaAction {
 
         void setDamaged(SetDamaged action);
 
-        void forgetLog(WipeLog action);
+        void wipeLog(WipeLog action);
 
         void sendToFollower(SendToFollower action);
 
@@ -61,7 +61,7 @@ public sealed interface ReplicaAction {
 
         void reportDamage(ReportDamage action);
 
-        void reportAmnesia(ReportLostRecords action);
+        void reportLostRecords(ReportLostRecords action);
 
         void quarantine(Quarantine action);
 
@@ -103,7 +103,7 @@ public sealed interface ReplicaAction {
     record TruncateCommitted(long logStart, long fromOffsetInclusive, long watermarkEpoch) implements StoreAction {
         @Override
         public void dispatch(Handler handler) {
-            handler.rewindLog(this);
+            handler.truncateCommitted(this);
         }
     }
 
@@ -161,7 +161,7 @@ public sealed interface ReplicaAction {
     record WipeLog() implements StoreAction {
         @Override
         public void dispatch(Handler handler) {
-            handler.forgetLog(this);
+            handler.wipeLog(this);
         }
     }
 
@@ -278,7 +278,7 @@ public sealed interface ReplicaAction {
     record ReportLostRecords(Holder follower, long handledFault, String cause) implements ReplicaAction {
         @Override
         public void dispatch(Handler handler) {
-            handler.reportAmnesia(this);
+            handler.reportLostRecords(this);
         }
     }
 

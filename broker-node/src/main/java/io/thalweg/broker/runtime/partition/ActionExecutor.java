@@ -87,7 +87,7 @@ final class ActionExecutor implements ReplicaAction.Handler {
     }
 
     @Override
-    public void rewindLog(ReplicaAction.TruncateCommitted action) {
+    public void truncateCommitted(ReplicaAction.TruncateCommitted action) {
         long end = action.fromOffsetInclusive();
         LOG.warn(
                 "Partition {}: the log is cut at {}, below its high watermark, as its recovered leader has no more.",
@@ -134,7 +134,7 @@ final class ActionExecutor implements ReplicaAction.Handler {
     }
 
     @Override
-    public void forgetLog(ReplicaAction.WipeLog action) {
+    public void wipeLog(ReplicaAction.WipeLog action) {
         LOG.warn(
                 "Partition {}: the log is dropped and copied anew.",
                 partition.name().text());
@@ -219,7 +219,7 @@ final class ActionExecutor implements ReplicaAction.Handler {
     }
 
     @Override
-    public void reportAmnesia(ReplicaAction.ReportLostRecords action) {
+    public void reportLostRecords(ReplicaAction.ReportLostRecords action) {
         BrokerIdentity follower =
                 new BrokerIdentity(action.follower().broker(), action.follower().epoch());
         LOG.error("Partition {}: {}.", partition.name().text(), action.cause());
