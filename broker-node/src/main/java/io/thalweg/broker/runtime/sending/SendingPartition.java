@@ -10,7 +10,7 @@ public interface SendingPartition {
     /**
      * Reads and sends what the grant allows, then calls {@link FollowerSenders#finish}, now or later.
      *
-     * @param round the turn of the calling loop, which may not be the partition's own
+     * @param turn of the calling loop, which may not be the partition's own
      */
     void send(Turn turn, SendGrant grant);
 }
