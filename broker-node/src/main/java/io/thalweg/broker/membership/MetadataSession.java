@@ -197,7 +197,7 @@ public final class MetadataSession implements AutoCloseable {
 
     private void retry(VoterRefusal cause) {
         current = null;
-        // The lease outlives the stream: who granted it waits for its end, and so does the next metadata leader.
+        // The lease stays valid: this metadata leader and the next one both wait for it to expire.
         metadataLeader = 0;
         proposer.onLeader(null);
         if (closed) {
@@ -349,7 +349,7 @@ public final class MetadataSession implements AutoCloseable {
                 onVoters(VoterCodec.ofProto(opened.getVoters()));
             }
             long interval = Math.max(1, opened.getBeatIntervalMillis());
-            heartbeatTask = executor.scheduleAtFixedRate(this::heartbeatIfDue, 0, interval, TimeUnit.MILLISECONDS);
+            heartbeatTask = executor.scheduleAtFixedRate(this::tryHeartbeat, 0, interval, TimeUnit.MILLISECONDS);
         }
 
         private void onHeartbeatAnswer(BeatAnswer answer) {
@@ -380,7 +380,7 @@ public final class MetadataSession implements AutoCloseable {
             }
         }
 
-        /** A leader that is silent for half a session may be cut off from us: another one may not be. */
+        /** After half a session timeout of silence, another voter is tried. */
         private boolean isSilent() {
             long silent = TimeUnit.NANOSECONDS.toMillis(clock.nanos().getAsLong() - lastHeardNanos);
             return silent > sessionTimeoutMillis / 2;
@@ -390,7 +390,7 @@ public final class MetadataSession implements AutoCloseable {
          * Sends a heartbeat and catches every exception. The executor cancels a periodic task that throws, and without
          * heartbeats this broker would be fenced.
          */
-        private void heartbeatIfDue() {
+        private void tryHeartbeat() {
             try {
                 heartbeat();
             } catch (RuntimeException e) {

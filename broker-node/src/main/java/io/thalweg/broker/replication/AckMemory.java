@@ -65,7 +65,8 @@ final class AckMemory {
             } else if (counts(loss.entry) && context.nowMillis() >= loss.reportAtMillis) {
                 loss.reportAtMillis = context.nowMillis() + context.settings().retryMillis();
                 context.outbox()
-                        .add(new ReplicaAction.ReportLostRecords(loss.entry, loss.follow.handledFault(), loss.toString()));
+                        .add(new ReplicaAction.ReportLostRecords(
+                                loss.entry, loss.follow.handledFault(), loss.toString()));
             }
         }
     }

@@ -248,7 +248,7 @@ final class LeaderStateTest {
                 .satisfies(action -> assertThat(action.proposal().target()).isEqualTo(holder(3)));
     }
 
-    /** It would take them with it when it gives its place away: the next leader has nothing of them. */
+    /** Records that only this leader has would be lost in a hand-off. */
     @Test
     void shouldRefuseWhatItAloneWouldPromiseWhileTooFewFollow() {
         fixture.view(1, 30);

@@ -327,8 +327,7 @@ final class RecoveredCutsTest {
     }
 
     /**
-     * A recovery may make a replica leader whose log had just begun anew: nothing in it says how late the batches
-     * before were.
+     * A recovery may elect a replica whose log was just reset. That log has none of the earlier append times.
      */
     @Test
     void shouldAppendNothingEarlierThanItsProducersDidBeforeItsLogBegan() {

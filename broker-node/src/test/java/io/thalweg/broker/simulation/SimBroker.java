@@ -270,7 +270,7 @@ final class SimBroker {
         }
     }
 
-    /** As the runtime does: the log goes when others hold what is committed, and else when they do. */
+    /** Like the runtime, deletes the log only once other brokers hold all committed records. */
     private void leave(ClusterImage next, Partition partition) {
         if (partition.replicas().contains(id)) {
             return;

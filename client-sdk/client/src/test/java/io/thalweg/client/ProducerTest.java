@@ -370,7 +370,7 @@ final class ProducerTest {
         assertThat(cluster.partition("orders", 0).logEnd()).isEqualTo(400);
     }
 
-    /** It holds more than a producer may have in flight, which therefore does not count it. */
+    /** Bytes for a stalled broker do not count towards the soft limit. */
     @Test
     void shouldNotKeepOthersWaitingForABrokerThatIsSilent() throws Exception {
         cluster.createTopic("orders", 3);

@@ -339,7 +339,7 @@ final class ClassicGroup {
         }
     }
 
-    /** Who has asked is not stored; but before the assignment is there, all that have asked still wait. */
+    /** SyncGroup requests are not stored. Until there is an assignment, the members that sent one are waiting. */
     private boolean owesSync(ClassicMember member) {
         return state == STABLE ? member.owesSync() : !member.awaitsAssignment();
     }

@@ -162,7 +162,7 @@ final class GroupPartition implements CommittedApplier {
         }
     }
 
-    /** It cannot serve before a marker is committed, which the next tick may append; or members wait for a moment. */
+    /** True while a marker must be appended, or a group's initial delay runs. */
     @Override
     public boolean needsNextTick() {
         return shard == null ? leading : shard.needsNextTick();

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * One replica in the running broker: gives its {@link PartitionReplica} the events and carries out its actions. Belongs
  * to one loop; every method is for that loop's thread unless it says otherwise.
  *
- * <p>A bug in the replica stops this replica only; a storage fault goes up and stops the process.
+ * <p>A bug in the replica stops this replica only; a failure of the storage goes up and stops the process.
  */
 public final class HostedPartition implements TurnMember {
     private static final Logger LOG = LoggerFactory.getLogger(HostedPartition.class);
@@ -164,7 +164,7 @@ public final class HostedPartition implements TurnMember {
         call(turn, () -> replica.onAppend(append));
     }
 
-    /** A replica with space takes over. Without one the leader stays: leadership that moves on would fill the disks. */
+    /** Hands off only to a replica with disk space. Otherwise each new leader would fill its disk in turn. */
     private void leadWhereThereIsSpace(Turn turn) {
         List<BrokerId> withSpace =
                 replicas.stream().filter(environment.peerDisks()::haveSpace).toList();

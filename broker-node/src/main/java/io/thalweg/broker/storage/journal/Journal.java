@@ -29,8 +29,8 @@ public final class Journal implements AutoCloseable {
     private static final int LEAD = 8;
 
     /**
-     * A sync of a growing file makes the file system write about this much of its own. Zeros cost as many bytes as the
-     * frames that replace them, so they pay only while the mean sync is smaller.
+     * Syncing a growing file writes about this much metadata of the file system. Preallocation writes every byte twice,
+     * so it pays only for smaller syncs.
      */
     private static final int SMALL_SYNC_BYTES = 48 << 10;
 
@@ -94,8 +94,8 @@ public final class Journal implements AutoCloseable {
      * @param next sequence of the first frame to come
      * @param position of the first batch to come
      * @param segmentBytes size at which a file is full
-     * @param onWork called by the appending thread when a file is full ({@link #ingestFullFiles}) or a spare one is wanted
-     *     ({@link #wantsSpare}); must not block
+     * @param onWork called by the appending thread when a file is full ({@link #ingestFullFiles}) or a spare one is
+     *     wanted ({@link #wantsSpare}); must not block
      * @throws DiskFullException if the file system is full
      */
     public static Journal begin(Path folder, long next, long position, long segmentBytes, Runnable onWork)
@@ -255,9 +255,9 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
-     * Makes tables of the full files and hands them to the database, in their order. A file that is handed over is
-     * durable, and so is the name of the next one, which tells a replay that nothing is missing where the table's own
-     * part begins. By one thread at a time.
+     * Makes SST files of the full files and lets the database ingest them, in their order. A file and the directory
+     * entry of the next one are synced first, so a replay does not mistake the SST index for lost frames. By one thread
+     * at a time.
      */
     public <E extends Exception> void ingestFullFiles(Ingester<E> database) throws IOException, E {
         for (List<Segment> left = untaken; left.size() > 1; left = untaken) {
@@ -353,8 +353,8 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
-     * Removes the full files whose batches and other rows the database holds durably. What comes after them is made
-     * durable first, so that a journal without its beginning is never without the rest.
+     * Removes the full files whose batches and other rows the database holds durably. Later files are synced before
+     * earlier ones are deleted.
      *
      * @param flushed sequence up to which the database holds all rows but batches
      */

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a journal is worth whose files are not as they were written. */
+/** Replay of torn or corrupted files. */
 final class JournalReplayTest {
     private static final int VALUE = 700;
     private static final int FRAME = FrameHeader.BYTES + RowReader.HEADER_BYTES + (int) BatchBlock.bytes(VALUE);

@@ -286,10 +286,7 @@ final class JournalTest {
         }
     }
 
-    /**
-     * A new file's name is forced with it; and what failed once is not tried again, since the system may have dropped
-     * it.
-     */
+    /** A failed sync of the directory is never retried: the kernel may have dropped the change. */
     @Test
     void shouldFailForGoodWhenTheNamesOfNewFilesCannotBeForced() throws Exception {
         Path journals = folder.resolve("journal");

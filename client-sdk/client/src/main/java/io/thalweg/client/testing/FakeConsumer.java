@@ -265,7 +265,7 @@ public final class FakeConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void commit() {
-        commit(call(this::finished));
+        commit(call(this::committable));
     }
 
     @Override
@@ -288,7 +288,7 @@ public final class FakeConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public CompletableFuture<Void> commitAsync() {
-        return commitAsync(call(this::finished));
+        return commitAsync(call(this::committable));
     }
 
     @Override
@@ -303,7 +303,7 @@ public final class FakeConsumer<K, V> implements Consumer<K, V> {
     }
 
     /** What {@link Consumer#commit()} takes. */
-    private Map<TopicPartition, CommittedOffset> finished() {
+    private Map<TopicPartition, CommittedOffset> committable() {
         boolean pollerIsDone = poller == null || poller == Thread.currentThread() || !poller.isAlive();
         return offsets(pollerIsDone && !leaving ? FakeCursor::returned : FakeCursor::processed);
     }

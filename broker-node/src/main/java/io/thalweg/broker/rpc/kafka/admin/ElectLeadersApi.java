@@ -81,7 +81,8 @@ final class ElectLeadersApi implements ApiTable.Handler<ElectLeadersRequestData>
                             .forEach(at -> named.add(new NamedPartition(topic.name(), at))));
         } else {
             request.topicPartitions()
-                    .forEach(topic -> topic.partitions().forEach(at -> named.add(new NamedPartition(topic.topic(), at))));
+                    .forEach(topic ->
+                            topic.partitions().forEach(at -> named.add(new NamedPartition(topic.topic(), at))));
         }
         Map<NamedPartition, ItemError> standings = new LinkedHashMap<>();
         named.forEach(wanted -> standings.put(wanted, standing(image, wanted, request.electionType() == PREFERRED)));
@@ -112,7 +113,8 @@ final class ElectLeadersApi implements ApiTable.Handler<ElectLeadersRequestData>
         return next != null && next.target().equals(first) ? UNDER_WAY : NOT_AVAILABLE;
     }
 
-    private CompletableFuture<Map<NamedPartition, ItemError>> awaitElections(Map<NamedPartition, ItemError> standings, long untilNanos) {
+    private CompletableFuture<Map<NamedPartition, ItemError>> awaitElections(
+            Map<NamedPartition, ItemError> standings, long untilNanos) {
         if (!standings.containsValue(UNDER_WAY) || parts.nanos().getAsLong() - untilNanos >= 0) {
             return CompletableFuture.completedFuture(standings);
         }

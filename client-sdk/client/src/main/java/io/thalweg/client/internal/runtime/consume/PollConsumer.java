@@ -155,7 +155,7 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
                     group.beforeRead();
                 }
                 if (closeBy != null) {
-                    return new ConsumerRecords<>(Map.of()); // its listener has closed it
+                    return new ConsumerRecords<>(Map.of()); // its rebalance listener has closed it
                 }
                 threadGuard.requireNoCloser();
                 ConsumerRecords<K, V> records = reader.read();
@@ -380,7 +380,7 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
         return answer(lag.of(reader.cursors()));
     }
 
-    /** What a rebalance listener asks while the consumer closes has only the time of the close. */
+    /** During close, the calls of a rebalance listener share the deadline of the close. */
     private <T> T answer(CompletableFuture<T> answer) {
         Deadline deadline = closeBy;
         if (deadline != null && !deadline.await(answer) && !answer.isDone()) {

@@ -51,7 +51,7 @@ final class InFlightLimit {
         delays.values[window] = Math.min(delays.values[window], delay);
     }
 
-    /** Whether the queues are to empty, so that the least delay can be seen. */
+    /** Whether the queues shall empty, so that the least delay can be seen, as in BBR's ProbeRTT. */
     boolean isProbingRtt(long now) {
         delays.at(now);
         return delays.sinceBegin(now) < DRAIN_NANOS;

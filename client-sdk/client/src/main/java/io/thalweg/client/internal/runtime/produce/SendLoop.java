@@ -383,8 +383,8 @@ final class SendLoop {
     }
 
     /** Asks another broker than this one how the cluster is now; the task runs on this loop when that is known. */
-    void askAgain(BrokerAddress suspect, Runnable whenKnown) {
-        core.watch().doubt(suspect, () -> loop.execute(whenKnown));
+    void askAgain(BrokerAddress maybeStale, Runnable whenKnown) {
+        core.watch().doubt(maybeStale, () -> loop.execute(whenKnown));
     }
 
     ProduceCommand command(UUID topicId, int partition, ProducerBatch batch) {
