@@ -28,6 +28,12 @@ public interface ArchitectureRules {
             .haveNameMatching(".*(Impl|Manager|Util|Utils|Helper|Common|Base)")
             .allowEmptyShould(true);
 
+    /** Words that a reader of Kafka or Raft code does not know, and that the glossary does not have. */
+    ArchRule PLAIN_WORDS = ArchRuleDefinition.noMembers()
+            .should()
+            .haveNameMatching(".*([cC]rowd|CROWD|[sS]ettl|SETTL).*")
+            .allowEmptyShould(true);
+
     /** A package says what lives there and takes part in the null checks. */
     ArchRule DESCRIBED_PACKAGES =
             ArchRuleDefinition.classes().should(new LieInANullMarkedPackage()).allowEmptyShould(true);
@@ -50,6 +56,7 @@ public interface ArchitectureRules {
                         test("shouldGetTimeAndChanceFromOutside", GivenFromOutside.rule(), classes),
                         test("shouldDialOtherBrokersInOnePlace", OneDialler.rule(), classes),
                         test("shouldNameClassesAfterWhatTheyAre", NAMES, classes),
+                        test("shouldNameMembersInTheWordsOfTheField", PLAIN_WORDS, classes),
                         test("shouldDescribeAndNullMarkEveryPackage", DESCRIBED_PACKAGES, classes)),
                 libraries);
     }

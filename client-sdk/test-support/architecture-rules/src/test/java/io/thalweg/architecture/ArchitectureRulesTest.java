@@ -98,6 +98,25 @@ final class ArchitectureRulesTest {
     }
 
     @Test
+    void shouldReportAnInventedWord() {
+        JavaClasses named = new ClassFileImporter().importClasses(Disk.class);
+
+        assertThat(ArchitectureRules.PLAIN_WORDS
+                        .evaluate(named)
+                        .getFailureReport()
+                        .getDetails())
+                .singleElement()
+                .asString()
+                .contains("isCrowded");
+    }
+
+    interface Disk {
+        boolean isFull();
+
+        boolean isCrowded();
+    }
+
+    @Test
     void shouldReportAPackageWithoutDescription() {
         assertThat(findings(ArchitectureRules.DESCRIBED_PACKAGES))
                 .singleElement()
