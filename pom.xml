@@ -42,7 +42,7 @@
         classfile   complains about annotations missing from the class path of libraries
     -->
     <thalweg.lint>-Xlint:all,-processing,-serial,-classfile</thalweg.lint>
-    <thalweg.errorprone.checks>-XepDisableWarningsInGeneratedCode ${thalweg.errorprone.choice} ${thalweg.nullaway}</thalweg.errorprone.checks>
+    <thalweg.errorprone.checks>-XepDisableWarningsInGeneratedCode ${thalweg.errorprone.choice} ${thalweg.errorprone.unused} ${thalweg.nullaway}</thalweg.errorprone.checks>
     <!--
       Every Error Prone warning is an error as well, but for:
         StringSplitter           its fix needs Guava
@@ -52,6 +52,22 @@
         AddressSelection         a host name that means several addresses is for the resolver of gRPC to handle
     -->
     <thalweg.errorprone.choice>-Xep:StringSplitter:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:AddressSelection:OFF</thalweg.errorprone.choice>
+    <!-- Checks for libraries that we do not call, such as Mockito, Truth and Joda. They take a tenth of the compiler's time. -->
+    <thalweg.errorprone.unused>
+      -Xep:ASTHelpersSuggestions:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:ChainedAssertionLosesContext:OFF
+      -Xep:CheckNotNullMultipleTimes:OFF -Xep:DirectInvocationOnMock:OFF -Xep:DoNotMock:OFF -Xep:DoNotMockAutoValue:OFF
+      -Xep:ExpensiveLenientFormatString:OFF -Xep:FloatingPointAssertionWithinEpsilon:OFF
+      -Xep:FloggerArgumentToString:OFF -Xep:InjectScopeAnnotationOnInterfaceOrAbstractClass:OFF -Xep:InlineMeInliner:OFF
+      -Xep:JUnit3TestNotRun:OFF -Xep:JUnit4TestsNotRunWithinEnclosed:OFF -Xep:JodaDateTimeConstants:OFF
+      -Xep:JodaPlusMinusLong:OFF -Xep:JodaToSelf:OFF -Xep:JodaWithDurationAddedLong:OFF
+      -Xep:LenientFormatStringValidation:OFF -Xep:LiteByteStringUtf8:OFF -Xep:LiteEnumValueOf:OFF
+      -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MisformattedTestData:OFF -Xep:MissingTestCall:OFF
+      -Xep:MockNotUsedInProduction:OFF -Xep:MockitoUsage:OFF -Xep:MultimapKeys:OFF
+      -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:ProtoTruthMixedDescriptors:OFF
+      -Xep:RectIntersectReturnValueIgnored:OFF -Xep:RuleNotRun:OFF -Xep:RxReturnValueIgnored:OFF
+      -Xep:ShouldHaveEvenArgs:OFF -Xep:TreeToString:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthIncompatibleType:OFF
+      -Xep:TypeEquals:OFF -Xep:UnnecessaryQualifier:OFF
+    </thalweg.errorprone.unused>
     <thalweg.nullaway>-Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.thalweg -XepOpt:NullAway:UnannotatedSubPackages=io.thalweg.proto -XepOpt:NullAway:HandleTestAssertionLibraries=true</thalweg.nullaway>
 
     <!-- Options of the virtual machine that runs the tests. Most end before the optimizing compiler would pay. -->
