@@ -1,11 +1,9 @@
 package io.thalweg.broker.storage.rocksdb;
 
 import io.thalweg.broker.log.LogHead;
-import io.thalweg.broker.record.LogId;
-import java.util.Comparator;
+import io.thalweg.broker.storage.rocksdb.LiveRuns.Batch;
 import java.util.List;
-import java.util.Map;
-import java.util.PriorityQueue;
+import java.util.NavigableSet;
 import java.util.function.LongSupplier;
 import org.rocksdb.Range;
 import org.rocksdb.RocksDBException;
@@ -26,6 +24,7 @@ final class SpaceReclaimer {
 
     private final Database database;
     private final Heads heads;
+    private final LiveRuns runs;
     private final SerialWriter writer;
     private final Runnable sync;
     private final LongSupplier freeBytes;
@@ -48,6 +47,7 @@ final class SpaceReclaimer {
             LongSupplier freeBytes) {
         this.database = database;
         this.heads = heads;
+        this.runs = new LiveRuns(database, heads);
         this.writer = writer;
         this.sync = sync;
         this.freeBytes = freeBytes;
@@ -55,7 +55,7 @@ final class SpaceReclaimer {
         this.stepBytes = settings.dataWriteBufferBytes() / STEPS_OF_BUFFER;
     }
 
-    /** A call that is moving batches ends after its step; from any thread. */
+    /** A call that is under way ends soon; from any thread. */
     void stop() {
         stopped = true;
     }
@@ -65,9 +65,12 @@ final class SpaceReclaimer {
         // In this order: a log start that moves after the sync may be lost with the power, and then its log needs these
         // files.
         long nextPosition = writer.nextPosition();
-        PriorityQueue<OldestBatch> oldest = oldestOfEachLog();
+        NavigableSet<Batch> oldest = runs.firstBatches(() -> stopped);
+        if (oldest == null) {
+            return 0;
+        }
         sync.run();
-        long lowest = oldest.isEmpty() ? nextPosition : oldest.element().entry().position();
+        long lowest = oldest.isEmpty() ? nextPosition : oldest.first().entry().position();
         long before = fileBytes();
         if (lowest > 0) {
             dropFilesBelow(Math.min(lowest, nextPosition));
@@ -82,47 +85,37 @@ final class SpaceReclaimer {
     }
 
     /** Each step is synced, so that no producer's sync has more than one of them to wait for. */
-    private void moveUntilFreed(long wantedBytes, PriorityQueue<OldestBatch> oldest, long nextPosition) {
+    private void moveUntilFreed(long wantedBytes, NavigableSet<Batch> oldest, long nextPosition) {
         long mostBytes = Math.min(MOST_STEPS * stepBytes, freeBytes.getAsLong() / PART_OF_ROOM);
         long moved = moveStep(oldest, nextPosition);
         while (!stopped
                 && !oldest.isEmpty()
                 && moved + stepBytes <= mostBytes
-                && fileBytesBelow(oldest.element().entry().position()) - moved < wantedBytes) {
+                && fileBytesBelow(oldest.first().entry().position()) - moved < wantedBytes) {
             sync.run();
             moved += moveStep(oldest, nextPosition);
         }
     }
 
     /** @return bytes moved */
-    private long moveStep(PriorityQueue<OldestBatch> oldest, long nextPosition) {
+    private long moveStep(NavigableSet<Batch> oldest, long nextPosition) {
         long moved = 0;
         try (IndexCursor cursor = IndexCursor.over(database)) {
             while (moved < stepBytes && !oldest.isEmpty()) {
-                OldestBatch batch = oldest.remove();
-                moved += writer.move(batch.log(), batch.entry());
+                Batch batch = oldest.first();
+                oldest.remove(batch);
+                long bytes = writer.move(batch.log(), batch.entry());
+                if (bytes > 0) {
+                    runs.moved(batch);
+                    moved += bytes;
+                }
                 IndexEntry next = cursor.ceiling(batch.log(), batch.entry().nextOffset());
-                if (next != null && next.position() < nextPosition) {
-                    oldest.add(new OldestBatch(batch.log(), next));
+                if (next != null && next.position() > batch.entry().position() && next.position() < nextPosition) {
+                    oldest.add(new Batch(batch.log(), next));
                 }
             }
         }
         return moved;
-    }
-
-    private PriorityQueue<OldestBatch> oldestOfEachLog() {
-        PriorityQueue<OldestBatch> oldest = new PriorityQueue<>(
-                Comparator.comparingLong(batch -> batch.entry().position()));
-        try (IndexCursor cursor = IndexCursor.over(database)) {
-            for (Map.Entry<LogId, LogHead> each : heads.all().entrySet()) {
-                IndexEntry first = LogReader.firstLive(
-                        cursor, each.getKey(), each.getValue().state().logStart());
-                if (first != null) {
-                    oldest.add(new OldestBatch(each.getKey(), first));
-                }
-            }
-        }
-        return oldest;
     }
 
     private long liveBytes() {
@@ -154,6 +147,4 @@ final class SpaceReclaimer {
             throw database.fail("asking for the size of the files", e);
         }
     }
-
-    private record OldestBatch(LogId log, IndexEntry entry) {}
 }

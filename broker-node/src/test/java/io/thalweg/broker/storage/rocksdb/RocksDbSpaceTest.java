@@ -10,14 +10,19 @@ import io.thalweg.broker.record.LogId;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Dead space comes back, live batches stay, and readers do not notice. */
 class RocksDbSpaceTest {
@@ -101,6 +106,66 @@ class RocksDbSpaceTest {
         pinDeadFiles(4 * MEBIBYTE, 64, 0);
 
         assertThat(movedByOneCall()).isEqualTo(BATCHES_OF_STEP);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldKeepTheRestOfALogWhoseBeginningWasMoved(boolean restarts) {
+        TestLog quiet = pinDeadFiles(4 * MEBIBYTE, 64, 0);
+
+        for (int call = 0; call < 12; call++) {
+            store.reclaim();
+            if (restarts) {
+                store.close();
+                open(4 * MEBIBYTE);
+                quiet = continued(quiet);
+            }
+            quiet.append(1);
+
+            assertWhole(QUIET, 0, quiet.end());
+        }
+        reclaimUntilBelow(12 * MEBIBYTE);
+        assertWhole(QUIET, 0, quiet.end());
+    }
+
+    /** Of logs that lie among each other, all are moved again and again, and seldom as a whole. */
+    @Test
+    void shouldKeepEveryLiveBatchThroughRandomAppendsAndNewLogStarts() {
+        store.close();
+        open(4 * MEBIBYTE);
+        Random random = new Random(1);
+        List<TestLog> logs = IntStream.range(0, 3)
+                .mapToObj(index -> TestLog.created(store, new LogId(index + 1)))
+                .toList();
+        logs.forEach(log -> log.valueBytes(64 << 10));
+        int[] kept = {12, 20, 2};
+
+        for (int call = 0; call < 30; call++) {
+            for (int batch = 0; batch < 40; batch++) {
+                logs.get(call > 0 && random.nextInt(20) > 0 ? 2 : random.nextInt(2))
+                        .append(1);
+            }
+            for (int index = 0; index < logs.size(); index++) {
+                TestLog log = logs.get(index);
+                log.state(Math.max(0, log.end() - kept[index]), log.end(), log.end());
+            }
+            store.reclaim();
+
+            for (int index = 0; index < logs.size(); index++) {
+                TestLog log = logs.get(index);
+                assertWhole(log.id(), Math.max(0, log.end() - kept[index]), log.end());
+            }
+        }
+    }
+
+    private TestLog continued(TestLog before) {
+        TestLog log = TestLog.existing(store, before.id());
+        log.at(before.end(), before.chain());
+        return log;
+    }
+
+    private void assertWhole(LogId log, long start, long end) {
+        assertThat(store.read(log, start, end, 16 << 20).nextOffset()).isEqualTo(end);
     }
 
     /** Opens the store anew, and writes live batches before and behind 20 MiB of dead ones. */
