@@ -12,6 +12,7 @@ import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.client.fake.FakeCluster;
+import io.thalweg.proto.v1.MemberCommand.CommandCase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Members of a group against a coordinator that speaks the real protocol. */
 @Timeout(60)
@@ -143,6 +146,31 @@ final class GroupTest {
             cluster.moveCoordinatorSilently(2);
         }
         assertThat(cluster.memberCount()).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"JOIN", "HEARTBEAT"})
+    void shouldLeaveASilentCoordinatorAsSoonAsThereIsAnother(CommandCase unanswered) {
+        cluster.broker(1).ignoreMembers(unanswered);
+        try (Consumer<String, String> consumer = member().build()) {
+            consumer.subscribe(List.of("orders"));
+            pollUntilReceived(consumer, 1, unanswered);
+
+            cluster.moveCoordinatorSilently(2);
+
+            pollUntilReceived(consumer, 2, CommandCase.JOIN);
+            pollUntilOwned(PARTITIONS, List.of(consumer));
+            assertThat(cluster.memberCount()).isOne();
+        }
+    }
+
+    private void pollUntilReceived(Consumer<String, String> consumer, int broker, CommandCase kind) {
+        for (int polls = 0; polls < 400 && !cluster.broker(broker).hasReceived(kind); polls++) {
+            consumer.poll(SHORT);
+        }
+        assertThat(cluster.broker(broker).hasReceived(kind))
+                .as("%s at broker %d", kind, broker)
+                .isTrue();
     }
 
     @Test

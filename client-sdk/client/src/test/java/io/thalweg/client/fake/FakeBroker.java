@@ -6,12 +6,15 @@ import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.StatusProto;
 import io.grpc.stub.StreamObserver;
 import io.thalweg.proto.v1.ErrorReason;
+import io.thalweg.proto.v1.MemberCommand;
 import io.thalweg.proto.v1.ProduceRequest;
 import io.thalweg.proto.v1.ProduceResponse;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -39,6 +42,8 @@ public final class FakeBroker {
     private volatile ErrorReason refusal = ErrorReason.ERROR_REASON_NOT_ENOUGH_REPLICAS;
     private volatile boolean swallowing;
     private volatile boolean ignoring;
+    private volatile MemberCommand.CommandCase ignoredCommand = MemberCommand.CommandCase.COMMAND_NOT_SET;
+    private final Set<MemberCommand.CommandCase> memberCommands = ConcurrentHashMap.newKeySet();
     private volatile boolean watchesLate;
     private final FakeTokens tokens = new FakeTokens();
     private volatile int throttleMillis;
@@ -137,6 +142,21 @@ public final class FakeBroker {
     /** Appends are neither stored nor answered. */
     public void ignoreAppends(boolean on) {
         ignoring = on;
+    }
+
+    /** Commands of that kind get no answer, and their streams stay open. */
+    public void ignoreMembers(MemberCommand.CommandCase kind) {
+        ignoredCommand = kind;
+    }
+
+    public boolean hasReceived(MemberCommand.CommandCase kind) {
+        return memberCommands.contains(kind);
+    }
+
+    /** Returns whether the command is answered. */
+    boolean receive(MemberCommand command) {
+        memberCommands.add(command.getCommandCase());
+        return command.getCommandCase() != ignoredCommand;
     }
 
     /** Breaks all streams; the server goes on. */

@@ -60,6 +60,9 @@ final class FakeGroupService extends GroupServiceGrpc.GroupServiceImplBase {
 
             @Override
             public void onNext(MemberCommand command) {
+                if (!broker.receive(command)) {
+                    return;
+                }
                 try {
                     requireCoordinator();
                     switch (command.getCommandCase()) {

@@ -4,7 +4,9 @@ import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.internal.retry.BrokerError;
 import io.thalweg.client.internal.retry.Verdict;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,10 +16,14 @@ import org.jspecify.annotations.Nullable;
 public final class CoordinatorRoute implements RetriedCall.Route {
     private final ClientCore core;
     private final String group;
+    private final AtomicInteger detours = new AtomicInteger();
     private volatile @Nullable BrokerAddress known;
     private volatile @Nullable BrokerError problem;
     private volatile boolean followed;
     private boolean asking;
+
+    /** The coordinator that failed last. It may be silent, so the next question goes to another broker. */
+    private volatile @Nullable BrokerAddress failed;
 
     public CoordinatorRoute(ClientCore core, String group) {
         this.core = core;
@@ -62,10 +68,32 @@ public final class CoordinatorRoute implements RetriedCall.Route {
 
     private CompletableFuture<BrokerAddress> find() {
         try {
-            return core.network().groups().findCoordinator(core.watch().anyBroker(), group);
+            return core.network().groups().findCoordinator(brokerToAsk(), group);
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
+    }
+
+    private BrokerAddress brokerToAsk() {
+        BrokerAddress broker = core.watch().anyBroker();
+        if (!broker.equals(failed)) {
+            return broker;
+        }
+        List<BrokerAddress> others = core.watch().view().addresses().stream()
+                .filter(other -> !other.equals(broker))
+                .toList();
+        return others.isEmpty() ? broker : others.get(Math.floorMod(detours.getAndIncrement(), others.size()));
+    }
+
+    /** Asks a broker other than this silent coordinator who coordinates now. The route stays as it is. */
+    public CompletableFuture<BrokerAddress> findBeside(BrokerAddress silent) {
+        failed = silent;
+        return find();
+    }
+
+    /** Goes to that broker from now on. */
+    public void moveTo(BrokerAddress coordinator) {
+        known = coordinator;
     }
 
     private synchronized void answered(@Nullable BrokerAddress address) {
@@ -90,6 +118,7 @@ public final class CoordinatorRoute implements RetriedCall.Route {
         BrokerAddress hint = error.hintedAddress();
         boolean elsewhere = hint != null && !hint.equals(known) && !followed;
         followed = elsewhere;
+        failed = known;
         known = hint;
         if (hint == null) {
             ask();

@@ -28,6 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class GroupMembership {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMembership.class);
     private static final int DEFAULT_HEARTBEAT_MILLIS = 1_000;
+    private static final long OVERDUE_MILLIS = 1_000;
     private static final long LEAVE_NANOS = 5_000_000_000L;
 
     private final ClientCore core;
@@ -144,10 +145,44 @@ public final class GroupMembership {
         }
         core.network().connectNow(coordinator);
         lease.joinSent(core.clocks().nowNanos());
-        session = new Session(coordinator);
+        Session opened = new Session(coordinator);
+        session = opened;
         if (leaving) {
-            session.stream.leave();
+            opened.stream.leave();
         }
+        awaitAnswer(opened);
+    }
+
+    /**
+     * The connection to a silent coordinator stays open long after the cluster has replaced it. A slow one may have
+     * stored a join, though, so the member leaves it early only when the cluster names another.
+     */
+    private void awaitAnswer(Session from) {
+        long answers = from.answers;
+        if (from.awaitedAnswer <= answers) {
+            from.awaitedAnswer = answers + 1;
+            core.loop().after(OVERDUE_MILLIS, () -> askIfMoved(from, answers + 1));
+        }
+    }
+
+    private void askIfMoved(Session silent, long awaitedAnswer) {
+        if (!awaits(silent, awaitedAnswer)) {
+            return;
+        }
+        route.findBeside(silent.coordinator)
+                .thenAccept(named -> core.loop().execute(() -> {
+                    if (awaits(silent, awaitedAnswer) && !named.equals(silent.coordinator)) {
+                        silent.stream.close();
+                        session = null;
+                        route.moveTo(named);
+                        connect();
+                    }
+                }));
+        core.loop().after(OVERDUE_MILLIS, () -> askIfMoved(silent, awaitedAnswer));
+    }
+
+    private boolean awaits(Session from, long answer) {
+        return from == session && from.answers < answer;
     }
 
     /** A poll waits as long as it takes, so the reason must be seen somewhere; each reason once. */
@@ -162,6 +197,7 @@ public final class GroupMembership {
         if (from != session) {
             return;
         }
+        from.answers++;
         backoff.reset();
         warned = null;
         MemberIdentity known = identity;
@@ -187,6 +223,7 @@ public final class GroupMembership {
         }
         lease.heartbeatSent(core.clocks().nowNanos());
         to.stream.heartbeat();
+        awaitAnswer(to);
         core.loop().after(to.heartbeatMillis, () -> sendHeartbeat(to));
     }
 
@@ -271,6 +308,10 @@ public final class GroupMembership {
         private final MemberStream stream;
         private int heartbeatMillis = DEFAULT_HEARTBEAT_MILLIS;
         private long lastHeard;
+        /** To the join and to heartbeats. */
+        private long answers;
+
+        private long awaitedAnswer;
         private boolean answersHeartbeats;
 
         Session(BrokerAddress coordinator) {
@@ -306,6 +347,7 @@ public final class GroupMembership {
             core.loop().execute(() -> {
                 from.lastHeard = core.clocks().nowNanos();
                 from.answersHeartbeats = true;
+                from.answers++;
                 if (from == session) {
                     lease.answered();
                 }
