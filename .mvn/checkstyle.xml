@@ -2,7 +2,7 @@
 <!DOCTYPE module PUBLIC
     "-//Checkstyle//DTD Checkstyle Configuration 1.3//EN"
     "https://checkstyle.org/dtds/configuration_1_3.dtd">
-<!-- The limits of size and shape; layout is Spotless' business. There is no way to suppress a finding. -->
+<!-- The limits of files. Layout is Spotless' business, methods are MethodShapeTest's. No finding can be suppressed. -->
 <module name="Checker">
   <property name="charset" value="UTF-8"/>
   <property name="severity" value="error"/>
@@ -23,23 +23,5 @@
   <module name="SuppressionSingleFilter">
     <property name="checks" value="JavadocPackage"/>
     <property name="files" value="[\\/]src[\\/]test[\\/]"/>
-  </module>
-
-  <module name="TreeWalker">
-    <module name="MethodLength">
-      <property name="max" value="60"/>
-    </module>
-    <module name="ParameterNumber">
-      <property name="tokens" value="METHOD_DEF"/>
-      <property name="max" value="7"/>
-    </module>
-    <!-- What is put together once, in one place. -->
-    <module name="ParameterNumber">
-      <property name="tokens" value="CTOR_DEF"/>
-      <property name="max" value="10"/>
-    </module>
-    <module name="NestedIfDepth">
-      <property name="max" value="2"/>
-    </module>
   </module>
 </module>
