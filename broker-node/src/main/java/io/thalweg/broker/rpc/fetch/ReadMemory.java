@@ -22,6 +22,12 @@ public final class ReadMemory implements IntFunction<ByteBuffer>, AutoCloseable 
         return next.bytes().duplicate();
     }
 
+    /** Takes over what another has read into. */
+    public void adopt(ReadMemory other) {
+        close();
+        payload = other.take();
+    }
+
     /** What was read into, for the caller to give back; null if nothing was read from the disk. */
     public @Nullable Payload take() {
         Payload taken = payload;

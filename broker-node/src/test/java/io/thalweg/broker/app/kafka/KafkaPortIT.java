@@ -151,6 +151,27 @@ final class KafkaPortIT {
     }
 
     @Test
+    void shouldGiveAConsumerThatIsBehindEachRecordAlsoAfterASeek() {
+        cluster.createTopic("behind", 1, Map.of());
+        TopicPartition partition = new TopicPartition("behind", 0);
+        List<String> written = new ArrayList<>();
+        for (int offset = 1; offset <= 30; offset++) {
+            String value = offset + "x".repeat(1_000);
+            ownLeader("behind").produce("behind", 0, value);
+            written.add(offset + ":" + value);
+        }
+        try (var consumer = cluster.consumer("max.partition.fetch.bytes", "2000")) {
+            consumer.assign(List.of(partition));
+            consumer.seek(partition, 1);
+            assertThat(poll(consumer, 20)).isEqualTo(written.subList(0, 20));
+
+            consumer.seek(partition, 6);
+
+            assertThat(poll(consumer, 25)).isEqualTo(written.subList(5, 30));
+        }
+    }
+
+    @Test
     void shouldHoldAFetchUntilEnoughBytesHaveCome() {
         cluster.createTopic("awaited", 1, Map.of());
         ownLeader("awaited").produce("awaited", 0, "small");

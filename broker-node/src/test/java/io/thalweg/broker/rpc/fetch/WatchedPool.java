@@ -7,14 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Gives memory outside of the heap and remembers it. */
-final class WatchedPool extends PooledByteBufAllocator {
+public final class WatchedPool extends PooledByteBufAllocator {
     private final List<ByteBuf> buffers = new ArrayList<>();
 
-    WatchedPool() {
+    public WatchedPool() {
         super(true);
     }
 
-    Payload.Source payloads() {
+    public Payload.Source payloads() {
         return Payload.Source.of(this);
     }
 
@@ -26,7 +26,7 @@ final class WatchedPool extends PooledByteBufAllocator {
     }
 
     /** What was given out, and how much of that did not come back. */
-    String account() {
+    public String account() {
         long held = buffers.stream().filter(buffer -> buffer.refCnt() > 0).count();
         return buffers.size() + " given, " + held + " held";
     }

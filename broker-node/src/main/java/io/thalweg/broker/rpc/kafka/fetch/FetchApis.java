@@ -13,12 +13,13 @@ public final class FetchApis {
     private FetchApis() {}
 
     public static void addTo(ApiTable table, KafkaParts parts) {
+        ReadAhead.Shared ahead = ReadAhead.Shared.of(parts);
         table.add(
                 ApiKeys.FETCH,
                 4,
                 17,
                 FetchRequestData.class,
-                (request, call) -> PendingFetch.start(parts, request, call));
+                (request, call) -> PendingFetch.start(parts, ahead, request, call));
         table.add(ApiKeys.LIST_OFFSETS, 1, 7, ListOffsetsRequestData.class, new ListOffsetsApi(parts));
         table.add(
                 ApiKeys.OFFSET_FOR_LEADER_EPOCH, 2, 4, OffsetForLeaderEpochRequestData.class, new EpochEndsApi(parts));

@@ -1,6 +1,7 @@
 package io.thalweg.broker.rpc.kafka.fetch;
 
 import io.thalweg.broker.record.MalformedBatchException;
+import io.thalweg.broker.rpc.fetch.ReadMemory;
 import io.thalweg.broker.rpc.kafka.KafkaParts;
 import io.thalweg.broker.rpc.kafka.RecordBuffers;
 import io.thalweg.broker.runtime.access.CommittedBatches;
@@ -11,6 +12,7 @@ import io.thalweg.proto.v1.ErrorReason;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 import thalweg.shaded.kafka.common.message.FetchRequestData.FetchPartition;
 import thalweg.shaded.kafka.common.message.FetchResponseData.PartitionData;
 import thalweg.shaded.kafka.common.protocol.Errors;
@@ -26,19 +28,25 @@ final class PartitionFetch {
 
     private final KafkaParts parts;
     private final LedPartitions led;
+    private final ReadAhead ahead;
     private final Topic topic;
     private final FetchPartition wanted;
     private final PartitionData answer;
     private long countedTo;
     private long countedBytes;
 
-    PartitionFetch(KafkaParts parts, Topic topic, FetchPartition wanted, PartitionData answer) {
+    /** Where the client stands after the answer. */
+    private long nextOffset;
+
+    PartitionFetch(KafkaParts parts, ReadAhead ahead, Topic topic, FetchPartition wanted, PartitionData answer) {
         this.parts = parts;
         this.led = new LedPartitions(parts);
+        this.ahead = ahead;
         this.topic = topic;
         this.wanted = wanted;
         this.answer = answer;
         this.countedTo = wanted.fetchOffset();
+        this.nextOffset = wanted.fetchOffset();
     }
 
     /** The answer of a partition without records; clients take no null there. */
@@ -94,7 +102,7 @@ final class PartitionFetch {
      * @param isFirst whether the answer has no records yet; then it gets a batch of any size
      * @return the bytes of the records, or {@link #DOES_NOT_FIT}
      */
-    int fill(int room, boolean isFirst, short version, IntFunction<ByteBuffer> memory) {
+    int fill(int room, boolean isFirst, short version, ReadMemory memory) {
         try {
             PartitionPositions positions = positions();
             long offset = wanted.fetchOffset();
@@ -106,11 +114,16 @@ final class PartitionFetch {
             }
             int maxBytes = Math.max(1, Math.min(room, wanted.partitionMaxBytes()));
             KafkaBatches batches = new KafkaBatches(offset, maxBytes, version >= FIRST_VERSION_WITH_ZSTD);
+            CommittedBatches early = ahead.take(id(), offset, positions.leaderEpoch(), memory);
+            if (early != null) {
+                batches.add(early);
+            }
             collect(batches, end, maxBytes, memory);
             int bytes = batches.buffers().sizeInBytes();
             if (!isFirst && bytes > room) {
                 return DOES_NOT_FIT;
             }
+            nextOffset = batches.nextOffset();
             // More may have been committed since the positions were looked at.
             end = Math.max(end, batches.isEmpty() ? end : positions().recordsEnd());
             answer.setHighWatermark(end).setLastStableOffset(end).setRecords(batches.buffers());
@@ -126,6 +139,18 @@ final class PartitionFetch {
             fail(Errors.CORRUPT_MESSAGE);
         }
         return 0;
+    }
+
+    /** Whether the answer moves the client on. */
+    boolean wasServed() {
+        return nextOffset > wanted.fetchOffset();
+    }
+
+    /** What the client will ask for next, if the answer leaves it behind the end; else null. */
+    EarlyRead.@Nullable Range rest() {
+        return hasFailed() || nextOffset >= answer.highWatermark()
+                ? null
+                : new EarlyRead.Range(id(), nextOffset, Math.max(1, wanted.partitionMaxBytes()));
     }
 
     private void collect(KafkaBatches batches, long end, int maxBytes, IntFunction<ByteBuffer> memory)

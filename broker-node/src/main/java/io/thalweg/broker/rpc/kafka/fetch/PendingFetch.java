@@ -52,6 +52,7 @@ final class PendingFetch {
     private final FetchRequestData request;
     private final KafkaCall call;
     private final Throttle throttle;
+    private final ReadAhead ahead;
     private final FetchResponseData response = new FetchResponseData();
     private final CompletableFuture<FetchResponseData> answer = new CompletableFuture<>();
     private final List<PartitionFetch> partitions = new ArrayList<>();
@@ -61,8 +62,9 @@ final class PendingFetch {
     private volatile boolean waitIsOver;
     private boolean hasRefusedTopic;
 
-    private PendingFetch(KafkaParts parts, FetchRequestData request, KafkaCall call) {
+    private PendingFetch(KafkaParts parts, ReadAhead ahead, FetchRequestData request, KafkaCall call) {
         this.parts = parts;
+        this.ahead = ahead;
         this.request = request;
         this.call = call;
         this.throttle = call.caller().throttle(Direction.FETCH);
@@ -70,12 +72,15 @@ final class PendingFetch {
     }
 
     /** There are no fetch sessions. A client that asks for one is told session 0, and sends whole requests. */
-    static CompletableFuture<FetchResponseData> start(KafkaParts parts, FetchRequestData request, KafkaCall call) {
+    static CompletableFuture<FetchResponseData> start(
+            KafkaParts parts, ReadAhead.Shared shared, FetchRequestData request, KafkaCall call) {
         if (request.sessionId() != 0 && request.sessionEpoch() > 0) {
             return CompletableFuture.completedFuture(
                     new FetchResponseData().setErrorCode(Errors.FETCH_SESSION_ID_NOT_FOUND.code()));
         }
-        PendingFetch fetch = new PendingFetch(parts, request, call);
+        ReadAhead ahead = call.connection().state(ReadAhead.class, () -> new ReadAhead(shared));
+        ahead.onAsked();
+        PendingFetch fetch = new PendingFetch(parts, ahead, request, call);
         request.topics().forEach(fetch::add);
         fetch.signal();
         return fetch.answer;
@@ -92,8 +97,8 @@ final class PendingFetch {
                     ? led.topic(call.caller(), Operation.READ, wanted.topicId())
                     : led.topic(call.caller(), Operation.READ, wanted.topic());
             for (int i = 0; i < answers.size(); i++) {
-                partitions.add(
-                        new PartitionFetch(parts, topic, wanted.partitions().get(i), answers.get(i)));
+                partitions.add(new PartitionFetch(
+                        parts, ahead, topic, wanted.partitions().get(i), answers.get(i)));
             }
         } catch (LedPartitions.Refused e) {
             hasRefusedTopic = true;
@@ -134,7 +139,10 @@ final class PendingFetch {
         boolean heldBack = throttled || room <= 0;
         if (waitIsOver || isReady(heldBack)) {
             endsOfWaiting.forEach(Runnable::run);
-            fill(heldBack ? 0 : mostBytes(room));
+            int mostBytes = heldBack ? 0 : mostBytes(room);
+            fill(mostBytes);
+            List<EarlyRead.Range> expected = expectedNext(mostBytes);
+            call.whenOver(() -> ahead.onAnswered(expected));
             answer.complete(response);
             return;
         }
@@ -212,6 +220,22 @@ final class PendingFetch {
             }
             return bytes;
         }
+    }
+
+    /** What the next answer will hold. Clients take turns: they ask first for the partitions that got nothing. */
+    private List<EarlyRead.Range> expectedNext(int mostBytes) {
+        List<EarlyRead.Range> expected = new ArrayList<>();
+        long bytes = 0;
+        for (boolean served : new boolean[] {false, true}) {
+            for (PartitionFetch partition : partitions) {
+                EarlyRead.Range rest = partition.wasServed() == served ? partition.rest() : null;
+                if (rest != null && bytes + rest.maxBytes() <= mostBytes) {
+                    bytes += rest.maxBytes();
+                    expected.add(rest);
+                }
+            }
+        }
+        return expected;
     }
 
     /** Spares a client that asked the wrong broker its question for metadata. */
