@@ -71,9 +71,11 @@
     <thalweg.nullaway>-Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.thalweg -XepOpt:NullAway:UnannotatedSubPackages=io.thalweg.proto -XepOpt:NullAway:HandleTestAssertionLibraries=true</thalweg.nullaway>
 
     <!-- Options of the virtual machine that runs the tests. Most end before the optimizing compiler would pay. -->
-    <thalweg.test.jvm>-Xmx1g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target ${thalweg.test.jvm.access}</thalweg.test.jvm>
+    <thalweg.test.jvm>-Xmx1g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target ${thalweg.test.jvm.access} ${thalweg.test.jvm.pages}</thalweg.test.jvm>
     <!-- Access to native code (RocksDB, Netty, codecs); JDK 24 and later ask for the option, 17 does not know it. -->
     <thalweg.test.jvm.access/>
+    <!-- Huge pages, which only Linux has. They save a young virtual machine most of its page faults. -->
+    <thalweg.test.jvm.pages/>
     <!-- Virtual machines that share the unit tests of a module. Each must warm up, so more pay only where tests wait. -->
     <thalweg.test.forks>1</thalweg.test.forks>
     <!-- *IT classes that run at a time. -->
@@ -714,7 +716,7 @@
             <forkCount>${thalweg.test.clusters}</forkCount>
             <reuseForks>true</reuseForks>
             <enableAssertions>true</enableAssertions>
-            <argLine>${thalweg.test.jvm}</argLine>
+            <argLine>${thalweg.test.jvm} -XX:+UseParallelGC</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
           <executions>
@@ -936,6 +938,17 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
+    </profile>
+    <profile>
+      <id>linux</id>
+      <activation>
+        <os>
+          <name>Linux</name>
+        </os>
+      </activation>
+      <properties>
+        <thalweg.test.jvm.pages>-XX:+UseTransparentHugePages -Xlog:pagesize=off</thalweg.test.jvm.pages>
+      </properties>
     </profile>
     <!-- Chosen by the JDK that runs Maven. The same gate, but for what only the newer compiler asks. -->
     <profile>
