@@ -66,14 +66,16 @@ final class EarlyRead {
     /**
      * Closes this read, and hands its batches over if they are what a read would give now.
      *
+     * @param maxBytes what the answer has room for
      * @param owner gets the memory of the batches
      * @return null if the caller must read
      */
-    synchronized @Nullable CommittedBatches take(long offset, long leaderEpoch, ReadMemory owner) {
+    synchronized @Nullable CommittedBatches take(long offset, long leaderEpoch, int maxBytes, ReadMemory owner) {
         CommittedBatches read = batches;
         // A read that has reached the end of the log lacks what was committed since.
         boolean fits = read != null
                 && offset == range.offset()
+                && read.bytes() <= maxBytes
                 && read.leaderEpoch() == leaderEpoch
                 && read.nextOffset() < read.highWatermark();
         if (fits) {

@@ -114,7 +114,7 @@ final class PartitionFetch {
             }
             int maxBytes = Math.max(1, Math.min(room, wanted.partitionMaxBytes()));
             KafkaBatches batches = new KafkaBatches(offset, maxBytes, version >= FIRST_VERSION_WITH_ZSTD);
-            CommittedBatches early = ahead.take(id(), offset, positions.leaderEpoch(), memory);
+            CommittedBatches early = ahead.take(id(), offset, positions.leaderEpoch(), maxBytes, memory);
             if (early != null) {
                 batches.add(early);
             }
@@ -146,9 +146,10 @@ final class PartitionFetch {
         return nextOffset > wanted.fetchOffset();
     }
 
-    /** What the client will ask for next, if the answer leaves it behind the end; else null. */
+    /** What the client will ask for next; null at the end, or if the batches are larger than it asks for. */
     EarlyRead.@Nullable Range rest() {
-        return hasFailed() || nextOffset >= answer.highWatermark()
+        boolean oversized = answer.records().sizeInBytes() > wanted.partitionMaxBytes();
+        return hasFailed() || oversized || nextOffset >= answer.highWatermark()
                 ? null
                 : new EarlyRead.Range(id(), nextOffset, Math.max(1, wanted.partitionMaxBytes()));
     }

@@ -108,13 +108,13 @@ final class ReadAhead {
     }
 
     /**
-     * The batches from that offset on, if they were read ahead in that epoch. Waits for a read that is under way.
+     * The batches from that offset on, if they were read ahead in that epoch and fit. Waits for a running read.
      *
      * @param owner gets their memory
      */
     @Nullable
-    CommittedBatches take(PartitionId partition, long offset, long leaderEpoch, ReadMemory owner) {
+    CommittedBatches take(PartitionId partition, long offset, long leaderEpoch, int maxBytes, ReadMemory owner) {
         EarlyRead read = reads.get(partition);
-        return read == null ? null : read.take(offset, leaderEpoch, owner);
+        return read == null ? null : read.take(offset, leaderEpoch, maxBytes, owner);
     }
 }

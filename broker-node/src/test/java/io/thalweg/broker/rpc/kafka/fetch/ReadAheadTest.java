@@ -72,6 +72,15 @@ final class ReadAheadTest {
     }
 
     @Test
+    void shouldDropAReadThatTheAnswerHasNoRoomFor() {
+        readAhead(range(0, 20));
+
+        assertThat(ahead.take(partition(0), 20, EPOCH, RANGE_BYTES - 1, owner)).isNull();
+
+        assertAllIsFree(1);
+    }
+
+    @Test
     void shouldDropAReadThatHasReachedTheEnd() {
         readAhead(range(0, END - 10));
 
@@ -161,7 +170,7 @@ final class ReadAheadTest {
     }
 
     private @Nullable CommittedBatches take(int partition, long offset, long epoch) {
-        return ahead.take(partition(partition), offset, epoch, owner);
+        return ahead.take(partition(partition), offset, epoch, RANGE_BYTES, owner);
     }
 
     private void assertAllIsFree(int reads) {
