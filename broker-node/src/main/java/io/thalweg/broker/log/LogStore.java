@@ -138,6 +138,7 @@ public interface LogStore extends AutoCloseable {
      * seconds; readers and writers go on. Call it every half minute or so, one thread at a time.
      *
      * @return bytes of files that were removed
+     * @throws LogDamage if a batch that keeps dead space from going is damaged; that space stays until its log is reset
      */
     long reclaim();
 

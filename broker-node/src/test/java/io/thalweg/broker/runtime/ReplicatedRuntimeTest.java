@@ -211,6 +211,26 @@ final class ReplicatedRuntimeTest {
     }
 
     @Test
+    void shouldCopyALogAnewInWhichReclaimingMetDamage() {
+        // given
+        for (int i = 0; i < 5; i++) {
+            join(append(broker(1).access(), PARTITION, Acks.ALL, "x"));
+        }
+        awaitSameLogs();
+        LogId log = new LogId(partition().uid().value());
+        MemoryLogStore follower = (MemoryLogStore) store(2);
+        follower.corrupt(log, 3);
+
+        // when
+        follower.moveWhenReclaiming(log);
+
+        // then
+        await().ignoreExceptions().untilAsserted(() -> follower.verify(log));
+        awaitInSync(3);
+        awaitSameLogs();
+    }
+
+    @Test
     void shouldKnowTheProducersWhoseBatchesWereDeletedBeforeItFollowed() {
         // given
         PartitionId shrinking = createShrinkingTopic();

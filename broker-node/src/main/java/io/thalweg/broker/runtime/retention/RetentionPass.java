@@ -11,6 +11,7 @@ import io.thalweg.broker.runtime.hosting.HostedPartitions;
 import io.thalweg.broker.runtime.link.RuntimeListener;
 import io.thalweg.broker.runtime.partition.HostedPartition;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.TopicConfig;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,9 +72,20 @@ public final class RetentionPass {
             }
         }
         tell(anyHeldBack);
-        long bytes = store.reclaim();
-        if (bytes > 0) {
-            listener.reclaimed(bytes);
+        reclaim();
+    }
+
+    private void reclaim() {
+        try {
+            long bytes = store.reclaim();
+            if (bytes > 0) {
+                listener.reclaimed(bytes);
+            }
+        } catch (LogDamage damage) {
+            HostedPartition partition = hosted.get(new PartitionUid(damage.log().partitionUid()));
+            if (partition != null) {
+                partition.loop().post(turn -> partition.onDamage(turn, damage));
+            }
         }
     }
 

@@ -73,7 +73,8 @@ final class SerialWriter implements AutoCloseable {
     /**
      * Stores a live batch again at the newest position, so that the file where it was can go.
      *
-     * @return bytes moved; 0 if the batch is no longer there, or is damaged and stays where it is
+     * @return bytes moved; 0 if the batch is no longer there
+     * @throws LogDamage if the batch is damaged; it stays where it is
      */
     long move(LogId log, IndexEntry entry) {
         synchronized (lock) {
@@ -81,12 +82,7 @@ final class SerialWriter implements AutoCloseable {
             if (head == null || entry.nextOffset() <= head.state().logStart() || !isCurrent(log, entry)) {
                 return 0;
             }
-            RecordBatch batch;
-            try {
-                batch = data.read(log, head.seed(), entry, ByteBuffer.allocate(entry.length()));
-            } catch (LogDamage damage) {
-                return 0;
-            }
+            RecordBatch batch = data.read(log, head.seed(), entry, ByteBuffer.allocate(entry.length()));
             database.write(writer.moved(log, entry, batch, nextPosition, sequence));
             nextPosition++;
             return entry.length();

@@ -38,6 +38,7 @@ public final class MemoryLogStore implements LogStore {
     private long notedMillis;
     private DoubtedClock doubted = DoubtedClock.NONE;
     private int reclaims;
+    private @Nullable LogId moved;
     private @Nullable StorageFault fault;
     private long freeBytes = Long.MAX_VALUE;
     private boolean failNextSync;
@@ -93,6 +94,11 @@ public final class MemoryLogStore implements LogStore {
                 found.batches.put(baseOffset, RecordBatch.wrap(bytes));
             }
         }
+    }
+
+    /** From now on reclaiming reads that log, as if it had to move its batches. */
+    public synchronized void moveWhenReclaiming(LogId log) {
+        moved = log;
     }
 
     /** Checks every batch of a log that is kept; throws {@link LogDamage} at the first damaged one. */
@@ -352,6 +358,9 @@ public final class MemoryLogStore implements LogStore {
     public synchronized long reclaim() {
         reclaims++;
         sync();
+        if (moved != null) {
+            verify(moved);
+        }
         return 0;
     }
 

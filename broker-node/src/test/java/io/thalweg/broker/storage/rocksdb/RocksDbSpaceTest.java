@@ -1,15 +1,20 @@
 package io.thalweg.broker.storage.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.log.StorageFault;
 import io.thalweg.broker.log.testing.TestLog;
 import io.thalweg.broker.record.LogId;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.LiveFileMetaData;
 
 /** Dead space comes back, live batches stay, and readers do not notice. */
 class RocksDbSpaceTest {
@@ -106,6 +112,30 @@ class RocksDbSpaceTest {
         pinDeadFiles(4 * MEBIBYTE, 64, 0);
 
         assertThat(movedByOneCall()).isEqualTo(BATCHES_OF_STEP);
+    }
+
+    @Test
+    void shouldReportADamagedBatchThatItMustMoveAndMoveNothingBehindIt() throws IOException {
+        pinDeadFiles(Long.MAX_VALUE, 64, 0);
+        flipABitOfTheFirstBatch();
+        long before = database.counters().nextPosition();
+
+        assertThatThrownBy(store::reclaim)
+                .isInstanceOfSatisfying(
+                        LogDamage.class, damage -> assertThat(damage.log()).isEqualTo(QUIET));
+
+        assertThat(database.counters().nextPosition()).isEqualTo(before);
+    }
+
+    private void flipABitOfTheFirstBatch() throws IOException {
+        LiveFileMetaData table = database.rocks().getLiveFilesMetaData().stream()
+                .filter(file -> Arrays.equals(file.smallestKey(), DataReader.key(0)))
+                .findFirst()
+                .orElseThrow();
+        Path file = Path.of(table.path() + table.fileName());
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[32 << 10] ^= 1;
+        Files.write(file, bytes);
     }
 
     @ParameterizedTest
