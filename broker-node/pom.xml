@@ -16,6 +16,7 @@
 
   <properties>
     <thalweg.test.forks>3</thalweg.test.forks>
+    <thalweg.test.clusters>3</thalweg.test.clusters>
   </properties>
 
   <dependencies>
