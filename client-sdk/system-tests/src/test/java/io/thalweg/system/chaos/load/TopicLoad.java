@@ -19,6 +19,9 @@ import java.util.stream.Collectors;
 public final class TopicLoad {
     private static final long PAUSE_MILLIS = 400;
 
+    /** By default a topic gets fewer while a broker is away. Draining all of its brokers then waits in vain. */
+    private static final int REPLICAS = 3;
+
     private final ThalwegClient client;
     private final Recorder recorder;
     private final List<TopicChange> changes = new ArrayList<>();
@@ -38,7 +41,8 @@ public final class TopicLoad {
 
     private void step() {
         String topic = "topic-" + ++created;
-        Outcome outcome = change(topic, true, client.admin().createTopic(NewTopic.named(topic)));
+        Outcome outcome = change(
+                topic, true, client.admin().createTopic(NewTopic.named(topic).replicas(REPLICAS)));
         look();
         if (outcome == Outcome.DONE && created % 2 == 0) {
             change(topic, false, client.admin().deleteTopic(topic));
