@@ -68,6 +68,13 @@
       -Xep:ShouldHaveEvenArgs:OFF -Xep:TreeToString:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthIncompatibleType:OFF
       -Xep:TypeEquals:OFF -Xep:UnnecessaryQualifier:OFF
     </thalweg.errorprone.unused>
+    <!-- Tests get every check that is an error by default, and of the warnings those that hide a wrong or a dead test. -->
+    <thalweg.errorprone.tests>
+      -XepDisableAllWarnings -Xep:AssertionFailureIgnored -Xep:CatchAndPrintStackTrace -Xep:DefaultCharset -Xep:EmptyCatch
+      -Xep:EqualsIncompatibleType -Xep:IntLongMath -Xep:MissingFail -Xep:MissingOverride -Xep:ModifiedButNotUsed
+      -Xep:ReferenceEquality -Xep:StreamResourceLeak -Xep:UnusedMethod -Xep:UnusedNestedClass -Xep:UnusedVariable
+      -Xep:WaitNotInLoop
+    </thalweg.errorprone.tests>
     <thalweg.nullaway>-Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.thalweg -XepOpt:NullAway:UnannotatedSubPackages=io.thalweg.proto -XepOpt:NullAway:HandleTestAssertionLibraries=true</thalweg.nullaway>
 
     <!-- Options of the virtual machine that runs the tests. Most end before the optimizing compiler would pay. -->
@@ -692,6 +699,20 @@
               </path>
             </annotationProcessorPaths>
           </configuration>
+          <executions>
+            <execution>
+              <id>default-testCompile</id>
+              <configuration>
+                <compilerArgs>
+                  <arg>${thalweg.lint}</arg>
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>-XDstringConcat=inline</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-Xplugin:ErrorProne ${thalweg.errorprone.checks} ${thalweg.errorprone.tests}</arg>
+                </compilerArgs>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
 
         <!-- Unit tests keep little alive, so the simplest collector is the cheapest. -->
