@@ -34,6 +34,16 @@ public final class FreePorts {
         return List.copyOf(ports);
     }
 
+    /** Whether a server could listen there now. */
+    public static boolean isFree(int port) throws IOException {
+        try {
+            new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+            return true;
+        } catch (BindException taken) {
+            return false;
+        }
+    }
+
     private static synchronized int take() throws IOException {
         BindException last = new BindException();
         for (int tries = 0; tries < 1_000; tries++) {

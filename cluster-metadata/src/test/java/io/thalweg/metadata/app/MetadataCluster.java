@@ -202,14 +202,17 @@ final class MetadataCluster implements AutoCloseable {
         Running one = running.remove(id);
         if (one != null) {
             one.node().kill();
-            awaitClosed(one.peers().shutdownNow());
+            awaitClosed(one.peers());
         }
     }
 
-    /** The port is free for the next life of the voter. */
+    /** Frees the port for the next life of the voter. NIO closes a socket only at its selector's next pass. */
     private static void awaitClosed(Server peers) {
+        int port = peers.getPort();
+        peers.shutdownNow();
         try {
             assertThat(peers.awaitTermination(20, TimeUnit.SECONDS)).isTrue();
+            await().atMost(LIMIT).pollInterval(1, TimeUnit.MILLISECONDS).until(() -> FreePorts.isFree(port));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
