@@ -33,6 +33,11 @@ final class ArchitectureTest implements ArchitectureRules {
                 .shell("rpc", ABOVE, MODEL, COMMAND, IMAGE, APPLY, PLANNING, CODEC, PROTO, STREAM)
                 .shell("membership", "runtime", MODEL, COMMAND, IMAGE, APPLY, CODEC, PROTO)
                 .shell("metrics", "log", "security", "runtime", MODEL, IMAGE)
+                .shell("config", "security", MODEL)
+                .shell("net", "config", "rpc", "membership", "metrics", MODEL, PROTO, STREAM)
+                .shell("kafka", ABOVE, "rpc", "net", MODEL, IMAGE, PLANNING, CODEC, PROTO, STREAM)
+                .shell("check", "config", "net", "storage", MODEL)
+                .shell("quarantine", "record", "log", "storage")
                 .row("app", ALL, MODEL, COMMAND, IMAGE, APPLY, PLANNING, CODEC, METADATA_NODE, PROTO, STREAM);
     }
 }

@@ -1,6 +1,6 @@
 package io.thalweg.broker.app;
 
-import io.thalweg.broker.app.settings.ServerSettings;
+import io.thalweg.broker.config.ServerSettings;
 import io.thalweg.metadata.image.ClusterImage;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -2,6 +2,8 @@ package io.thalweg.broker.app;
 
 import io.grpc.BindableService;
 import io.thalweg.broker.app.security.NodeAuthorization;
+import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.kafka.NativeCalls;
 import io.thalweg.broker.membership.ProcessClock;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.LeaderHints;
@@ -17,8 +19,6 @@ import io.thalweg.broker.rpc.cluster.ClusterEndpoint;
 import io.thalweg.broker.rpc.fetch.FetchEndpoint;
 import io.thalweg.broker.rpc.fetch.FetchParts;
 import io.thalweg.broker.rpc.group.CoordinatorTopic;
-import io.thalweg.broker.rpc.kafka.KafkaParts;
-import io.thalweg.broker.rpc.kafka.NativeCalls;
 import io.thalweg.broker.rpc.produce.AppendBudget;
 import io.thalweg.broker.rpc.produce.ProduceEndpoint;
 import io.thalweg.broker.rpc.produce.ProduceParts;

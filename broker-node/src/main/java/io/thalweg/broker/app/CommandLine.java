@@ -1,7 +1,7 @@
 package io.thalweg.broker.app;
 
-import io.thalweg.broker.app.settings.ServerSettings;
-import io.thalweg.broker.app.settings.SettingsException;
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.config.SettingsException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,20 +1,20 @@
 package io.thalweg.broker.app;
 
 import io.thalweg.broker.app.security.NodeSecurity;
-import io.thalweg.broker.app.settings.KafkaSettings;
+import io.thalweg.broker.config.KafkaSettings;
+import io.thalweg.broker.kafka.AnonymousAnswers;
+import io.thalweg.broker.kafka.ApiTable;
+import io.thalweg.broker.kafka.KafkaAdmission;
+import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.kafka.KafkaService;
+import io.thalweg.broker.kafka.admin.AdminApis;
+import io.thalweg.broker.kafka.classic.ClassicApis;
+import io.thalweg.broker.kafka.cluster.ClusterApis;
+import io.thalweg.broker.kafka.fetch.FetchApis;
+import io.thalweg.broker.kafka.group.GroupApis;
+import io.thalweg.broker.kafka.produce.ProduceApis;
+import io.thalweg.broker.kafka.security.SecurityApis;
 import io.thalweg.broker.rpc.authorization.AccessGate;
-import io.thalweg.broker.rpc.kafka.AnonymousAnswers;
-import io.thalweg.broker.rpc.kafka.ApiTable;
-import io.thalweg.broker.rpc.kafka.KafkaAdmission;
-import io.thalweg.broker.rpc.kafka.KafkaParts;
-import io.thalweg.broker.rpc.kafka.KafkaService;
-import io.thalweg.broker.rpc.kafka.admin.AdminApis;
-import io.thalweg.broker.rpc.kafka.classic.ClassicApis;
-import io.thalweg.broker.rpc.kafka.cluster.ClusterApis;
-import io.thalweg.broker.rpc.kafka.fetch.FetchApis;
-import io.thalweg.broker.rpc.kafka.group.GroupApis;
-import io.thalweg.broker.rpc.kafka.produce.ProduceApis;
-import io.thalweg.broker.rpc.kafka.security.SecurityApis;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 

@@ -1,9 +1,7 @@
 package io.thalweg.broker.app;
 
-import io.thalweg.broker.app.net.PeerDialler;
-import io.thalweg.broker.app.net.VoterChannels;
-import io.thalweg.broker.app.settings.ServerSettings;
-import io.thalweg.broker.app.settings.VoterSettings;
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.config.VoterSettings;
 import io.thalweg.broker.membership.EvidenceSource;
 import io.thalweg.broker.membership.HeartbeatSource;
 import io.thalweg.broker.membership.MembershipListener;
@@ -13,6 +11,8 @@ import io.thalweg.broker.membership.OwnAddressCheck;
 import io.thalweg.broker.membership.ProcessClock;
 import io.thalweg.broker.membership.Proposer;
 import io.thalweg.broker.membership.VoterCalls;
+import io.thalweg.broker.net.PeerDialler;
+import io.thalweg.broker.net.VoterChannels;
 import io.thalweg.broker.rpc.peer.PeerSettings;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerRegistration;

@@ -1,6 +1,6 @@
 package io.thalweg.broker.app;
 
-import io.thalweg.broker.app.net.http.Readiness;
+import io.thalweg.broker.net.http.Readiness;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;

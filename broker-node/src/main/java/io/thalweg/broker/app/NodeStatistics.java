@@ -1,11 +1,9 @@
 package io.thalweg.broker.app;
 
 import io.grpc.BindableService;
-import io.thalweg.broker.app.net.PeerDialler;
-import io.thalweg.broker.app.net.VoterChannels;
-import io.thalweg.broker.app.settings.MonitoringSettings;
-import io.thalweg.broker.app.settings.ServerSettings;
-import io.thalweg.broker.app.settings.ShownSetting;
+import io.thalweg.broker.config.MonitoringSettings;
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.config.ShownSetting;
 import io.thalweg.broker.membership.ProcessClock;
 import io.thalweg.broker.metrics.ClusterMeters;
 import io.thalweg.broker.metrics.MetricsRegistry;
@@ -15,6 +13,8 @@ import io.thalweg.broker.metrics.named.LagMeters;
 import io.thalweg.broker.metrics.named.LagSample;
 import io.thalweg.broker.metrics.named.SeriesLimit;
 import io.thalweg.broker.metrics.named.TopicTraffic;
+import io.thalweg.broker.net.PeerDialler;
+import io.thalweg.broker.net.VoterChannels;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.RequestListener;
 import io.thalweg.broker.rpc.statistics.BrokerReports;

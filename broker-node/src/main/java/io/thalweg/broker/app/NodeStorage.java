@@ -1,7 +1,7 @@
 package io.thalweg.broker.app;
 
-import io.thalweg.broker.app.settings.HostPort;
-import io.thalweg.broker.app.settings.NodeSettings;
+import io.thalweg.broker.config.HostPort;
+import io.thalweg.broker.config.NodeSettings;
 import io.thalweg.broker.log.RestartDecision;
 import io.thalweg.broker.log.ShutdownKind;
 import io.thalweg.broker.log.StorageFault;

@@ -1,16 +1,16 @@
 package io.thalweg.broker.app;
 
-import io.thalweg.broker.app.net.tls.PeerTls;
-import io.thalweg.broker.app.net.tls.ServerTls;
-import io.thalweg.broker.app.net.tls.TlsAcceptor;
-import io.thalweg.broker.app.settings.ServerSettings;
-import io.thalweg.broker.app.settings.TlsSettings;
-import io.thalweg.broker.app.tls.BrokerTls;
-import io.thalweg.broker.app.tls.Expiry;
-import io.thalweg.broker.app.tls.HandshakeRehearsal;
-import io.thalweg.broker.app.tls.PortTls;
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.config.TlsSettings;
 import io.thalweg.broker.metrics.MetricsRegistry;
 import io.thalweg.broker.metrics.TlsMeters;
+import io.thalweg.broker.net.certificate.BrokerTls;
+import io.thalweg.broker.net.certificate.Expiry;
+import io.thalweg.broker.net.certificate.HandshakeRehearsal;
+import io.thalweg.broker.net.certificate.PortTls;
+import io.thalweg.broker.net.tls.PeerTls;
+import io.thalweg.broker.net.tls.ServerTls;
+import io.thalweg.broker.net.tls.TlsAcceptor;
 import io.thalweg.metadata.app.VoterNetwork;
 import io.thalweg.stream.tls.TlsFileException;
 import java.net.SocketAddress;

@@ -1,13 +1,13 @@
 package io.thalweg.broker.app;
 
-import io.thalweg.broker.app.check.AddressCheck;
-import io.thalweg.broker.app.check.Finding;
-import io.thalweg.broker.app.check.FolderCheck;
-import io.thalweg.broker.app.check.HostCheck;
 import io.thalweg.broker.app.security.CredentialFiles;
-import io.thalweg.broker.app.settings.NodeSettings;
-import io.thalweg.broker.app.settings.ServerSettings;
-import io.thalweg.broker.app.settings.SettingsException;
+import io.thalweg.broker.check.AddressCheck;
+import io.thalweg.broker.check.Finding;
+import io.thalweg.broker.check.FolderCheck;
+import io.thalweg.broker.check.HostCheck;
+import io.thalweg.broker.config.NodeSettings;
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.config.SettingsException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.thalweg.broker.app;
 
-import io.thalweg.broker.app.net.NameLookups;
-import io.thalweg.broker.app.settings.ServerSettings;
-import io.thalweg.broker.app.settings.SettingsException;
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.config.SettingsException;
+import io.thalweg.broker.net.NameLookups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;

@@ -1,6 +1,6 @@
 package io.thalweg.broker.app;
 
-import io.thalweg.broker.app.settings.ServerSettings;
+import io.thalweg.broker.config.ServerSettings;
 import java.util.concurrent.ExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

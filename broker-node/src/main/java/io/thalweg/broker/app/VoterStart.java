@@ -1,9 +1,9 @@
 package io.thalweg.broker.app;
 
-import io.thalweg.broker.app.settings.HostPort;
-import io.thalweg.broker.app.settings.QuorumSettings;
-import io.thalweg.broker.app.settings.ServerSettings;
-import io.thalweg.broker.app.settings.VoterSettings;
+import io.thalweg.broker.config.HostPort;
+import io.thalweg.broker.config.QuorumSettings;
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.config.VoterSettings;
 import io.thalweg.broker.metrics.MetricsRegistry;
 import io.thalweg.broker.metrics.RoomMeters;
 import io.thalweg.metadata.app.MetadataNode;

@@ -3,8 +3,8 @@ package io.thalweg.broker.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.thalweg.broker.app.settings.ServerSettings;
-import io.thalweg.broker.app.settings.SettingsException;
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.config.SettingsException;
 import io.thalweg.metadata.model.BrokerId;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import io.thalweg.broker.app.tls.CertificateRequest;
-import io.thalweg.broker.app.tls.LocalAuthority;
+import io.thalweg.broker.net.certificate.CertificateRequest;
+import io.thalweg.broker.net.certificate.LocalAuthority;
 import io.thalweg.broker.security.authentication.jwt.TestIssuer;
 import io.thalweg.proto.v1.BrokerStatistics;
 import io.thalweg.proto.v1.DescribeLagRequest;

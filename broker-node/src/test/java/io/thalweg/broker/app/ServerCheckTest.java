@@ -2,9 +2,9 @@ package io.thalweg.broker.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.thalweg.broker.app.check.AddressCheck;
-import io.thalweg.broker.app.settings.ServerSettings;
-import io.thalweg.broker.app.settings.SettingsException;
+import io.thalweg.broker.check.AddressCheck;
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.config.SettingsException;
 import io.thalweg.broker.storage.folder.DataFolder;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

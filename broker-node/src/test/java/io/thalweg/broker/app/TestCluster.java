@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
-import io.thalweg.broker.app.net.FreePorts;
-import io.thalweg.broker.app.settings.ServerSettings;
-import io.thalweg.broker.app.settings.SettingsException;
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.config.SettingsException;
+import io.thalweg.broker.net.FreePorts;
 import io.thalweg.proto.v1.ListOffsetsRequest;
 import io.thalweg.proto.v1.PartitionInfo;
 import io.thalweg.proto.v1.TopicInfo;

@@ -1,20 +1,20 @@
 package io.thalweg.broker.app;
 
 import static io.thalweg.broker.app.TestCluster.soon;
-import static io.thalweg.broker.app.tls.TestCertificates.BROKER;
-import static io.thalweg.broker.app.tls.TestCertificates.HOST;
-import static io.thalweg.broker.app.tls.TestCertificates.OTHERS;
-import static io.thalweg.broker.app.tls.TestCertificates.OURS;
+import static io.thalweg.broker.net.certificate.TestCertificates.BROKER;
+import static io.thalweg.broker.net.certificate.TestCertificates.HOST;
+import static io.thalweg.broker.net.certificate.TestCertificates.OTHERS;
+import static io.thalweg.broker.net.certificate.TestCertificates.OURS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
-import io.thalweg.broker.app.settings.ServerSettings;
-import io.thalweg.broker.app.tls.CertificateRequest;
-import io.thalweg.broker.app.tls.IssuedCertificate;
-import io.thalweg.broker.app.tls.TestCertificates;
-import io.thalweg.broker.app.tls.TlsProbe;
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.net.certificate.CertificateRequest;
+import io.thalweg.broker.net.certificate.IssuedCertificate;
+import io.thalweg.broker.net.certificate.TestCertificates;
+import io.thalweg.broker.net.certificate.TlsProbe;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;

@@ -2,9 +2,9 @@ package io.thalweg.cli;
 
 import io.thalweg.broker.app.BrokerNode;
 import io.thalweg.broker.app.StartRefusal;
-import io.thalweg.broker.app.net.FreePorts;
-import io.thalweg.broker.app.settings.ServerSettings;
-import io.thalweg.broker.app.settings.SettingsException;
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.config.SettingsException;
+import io.thalweg.broker.net.FreePorts;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.producer.Producer;

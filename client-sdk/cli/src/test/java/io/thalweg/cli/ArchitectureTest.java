@@ -14,7 +14,11 @@ final class ArchitectureTest implements ArchitectureRules {
                         REST,
                         "io.thalweg.client",
                         "io.thalweg.client.api..",
-                        "io.thalweg.broker.app..",
+                        "io.thalweg.broker.app",
+                        "io.thalweg.broker.config",
+                        "io.thalweg.broker.net",
+                        "io.thalweg.broker.net.certificate",
+                        "io.thalweg.broker.quarantine",
                         "io.thalweg.stream.tls",
                         "io.thalweg.proto..")
                 // It speaks the wire protocol for browsers, and unpacks batches within a broker's bounds.
@@ -25,7 +29,8 @@ final class ArchitectureTest implements ArchitectureRules {
                         "io.thalweg.client.api..",
                         "io.thalweg.client.internal.batching",
                         "io.thalweg.client.internal.rpc",
-                        "io.thalweg.broker.app..",
+                        "io.thalweg.broker.config",
+                        "io.thalweg.broker.net.http",
                         "io.thalweg.proto..");
     }
 }

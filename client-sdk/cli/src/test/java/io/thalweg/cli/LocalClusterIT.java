@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.thalweg.broker.app.BrokerNode;
 import io.thalweg.broker.app.StartRefusal;
-import io.thalweg.broker.app.net.FreePorts;
-import io.thalweg.broker.app.settings.ServerSettings;
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.net.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

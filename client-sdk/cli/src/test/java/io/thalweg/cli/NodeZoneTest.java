@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.thalweg.broker.app.tls.CertificateRequest;
-import io.thalweg.broker.app.tls.IssuedCertificate;
-import io.thalweg.broker.app.tls.LocalAuthority;
+import io.thalweg.broker.net.certificate.CertificateRequest;
+import io.thalweg.broker.net.certificate.IssuedCertificate;
+import io.thalweg.broker.net.certificate.LocalAuthority;
 import io.thalweg.stream.tls.TlsMaterial;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -3,7 +3,7 @@ package io.thalweg.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.thalweg.broker.app.tls.CertificateRequest;
+import io.thalweg.broker.net.certificate.CertificateRequest;
 import io.thalweg.client.api.access.AccessAdmin;
 import io.thalweg.client.api.access.NewToken;
 import io.thalweg.client.api.access.NewUser;

@@ -2,8 +2,8 @@ package io.thalweg.testkit;
 
 import io.thalweg.broker.app.BrokerNode;
 import io.thalweg.broker.app.StartRefusal;
-import io.thalweg.broker.app.settings.ServerSettings;
-import io.thalweg.broker.app.settings.SettingsException;
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.config.SettingsException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;

@@ -1,6 +1,6 @@
 package io.thalweg.testkit;
 
-import io.thalweg.broker.app.net.FreePorts;
+import io.thalweg.broker.net.FreePorts;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.thalweg.testkit;
 
-import io.thalweg.broker.app.tls.CertificateRequest;
-import io.thalweg.broker.app.tls.LocalAuthority;
+import io.thalweg.broker.net.certificate.CertificateRequest;
+import io.thalweg.broker.net.certificate.LocalAuthority;
 import io.thalweg.client.api.security.Credentials;
 import io.thalweg.client.api.security.Profile;
 import java.io.IOException;

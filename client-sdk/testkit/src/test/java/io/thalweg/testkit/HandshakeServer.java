@@ -1,6 +1,6 @@
 package io.thalweg.testkit;
 
-import io.thalweg.broker.app.tls.IssuedCertificate;
+import io.thalweg.broker.net.certificate.IssuedCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.thalweg.broker.app.quarantine.Quarantine;
-import io.thalweg.broker.app.quarantine.QuarantineFile;
+import io.thalweg.broker.quarantine.Quarantine;
+import io.thalweg.broker.quarantine.QuarantineFile;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.Position;
 import io.thalweg.client.api.ThalwegException;

@@ -1,6 +1,6 @@
 package io.thalweg.broker.app.security;
 
-import io.thalweg.broker.app.settings.SettingsException;
+import io.thalweg.broker.config.SettingsException;
 import io.thalweg.broker.security.authentication.AdminSecret;
 import java.io.FileNotFoundException;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.thalweg.broker.app.security;
 
-import io.thalweg.broker.app.settings.SecuritySettings;
-import io.thalweg.broker.app.settings.SettingsException;
+import io.thalweg.broker.config.SecuritySettings;
+import io.thalweg.broker.config.SettingsException;
 import io.thalweg.broker.metrics.AuthenticationMeters;
 import io.thalweg.broker.security.authentication.AdminSecret;
 import io.thalweg.broker.security.authentication.BearerTokens;

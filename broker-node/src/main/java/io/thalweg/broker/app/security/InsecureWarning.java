@@ -1,6 +1,6 @@
 package io.thalweg.broker.app.security;
 
-import io.thalweg.broker.app.settings.ServerSettings;
+import io.thalweg.broker.config.ServerSettings;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.metadata.model.access.AccessMode;
 import java.util.concurrent.ScheduledExecutorService;

@@ -1,7 +1,7 @@
 package io.thalweg.broker.app.security;
 
-import io.thalweg.broker.app.settings.OidcSettings;
-import io.thalweg.broker.app.settings.SettingsException;
+import io.thalweg.broker.config.OidcSettings;
+import io.thalweg.broker.config.SettingsException;
 import io.thalweg.broker.security.authentication.jwt.IssuerKeys;
 import io.thalweg.broker.security.authentication.jwt.JwtVerifier;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.thalweg.broker.app.security;
 
-import io.thalweg.broker.app.settings.OidcSettings;
+import io.thalweg.broker.config.OidcSettings;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.thalweg.broker.app.security;
 
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptor;
-import io.thalweg.broker.app.settings.SecuritySettings;
+import io.thalweg.broker.config.SecuritySettings;
 import io.thalweg.broker.metrics.AuthenticationMeters;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.authentication.AuthenticationInterceptor;

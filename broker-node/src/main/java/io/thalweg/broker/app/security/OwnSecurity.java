@@ -1,9 +1,9 @@
 package io.thalweg.broker.app.security;
 
-import io.thalweg.broker.app.settings.SecuritySettings;
-import io.thalweg.broker.app.settings.ServerSettings;
-import io.thalweg.broker.app.settings.TlsSettings;
-import io.thalweg.broker.app.tls.Expiry;
+import io.thalweg.broker.config.SecuritySettings;
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.config.TlsSettings;
+import io.thalweg.broker.net.certificate.Expiry;
 import io.thalweg.proto.v1.BrokerSecurityInfo;
 import io.thalweg.proto.v1.CertificateExpiry;
 import io.thalweg.proto.v1.TlsMode;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.app.RawClient;
 import io.thalweg.broker.app.TestCluster;
-import io.thalweg.broker.app.net.kafka.KafkaPort;
+import io.thalweg.broker.kafka.socket.KafkaPort;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.thalweg.broker.app.kafka;
 
 import io.thalweg.broker.app.TestCluster;
-import io.thalweg.broker.app.net.FreePorts;
+import io.thalweg.broker.net.FreePorts;
 import io.thalweg.proto.v1.AdminServiceGrpc;
 import io.thalweg.proto.v1.CreateTopicRequest;
 import java.io.IOException;

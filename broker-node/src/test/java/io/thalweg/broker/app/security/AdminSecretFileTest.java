@@ -3,7 +3,7 @@ package io.thalweg.broker.app.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.thalweg.broker.app.settings.SettingsException;
+import io.thalweg.broker.config.SettingsException;
 import io.thalweg.broker.security.authentication.AdminSecret;
 import io.thalweg.broker.security.authentication.TestUsers;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.thalweg.broker.app.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.thalweg.broker.app.settings.ServerSettings;
-import io.thalweg.broker.app.settings.SettingsException;
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.config.SettingsException;
 import io.thalweg.metadata.model.access.AccessMode;
 import java.util.ArrayList;
 import java.util.List;

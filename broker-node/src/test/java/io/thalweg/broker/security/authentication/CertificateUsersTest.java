@@ -2,8 +2,8 @@ package io.thalweg.broker.security.authentication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.thalweg.broker.app.tls.CertificateRequest;
-import io.thalweg.broker.app.tls.LocalAuthority;
+import io.thalweg.broker.net.certificate.CertificateRequest;
+import io.thalweg.broker.net.certificate.LocalAuthority;
 import io.thalweg.metadata.image.AccessImage;
 import java.security.cert.X509Certificate;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package io.thalweg.cli.cert;
 
-import io.thalweg.broker.app.tls.BrokerCertificates;
-import io.thalweg.broker.app.tls.CertificateCheck;
-import io.thalweg.broker.app.tls.CertificateCheck.Problem;
-import io.thalweg.broker.app.tls.CertificateCheck.Role;
+import io.thalweg.broker.net.certificate.BrokerCertificates;
+import io.thalweg.broker.net.certificate.CertificateCheck;
+import io.thalweg.broker.net.certificate.CertificateCheck.Problem;
+import io.thalweg.broker.net.certificate.CertificateCheck.Role;
 import io.thalweg.cli.option.LifetimeConverter;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.ExitCode;

@@ -1,6 +1,6 @@
 package io.thalweg.cli.cert;
 
-import io.thalweg.broker.app.tls.CertificateNames;
+import io.thalweg.broker.net.certificate.CertificateNames;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Words;
 import java.security.cert.X509Certificate;

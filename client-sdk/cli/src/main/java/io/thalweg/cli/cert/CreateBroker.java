@@ -1,6 +1,6 @@
 package io.thalweg.cli.cert;
 
-import io.thalweg.broker.app.tls.CertificateRequest;
+import io.thalweg.broker.net.certificate.CertificateRequest;
 import io.thalweg.cli.option.LifetimeConverter;
 import io.thalweg.cli.terminal.Terminal;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.thalweg.cli.console;
 
-import io.thalweg.broker.app.net.http.Answer;
+import io.thalweg.broker.net.http.Answer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

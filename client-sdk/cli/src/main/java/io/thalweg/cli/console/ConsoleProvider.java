@@ -1,9 +1,9 @@
 package io.thalweg.cli.console;
 
-import io.thalweg.broker.app.net.http.WebConsole;
-import io.thalweg.broker.app.settings.HostPort;
-import io.thalweg.broker.app.settings.ServerSettings;
-import io.thalweg.broker.app.settings.TlsSettings;
+import io.thalweg.broker.config.HostPort;
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.config.TlsSettings;
+import io.thalweg.broker.net.http.WebConsole;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.ThalwegClientBuilder;
 import io.thalweg.client.api.BrokerAddress;

@@ -1,8 +1,8 @@
 package io.thalweg.cli.console;
 
 import com.google.protobuf.Message;
-import io.thalweg.broker.app.net.http.Answer;
-import io.thalweg.broker.app.net.http.WebConsole;
+import io.thalweg.broker.net.http.Answer;
+import io.thalweg.broker.net.http.WebConsole;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.FailureReport;
 import io.thalweg.client.api.ErrorReason;

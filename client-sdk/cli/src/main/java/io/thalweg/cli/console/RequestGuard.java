@@ -1,7 +1,7 @@
 package io.thalweg.cli.console;
 
-import io.thalweg.broker.app.net.http.WebConsole.Request;
-import io.thalweg.broker.app.settings.ServerSettings;
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.net.http.WebConsole.Request;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.thalweg.cli.local;
 
-import io.thalweg.broker.app.tls.CertificateRequest;
+import io.thalweg.broker.net.certificate.CertificateRequest;
 import io.thalweg.cli.cert.CertificateFolder;
 import io.thalweg.cli.connection.ProfileFile;
 import io.thalweg.cli.secret.PrivateFiles;

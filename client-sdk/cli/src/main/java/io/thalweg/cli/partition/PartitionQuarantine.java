@@ -1,8 +1,8 @@
 package io.thalweg.cli.partition;
 
-import io.thalweg.broker.app.quarantine.Quarantine;
-import io.thalweg.broker.app.quarantine.QuarantineFile;
-import io.thalweg.broker.app.quarantine.QuarantinedRecord;
+import io.thalweg.broker.quarantine.Quarantine;
+import io.thalweg.broker.quarantine.QuarantineFile;
+import io.thalweg.broker.quarantine.QuarantinedRecord;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.record.RecordPrinter;
 import io.thalweg.cli.terminal.CommandFailure;

@@ -3,9 +3,9 @@ package io.thalweg.cli.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.thalweg.broker.app.net.http.Answer;
-import io.thalweg.broker.app.net.http.WebConsole;
-import io.thalweg.broker.app.settings.ServerSettings;
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.net.http.Answer;
+import io.thalweg.broker.net.http.WebConsole;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.proto.console.Nothing;

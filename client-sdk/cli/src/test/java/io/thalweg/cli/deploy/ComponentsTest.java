@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.thalweg.broker.app.settings.HostPort;
-import io.thalweg.broker.app.settings.ListenerSettings;
+import io.thalweg.broker.config.HostPort;
+import io.thalweg.broker.config.ListenerSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.thalweg.broker.app.settings.OidcSettings;
-import io.thalweg.broker.app.settings.ServerSettings;
-import io.thalweg.broker.app.tls.CertificateCheck;
-import io.thalweg.broker.app.tls.CertificateRequest;
-import io.thalweg.broker.app.tls.IssuedCertificate;
-import io.thalweg.broker.app.tls.LocalAuthority;
+import io.thalweg.broker.config.OidcSettings;
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.net.certificate.CertificateCheck;
+import io.thalweg.broker.net.certificate.CertificateRequest;
+import io.thalweg.broker.net.certificate.IssuedCertificate;
+import io.thalweg.broker.net.certificate.LocalAuthority;
 import io.thalweg.stream.tls.TlsMaterial;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.app.BrokerNode;
 import io.thalweg.broker.app.StartRefusal;
-import io.thalweg.broker.app.net.FreePorts;
-import io.thalweg.broker.app.settings.ServerSettings;
-import io.thalweg.broker.app.settings.SettingsException;
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.config.SettingsException;
+import io.thalweg.broker.net.FreePorts;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

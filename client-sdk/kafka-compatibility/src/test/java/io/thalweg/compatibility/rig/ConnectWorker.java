@@ -2,7 +2,7 @@ package io.thalweg.compatibility.rig;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.thalweg.broker.app.net.FreePorts;
+import io.thalweg.broker.net.FreePorts;
 import java.io.File;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,6 +1,6 @@
 package io.thalweg.compatibility.rig;
 
-import io.thalweg.broker.app.net.FreePorts;
+import io.thalweg.broker.net.FreePorts;
 import io.thalweg.system.chaos.Folders;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.thalweg.system.doors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.thalweg.broker.app.tls.IssuedCertificate;
-import io.thalweg.broker.app.tls.LocalAuthority;
+import io.thalweg.broker.net.certificate.IssuedCertificate;
+import io.thalweg.broker.net.certificate.LocalAuthority;
 import io.thalweg.system.chaos.network.Address;
 import io.thalweg.system.chaos.network.Listener;
 import io.thalweg.system.doors.rig.JdkTls;

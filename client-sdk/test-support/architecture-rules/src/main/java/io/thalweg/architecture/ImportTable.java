@@ -69,7 +69,7 @@ public final class ImportTable {
         return this;
     }
 
-    /** Adds a row of the shell: packages that meet in {@code app} only and never import each other. */
+    /** Adds a row of the shell. {@link #ABOVE} leaves it out, so a row that imports it must name it. */
     public ImportTable shell(String name, String... allowed) {
         row(name, allowed);
         shell.add(name);

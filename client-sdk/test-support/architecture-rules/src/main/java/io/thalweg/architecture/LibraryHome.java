@@ -16,16 +16,22 @@ record LibraryHome(String library, List<String> homes) {
     static final List<LibraryHome> ALL = List.of(
             new LibraryHome("org.rocksdb..", List.of("io.thalweg.broker.storage.rocksdb..")),
             new LibraryHome("org.apache.ratis..", List.of("io.thalweg.metadata.consensus..")),
-            new LibraryHome("io.grpc..", List.of("..rpc..", "..app..", "io.thalweg.stream..")),
+            new LibraryHome(
+                    "io.grpc..",
+                    List.of("..rpc..", "..app..", "..broker.net..", "..broker.kafka..", "io.thalweg.stream..")),
             new LibraryHome(
                     "io.netty..",
-                    List.of("..app.net..", "..app.tls..", "..client.internal.rpc..", "io.thalweg.stream..")),
-            new LibraryHome("thalweg.shaded.kafka..", List.of("io.thalweg.broker.rpc.kafka..")),
+                    List.of(
+                            "..broker.net..",
+                            "..broker.kafka.socket..",
+                            "..client.internal.rpc..",
+                            "io.thalweg.stream..")),
+            new LibraryHome("thalweg.shaded.kafka..", List.of("io.thalweg.broker.kafka..")),
             new LibraryHome("io.prometheus..", List.of("io.thalweg.broker.metrics..")),
             new LibraryHome("com.github.davidmoten..", List.of("io.thalweg.cli.backup.store..")),
             new LibraryHome("com.nimbusds..", List.of("io.thalweg.broker.security.authentication.jwt..")),
             new LibraryHome("io.opentelemetry..", List.of("io.thalweg.client.tracing..")),
-            new LibraryHome("org.bouncycastle..", List.of("io.thalweg.broker.app.tls..")),
+            new LibraryHome("org.bouncycastle..", List.of("io.thalweg.broker.net.certificate..")),
             new LibraryHome("io.micrometer..", List.of("..metrics..", "..app..")));
 
     LibraryHome {

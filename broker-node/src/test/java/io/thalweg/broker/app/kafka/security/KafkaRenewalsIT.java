@@ -1,17 +1,17 @@
 package io.thalweg.broker.app.kafka.security;
 
 import static io.thalweg.broker.app.TestCluster.soon;
-import static io.thalweg.broker.app.tls.TestCertificates.BROKER;
-import static io.thalweg.broker.app.tls.TestCertificates.OTHERS;
-import static io.thalweg.broker.app.tls.TestCertificates.OURS;
+import static io.thalweg.broker.net.certificate.TestCertificates.BROKER;
+import static io.thalweg.broker.net.certificate.TestCertificates.OTHERS;
+import static io.thalweg.broker.net.certificate.TestCertificates.OURS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.app.kafka.KafkaCluster;
 import io.thalweg.broker.app.kafka.RawKafka;
-import io.thalweg.broker.app.tls.CertificateRequest;
-import io.thalweg.broker.app.tls.IssuedCertificate;
-import io.thalweg.broker.app.tls.TestCertificates;
-import io.thalweg.broker.app.tls.TlsProbe;
+import io.thalweg.broker.net.certificate.CertificateRequest;
+import io.thalweg.broker.net.certificate.IssuedCertificate;
+import io.thalweg.broker.net.certificate.TestCertificates;
+import io.thalweg.broker.net.certificate.TlsProbe;
 import io.thalweg.broker.security.authentication.jwt.TestIssuer;
 import java.nio.file.Path;
 import java.time.Instant;

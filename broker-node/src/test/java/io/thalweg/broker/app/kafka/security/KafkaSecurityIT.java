@@ -6,14 +6,14 @@ import static io.thalweg.broker.app.kafka.security.SecuredKafka.bearer;
 import static io.thalweg.broker.app.kafka.security.SecuredKafka.plain;
 import static io.thalweg.broker.app.kafka.security.SecuredKafka.scram;
 import static io.thalweg.broker.app.kafka.security.SecuredKafka.with;
-import static io.thalweg.broker.app.tls.TestCertificates.OURS;
+import static io.thalweg.broker.net.certificate.TestCertificates.OURS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.broker.app.kafka.RawKafka;
-import io.thalweg.broker.app.tls.CertificateRequest;
-import io.thalweg.broker.app.tls.TestCertificates;
-import io.thalweg.broker.app.tls.TlsProbe;
+import io.thalweg.broker.net.certificate.CertificateRequest;
+import io.thalweg.broker.net.certificate.TestCertificates;
+import io.thalweg.broker.net.certificate.TlsProbe;
 import io.thalweg.broker.security.authentication.TestUsers;
 import io.thalweg.broker.security.authentication.jwt.TestIssuer;
 import io.thalweg.proto.v1.ListQuotasRequest;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.davidmoten.aws.lw.client.Credentials;
-import io.thalweg.broker.app.net.FreePorts;
+import io.thalweg.broker.net.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

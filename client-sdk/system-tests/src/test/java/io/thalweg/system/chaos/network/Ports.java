@@ -1,6 +1,6 @@
 package io.thalweg.system.chaos.network;
 
-import io.thalweg.broker.app.net.FreePorts;
+import io.thalweg.broker.net.FreePorts;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.Iterator;

@@ -1,7 +1,7 @@
 package io.thalweg.system.doors.rig;
 
 import io.grpc.Status;
-import io.thalweg.broker.app.tls.IssuedCertificate;
+import io.thalweg.broker.net.certificate.IssuedCertificate;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.ThalwegClientBuilder;
 import io.thalweg.client.api.access.CreatedToken;

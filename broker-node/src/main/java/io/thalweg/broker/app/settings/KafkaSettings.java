@@ -1,9 +1,0 @@
-package io.thalweg.broker.app.settings;
-
-/**
- * The port for Kafka's clients.
- *
- * @param listener where it listens
- * @param createsTopics whether a topic is created when a client asks for one that is missing
- */
-public record KafkaSettings(ListenerSettings listener, boolean createsTopics) {}

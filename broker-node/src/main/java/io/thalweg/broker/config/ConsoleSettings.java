@@ -1,0 +1,86 @@
+package io.thalweg.broker.config;
+
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The web console on the HTTP port.
+ *
+ * @param enabled whether it is served
+ * @param changes who may change something through it
+ * @param hosts names under which browsers call it, beside addresses and the advertised names; in lower case
+ * @param authorities who signs the brokers' client ports; null for {@code tls.authorities}
+ */
+public record ConsoleSettings(
+        boolean enabled,
+        Changes changes,
+        Set<String> hosts,
+        @Nullable Path authorities) {
+    private static final String ENABLED = "console.enabled";
+    private static final String CHANGES = "console.changes";
+    private static final String HOSTS = "console.hosts";
+    private static final String AUTHORITIES = "console.tls.authorities";
+
+    static final List<Setting> CATALOGUE = List.of(
+            new Setting(ENABLED, "true", "true or false", "Whether http.bind serves the web console."),
+            new Setting(
+                    CHANGES,
+                    "loopback",
+                    "loopback, anywhere or none",
+                    "From where the console takes changes while no rules are enforced; none makes it read-only always."),
+            new Setting(
+                    HOSTS,
+                    "",
+                    "host names without ports, separated by commas",
+                    "Names under which browsers may call the console without http.tls, beside the advertised ones."),
+            new Setting(
+                    AUTHORITIES,
+                    "",
+                    "the path of a PEM file",
+                    "The CAs that sign tls.certificate of the brokers; by default tls.authorities, or else the JVM's."));
+
+    /** From where changes are taken. Where rules are enforced, the first two leave it to the user's rights. */
+    public enum Changes {
+        LOOPBACK,
+        ANYWHERE,
+        NONE
+    }
+
+    public ConsoleSettings {
+        hosts = Set.copyOf(hosts);
+    }
+
+    static ConsoleSettings read(WrittenSettings values) throws SettingsException {
+        return new ConsoleSettings(
+                values.choice(ENABLED, new Boolean[] {true, false}),
+                values.choice(CHANGES, Changes.values()),
+                hostsOf(values),
+                authoritiesOf(values));
+    }
+
+    private static Set<String> hostsOf(WrittenSettings values) throws SettingsException {
+        Set<String> hosts = new HashSet<>();
+        if (values.isSet(HOSTS)) {
+            for (String host : values.text(HOSTS).split("\\s*,\\s*")) {
+                if (!host.matches("[\\w.-]+")) {
+                    throw values.notAllowed(HOSTS);
+                }
+                hosts.add(host.toLowerCase(Locale.ROOT));
+            }
+        }
+        return hosts;
+    }
+
+    private static @Nullable Path authoritiesOf(WrittenSettings values) throws SettingsException {
+        try {
+            return values.isSet(AUTHORITIES) ? Path.of(values.text(AUTHORITIES)).toAbsolutePath() : null;
+        } catch (InvalidPathException e) {
+            throw values.notAllowed(AUTHORITIES);
+        }
+    }
+}

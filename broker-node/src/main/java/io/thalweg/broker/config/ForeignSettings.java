@@ -1,0 +1,74 @@
+package io.thalweg.broker.config;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What Thalweg has in place of the settings that people bring along from other systems, and from topics and clients.
+ * Pure.
+ */
+final class ForeignSettings {
+
+    private static final String TOPICS = "It belongs to topics: thalweg topic create or alter NAME --config ";
+
+    private static final List<Entry> ENTRIES = List.of(
+            entry(
+                    "log\\.dirs?|data\\.?dir(ectory)?|data\\.path|store\\.dir|storage\\.dir",
+                    "Set data.dir, one folder."),
+            entry("node\\.id|server\\.id|node\\.name|server\\.name", "Set broker.id."),
+            entry(
+                    "advertised\\.(listeners|host\\.name|host|port|address|kafka\\.api|rpc\\.api)",
+                    "Set listener.client.advertised = HOST:PORT."),
+            entry("listeners|host\\.name|port|bind(\\.address)?|kafka\\.api", "Set listener.client.bind = HOST:PORT."),
+            entry(
+                    "zookeeper\\.connect|controller\\.quorum\\.(voters|bootstrap\\.servers)|seed\\.servers|cluster\\.routes",
+                    "Set metadata.voters = ID@HOST:PEERPORT:RAFTPORT,… There is no other service to connect to."),
+            entry("(zookeeper|broker)\\.session\\.timeout\\.ms", "Set session.timeout, as 6s."),
+            entry("controller\\.quorum\\.election\\.timeout\\.ms", "Set metadata.election.timeout, as 600ms."),
+            entry("max\\.connections.*", "Set listener.client.connections."),
+            entry("(leader|follower)\\.replication\\.throttled\\..*", "Set replication.bulk.bytes.per.second."),
+            entry("log\\.cleaner\\.io\\.max\\.bytes\\.per\\.second", "Set compaction.bytes.per.second."),
+            entry("(log\\.)?retention\\.bytes", TOPICS + "retention.bytes=100GiB"),
+            entry(
+                    "(log\\.)?retention\\.(ms|minutes|hours)|log\\.cleanup.*|log\\.cleaner.*|cleanup\\.policy",
+                    TOPICS + "retention.ms=7d"),
+            entry("min\\.insync\\.replicas", TOPICS + "min.insync.replicas=2"),
+            entry("(message\\.max|max\\.message)\\.bytes", TOPICS + "max.message.bytes=1MiB"),
+            entry("log\\.flush\\..*|durability", TOPICS + "durability=fsync"),
+            entry("num\\.partitions", "Say it with thalweg topic create NAME --partitions N."),
+            entry("default\\.replication\\.factor", "Say it with thalweg topic create NAME --replicas N."),
+            entry("auto\\.create\\.topics\\.enable", "Remove it: topics are made with thalweg topic create."),
+            entry("bootstrap\\.servers", "It belongs to clients. A broker finds the others by metadata.voters."),
+            entry("process\\.roles|controller\\.listener\\.names", "Remove it: metadata.voters says who votes."),
+            entry("ssl\\.principal\\.mapping\\.rules", "Set tls.user to cn, uri or dn."),
+            entry(
+                    "(ssl|security|inter\\.broker)\\..*|listener\\.(security|name).*",
+                    "Set tls.certificate, tls.key and tls.authorities, PEM files; without them all ports are plaintext."),
+            entry("sasl\\.oauthbearer\\..*", "Set oidc.issuer, oidc.audience and oidc.keys."),
+            entry(
+                    "(sasl|super)\\..*|superusers|admin\\.(secret|password)",
+                    "Set admin.secret.file; other users are made with thalweg user create."),
+            entry(
+                    "authorizer\\..*|allow\\.everyone\\..*",
+                    "Remove it: rules are made with thalweg acl, and switched on with thalweg access enforce."));
+
+    private ForeignSettings() {}
+
+    private record Entry(Pattern names, String remedy) {}
+
+    private static Entry entry(String names, String remedy) {
+        return new Entry(Pattern.compile(names), remedy);
+    }
+
+    /** Returns what to do instead of setting {@code key}, or null when the name is not known from elsewhere. */
+    static @Nullable String remedy(String key) {
+        String name = key.toLowerCase(Locale.ROOT).replace('_', '.').replace('-', '.');
+        return ENTRIES.stream()
+                .filter(entry -> entry.names().matcher(name).matches())
+                .map(Entry::remedy)
+                .findFirst()
+                .orElse(null);
+    }
+}

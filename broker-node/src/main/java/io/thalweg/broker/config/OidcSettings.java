@@ -1,0 +1,23 @@
+package io.thalweg.broker.config;
+
+import java.net.URI;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whose JWTs the broker takes.
+ *
+ * @param issuer what {@code iss} must be
+ * @param audience what {@code aud} must contain
+ * @param userClaim the claim that names the user
+ * @param keys the issuer's JSON Web Key Set, a {@code file} or {@code https} URI
+ * @param keysAuthorities PEM file of who signs the key server's certificate; null for the JVM's list
+ * @param keysTokenFile file with a bearer token for the key server; null for none
+ */
+public record OidcSettings(
+        String issuer,
+        String audience,
+        String userClaim,
+        URI keys,
+        @Nullable Path keysAuthorities,
+        @Nullable Path keysTokenFile) {}

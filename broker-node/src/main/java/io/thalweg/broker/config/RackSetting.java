@@ -1,0 +1,56 @@
+package io.thalweg.broker.config;
+
+import static io.thalweg.broker.config.SettingCatalogue.BROKER_RACK;
+import static io.thalweg.broker.config.SettingCatalogue.BROKER_RACK_FILE;
+
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * The rack, as written or from a file that the platform fills. An empty file stops the start: without a rack, all
+ * replicas of a partition might come to lie in one zone, and nobody would notice.
+ */
+final class RackSetting {
+
+    private static final int MOST_BYTES = 256;
+
+    private RackSetting() {}
+
+    static String read(WrittenSettings values) throws SettingsException {
+        if (!values.isSet(BROKER_RACK_FILE)) {
+            return values.text(BROKER_RACK);
+        }
+        if (values.isSet(BROKER_RACK)) {
+            throw new SettingsException(
+                    BROKER_RACK + " and " + BROKER_RACK_FILE + " are both set",
+                    "A broker has one rack.",
+                    "Remove one of them.");
+        }
+        String file = values.text(BROKER_RACK_FILE);
+        byte[] bytes;
+        try (InputStream content = new FileInputStream(file)) {
+            bytes = content.readNBytes(MOST_BYTES + 1);
+        } catch (IOException e) {
+            throw refusal(file, "It cannot be read: " + e.getMessage() + ".");
+        }
+        String rack =
+                new String(bytes, StandardCharsets.UTF_8).replace("\uFEFF", "").strip();
+        if (bytes.length > MOST_BYTES || rack.chars().anyMatch(Character::isISOControl)) {
+            throw refusal(file, "It must have one line of UTF-8, up to " + MOST_BYTES + " bytes.");
+        }
+        if (rack.isEmpty()) {
+            throw refusal(file, "It is empty.");
+        }
+        return rack;
+    }
+
+    private static SettingsException refusal(String file, String why) {
+        return new SettingsException(
+                "No rack in " + file + " (" + BROKER_RACK_FILE + ")",
+                why,
+                "Write the rack into it. On Kubernetes the pod needs the label topology.kubernetes.io/zone, which"
+                        + " version 1.35 and newer copy from its node; older ones need the component zone-lookup.");
+    }
+}

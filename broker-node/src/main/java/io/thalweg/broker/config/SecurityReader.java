@@ -1,0 +1,179 @@
+package io.thalweg.broker.config;
+
+import static io.thalweg.broker.config.SecurityCatalogue.ADMIN_SECRET_FILE;
+import static io.thalweg.broker.config.SecurityCatalogue.HTTP_TLS;
+import static io.thalweg.broker.config.SecurityCatalogue.INSECURE;
+import static io.thalweg.broker.config.SecurityCatalogue.OIDC_AUDIENCE;
+import static io.thalweg.broker.config.SecurityCatalogue.OIDC_ISSUER;
+import static io.thalweg.broker.config.SecurityCatalogue.OIDC_KEYS;
+import static io.thalweg.broker.config.SecurityCatalogue.OIDC_KEYS_AUTHORITIES;
+import static io.thalweg.broker.config.SecurityCatalogue.OIDC_KEYS_TOKEN_FILE;
+import static io.thalweg.broker.config.SecurityCatalogue.OIDC_USER_CLAIM;
+import static io.thalweg.broker.config.SecurityCatalogue.PEER_AUTHORITIES;
+import static io.thalweg.broker.config.SecurityCatalogue.PEER_CERTIFICATE;
+import static io.thalweg.broker.config.SecurityCatalogue.PEER_KEY;
+import static io.thalweg.broker.config.SecurityCatalogue.TLS_AUTHORITIES;
+import static io.thalweg.broker.config.SecurityCatalogue.TLS_CERTIFICATE;
+import static io.thalweg.broker.config.SecurityCatalogue.TLS_KEY;
+import static io.thalweg.broker.config.SecurityCatalogue.TLS_MODE;
+import static io.thalweg.broker.config.SecurityCatalogue.TLS_USER;
+
+import io.thalweg.broker.security.authentication.CertificatePart;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the settings that secure a broker. A setting that would have no effect without another is refused: whoever
+ * wrote it believes in a protection that is not there. Opens no file.
+ */
+final class SecurityReader {
+
+    private final WrittenSettings values;
+
+    SecurityReader(WrittenSettings values) {
+        this.values = values;
+    }
+
+    SecuritySettings read(ListenersSettings listeners) throws SettingsException {
+        SecuritySettings security = new SecuritySettings(tls(), fileIfSet(ADMIN_SECRET_FILE), oidc(), flag(INSECURE));
+        if (security.adminSecretFile() != null && security.tls() == null && !listeners.isLoopbackOnly()) {
+            throw new SettingsException(
+                    ADMIN_SECRET_FILE + " is set without TLS",
+                    "The broker listens beyond loopback, where a secret in plaintext protects nothing.",
+                    "Set tls.certificate, tls.key and tls.authorities, or bind the client, peer and Raft listeners to"
+                            + " 127.0.0.1.");
+        }
+        return security;
+    }
+
+    private @Nullable TlsSettings tls() throws SettingsException {
+        requireTogether(TLS_CERTIFICATE, TLS_KEY);
+        requireTogether(PEER_CERTIFICATE, PEER_KEY);
+        requireFor(TLS_CERTIFICATE, TLS_AUTHORITIES, TLS_MODE, TLS_USER, PEER_CERTIFICATE, PEER_AUTHORITIES);
+        if (flag(HTTP_TLS)) {
+            requireFor(TLS_CERTIFICATE, HTTP_TLS);
+        }
+        if (!values.isSet(TLS_CERTIFICATE)) {
+            return null;
+        }
+        TlsPaths client = new TlsPaths("tls", file(TLS_CERTIFICATE), file(TLS_KEY), fileIfSet(TLS_AUTHORITIES));
+        return new TlsSettings(
+                values.choice(TLS_MODE, TlsSettings.Mode.values()),
+                client,
+                peerFiles(client),
+                values.choice(TLS_USER, CertificatePart.values()),
+                flag(HTTP_TLS));
+    }
+
+    private TlsPaths peerFiles(TlsPaths client) throws SettingsException {
+        Path authorities = values.isSet(PEER_AUTHORITIES) ? file(PEER_AUTHORITIES) : client.authorities();
+        if (authorities == null) {
+            throw new SettingsException(
+                    TLS_AUTHORITIES + " is needed",
+                    "Brokers know each other by their certificates, and trust no CA that is not named.",
+                    "Set " + TLS_AUTHORITIES + " to the certificate of the CA that signed the brokers', or "
+                            + PEER_AUTHORITIES + " if clients are to have no certificates.");
+        }
+        return values.isSet(PEER_CERTIFICATE)
+                ? new TlsPaths("peer.tls", file(PEER_CERTIFICATE), file(PEER_KEY), authorities)
+                : new TlsPaths(client.prefix(), client.certificate(), client.key(), authorities);
+    }
+
+    private @Nullable OidcSettings oidc() throws SettingsException {
+        requireTogether(OIDC_ISSUER, OIDC_AUDIENCE, OIDC_KEYS);
+        requireFor(OIDC_ISSUER, OIDC_USER_CLAIM, OIDC_KEYS_AUTHORITIES, OIDC_KEYS_TOKEN_FILE);
+        if (!values.isSet(OIDC_ISSUER)) {
+            return null;
+        }
+        return new OidcSettings(
+                word(OIDC_ISSUER),
+                word(OIDC_AUDIENCE),
+                word(OIDC_USER_CLAIM),
+                values.text(OIDC_KEYS).contains("://") ? keysUrl() : keysFile(),
+                fileIfSet(OIDC_KEYS_AUTHORITIES),
+                fileIfSet(OIDC_KEYS_TOKEN_FILE));
+    }
+
+    private URI keysFile() throws SettingsException {
+        for (String key : List.of(OIDC_KEYS_AUTHORITIES, OIDC_KEYS_TOKEN_FILE)) {
+            if (values.isSet(key)) {
+                throw new SettingsException(
+                        key + " is set, and " + OIDC_KEYS + " is a file",
+                        "It has an effect only when the keys come from a server.",
+                        "Remove it, or set " + OIDC_KEYS + " to an https URL.");
+            }
+        }
+        return file(OIDC_KEYS).toUri();
+    }
+
+    private URI keysUrl() throws SettingsException {
+        URI url;
+        try {
+            url = new URI(values.text(OIDC_KEYS));
+        } catch (URISyntaxException e) {
+            throw refusedUnshown(OIDC_KEYS, "It is no URL: " + e.getReason() + ".");
+        }
+        if (!"https".equals(url.getScheme()) || url.getHost() == null || url.getUserInfo() != null) {
+            throw refusedUnshown(OIDC_KEYS, "A URL must begin with https:// and a host, without user or password.");
+        }
+        return url;
+    }
+
+    private void requireTogether(String... keys) throws SettingsException {
+        for (String key : keys) {
+            requireFor(key, keys);
+        }
+    }
+
+    private void requireFor(String needed, String... dependents) throws SettingsException {
+        for (String dependent : dependents) {
+            if (values.isSet(dependent) && !values.isSet(needed)) {
+                throw new SettingsException(
+                        dependent + " is set without " + needed,
+                        "Alone it has no effect.",
+                        "Set " + needed + " too, or remove " + dependent + ".");
+            }
+        }
+    }
+
+    private @Nullable Path fileIfSet(String key) throws SettingsException {
+        return values.isSet(key) ? file(key) : null;
+    }
+
+    private Path file(String key) throws SettingsException {
+        String text = values.text(key);
+        String strange = text.contains("-----BEGIN") ? "It is the content of a file, not a path." : StrayText.in(text);
+        if (strange != null) {
+            throw refusedUnshown(key, strange);
+        }
+        try {
+            return Path.of(text).toAbsolutePath();
+        } catch (InvalidPathException e) {
+            throw refusedUnshown(key, e.getReason() + ".");
+        }
+    }
+
+    private String word(String key) throws SettingsException {
+        String text = values.text(key);
+        if (!text.matches("[^\\s\"']+") || StrayText.invisible(text) != null) {
+            throw refusedUnshown(key, "It is empty, or has spaces, quotes or invisible characters.");
+        }
+        return text;
+    }
+
+    private boolean flag(String key) throws SettingsException {
+        return values.choice(key, new Boolean[] {true, false});
+    }
+
+    /** The value is left out, since it may be the secret itself in place of its path. */
+    private SettingsException refusedUnshown(String key, String why) throws SettingsException {
+        return new SettingsException(
+                "The value of " + key + " (" + values.written(key).origin() + ") is not allowed",
+                why,
+                "Write " + WrittenSettings.setting(key).allowed() + ", and nothing else.");
+    }
+}

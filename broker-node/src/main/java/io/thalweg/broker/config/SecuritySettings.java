@@ -1,0 +1,29 @@
+package io.thalweg.broker.config;
+
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How the broker is secured. Holds paths of secrets, never secrets.
+ *
+ * @param tls null for plaintext
+ * @param adminSecretFile the secret of the user {@code admin}; null for none
+ * @param oidc null if no JWT is taken
+ * @param insecure the operator knows that the broker is open, and wants no warning
+ */
+public record SecuritySettings(
+        @Nullable TlsSettings tls,
+        @Nullable Path adminSecretFile,
+        @Nullable OidcSettings oidc,
+        boolean insecure) {
+
+    /** True when the broker speaks no plaintext with clients or brokers. */
+    public boolean requiresTls() {
+        return tls != null && tls.mode() == TlsSettings.Mode.REQUIRED;
+    }
+
+    /** True with an admin secret and TLS required: a new cluster of such brokers is founded in {@code enforce}. */
+    public boolean isSecured() {
+        return adminSecretFile != null && requiresTls();
+    }
+}

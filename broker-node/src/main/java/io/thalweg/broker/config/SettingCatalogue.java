@@ -1,0 +1,159 @@
+package io.thalweg.broker.config;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Every key of the server's configuration. A key that is not here stops the start. Immutable. */
+public final class SettingCatalogue {
+
+    static final String CLUSTER_ID = "cluster.id";
+    static final String BROKER_ID = "broker.id";
+    static final String BROKER_RACK = "broker.rack";
+    static final String BROKER_RACK_FILE = "broker.rack.file";
+    static final String DATA_DIR = "data.dir";
+    static final String METADATA_VOTERS = "metadata.voters";
+    static final String ELECTION_TIMEOUT = "metadata.election.timeout";
+    static final String SESSION_TIMEOUT = "session.timeout";
+    static final String COMPACTION_RATE = "compaction.bytes.per.second";
+    static final String BULK_RATE = "replication.bulk.bytes.per.second";
+    static final String SHUTDOWN_TIMEOUT = "shutdown.timeout";
+    static final String CLIENT_BIND = "listener.client.bind";
+    static final String CLIENT_ADVERTISED = "listener.client.advertised";
+    static final String CLIENT_CONNECTIONS = "listener.client.connections";
+    static final String EXTERNAL_BIND = "listener.external.bind";
+    static final String EXTERNAL_ADVERTISED = "listener.external.advertised";
+    static final String KAFKA_BIND = "listener.kafka.bind";
+    static final String KAFKA_ADVERTISED = "listener.kafka.advertised";
+    static final String KAFKA_CREATES_TOPICS = "kafka.auto.create.topics";
+    static final String PEER_BIND = "listener.peer.bind";
+    static final String PEER_ADVERTISED = "listener.peer.advertised";
+    static final String PEER_CONNECTIONS = "listener.peer.connections";
+    static final String RAFT_BIND = "listener.raft.bind";
+    static final String HTTP_BIND = "http.bind";
+
+    private static final String HOST_PORT =
+            "HOST:PORT, an IPv6 address in brackets, port 0 to 65535 (0 = any free port)";
+    private static final String CONNECTIONS = "a whole number from 1 to 1000000";
+    private static final String DURATION = "a duration such as 500ms, 6s or 5m, from ";
+
+    private static final List<Setting> GENERAL = List.of(
+            new Setting(CLUSTER_ID, null, "a UUID", "Identity of the cluster; the same on all its brokers."),
+            new Setting(
+                    BROKER_ID,
+                    null,
+                    "a whole number from 1 to 2147483647",
+                    "Identity of this broker, unique in the cluster."),
+            new Setting(BROKER_RACK, "", "any text", "Where the broker stands; replicas are spread over racks."),
+            new Setting(
+                    BROKER_RACK_FILE,
+                    "",
+                    "the path of a file",
+                    "Holds the rack, in place of broker.rack; the broker does not start while it is empty."),
+            new Setting(DATA_DIR, null, "a path", "Folder for records and metadata; created when missing."),
+            new Setting(
+                    METADATA_VOTERS,
+                    null,
+                    "a comma-separated list of ID@HOST:PEERPORT:RAFTPORT",
+                    "The first voters, one, three or five, where a broker looks for the metadata; the same list on all brokers."),
+            new Setting(CLIENT_BIND, "0.0.0.0:7400", HOST_PORT, "Where clients are listened for."),
+            new Setting(
+                    CLIENT_ADVERTISED,
+                    "",
+                    HOST_PORT,
+                    "Address that clients are told; needed when the bind address is a wildcard, else the bind address."),
+            new Setting(
+                    CLIENT_CONNECTIONS,
+                    "5000",
+                    CONNECTIONS,
+                    "Connections to the client listener at once; one more is closed as soon as it is accepted."),
+            new Setting(
+                    EXTERNAL_BIND,
+                    "",
+                    HOST_PORT,
+                    "A second port for clients, who reach the brokers by other addresses."),
+            new Setting(
+                    EXTERNAL_ADVERTISED,
+                    "",
+                    HOST_PORT,
+                    "Address that clients of the external port are told; by default its bind address."),
+            new Setting(KAFKA_BIND, "", HOST_PORT, "A port for Kafka's clients; there is none by default."),
+            new Setting(
+                    KAFKA_ADVERTISED,
+                    "",
+                    HOST_PORT,
+                    "Address that Kafka's clients are told; by default the port's bind address."),
+            new Setting(
+                    KAFKA_CREATES_TOPICS,
+                    "true",
+                    "true or false",
+                    "Whether a topic is created when a Kafka client asks for a missing one and wishes that."),
+            new Setting(PEER_BIND, "0.0.0.0:7401", HOST_PORT, "Where other brokers are listened for."),
+            new Setting(
+                    PEER_ADVERTISED,
+                    "",
+                    HOST_PORT,
+                    "Address that other brokers are told; by default this broker's entry among the voters, else the bind"
+                            + " address."),
+            new Setting(
+                    PEER_CONNECTIONS,
+                    "1000",
+                    CONNECTIONS,
+                    "Connections to the peer listener at once; one more is closed as soon as it is accepted."),
+            new Setting(RAFT_BIND, "0.0.0.0:7402", HOST_PORT, "Where a voter listens for the other voters."),
+            new Setting(HTTP_BIND, "0.0.0.0:7480", HOST_PORT, "Where the console, metrics and health are served."),
+            new Setting(
+                    SESSION_TIMEOUT,
+                    "6s",
+                    DURATION + "2s to 60s",
+                    "Silence after which the metadata leader gives this broker's leaders to others."),
+            new Setting(
+                    ELECTION_TIMEOUT,
+                    "600ms",
+                    DURATION + "100ms to 30s",
+                    "Silence of the metadata leader after which a voter stands for election."),
+            new Setting(
+                    BULK_RATE,
+                    "0",
+                    "a whole number from 65536 to 1000000000000, or 0 for no bound",
+                    "What this broker sends per second, in all, to replicas that catch up from far behind."),
+            new Setting(
+                    COMPACTION_RATE,
+                    "134217728",
+                    "a whole number from 65536 to 1000000000000, or 0 for no bound",
+                    "What this broker reads and writes per second, in all, to compact the partitions that it leads."),
+            new Setting(
+                    SHUTDOWN_TIMEOUT,
+                    "285s",
+                    DURATION + "0s to 1h",
+                    "How long a stopping broker may take to hand over its leaders and close."));
+
+    /** The catalogue in the order of the manual. */
+    public static final List<Setting> ALL = Stream.of(
+                    GENERAL, MonitoringSettings.CATALOGUE, ConsoleSettings.CATALOGUE, SecurityCatalogue.ALL)
+            .flatMap(List::stream)
+            .toList();
+
+    private static final Map<String, Setting> BY_KEY =
+            ALL.stream().collect(Collectors.toUnmodifiableMap(Setting::key, Function.identity()));
+
+    private SettingCatalogue() {}
+
+    /** Returns the setting of that key, or null. */
+    static @Nullable Setting find(String key) {
+        return BY_KEY.get(key);
+    }
+
+    /** Returns the known key that looks most like {@code key}. */
+    static String nearest(String key) {
+        return NearestName.of(key, ALL.stream().map(Setting::key).toList());
+    }
+
+    /** Returns the known environment variable that looks most like {@code name}. */
+    static String nearestEnvironmentName(String name) {
+        return NearestName.of(name, ALL.stream().map(Setting::environmentName).toList());
+    }
+}

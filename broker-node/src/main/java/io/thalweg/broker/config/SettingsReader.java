@@ -1,0 +1,187 @@
+package io.thalweg.broker.config;
+
+import io.thalweg.metadata.model.BrokerId;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Turns what the operator wrote into typed settings, or says which value is wrong and what is allowed. */
+final class SettingsReader {
+
+    private static final Pattern DURATION = Pattern.compile("(\\d{1,9})\\s*(ms|s|m|h)");
+
+    private static final long LEAST_RATE = 65_536;
+    private static final long MOST_RATE = 1_000_000_000_000L;
+    private static final int MOST_CONNECTIONS = 1_000_000;
+
+    private final WrittenSettings values;
+    private final Consumer<String> warnings;
+
+    /** @param warnings takes what is allowed and probably not meant */
+    SettingsReader(Map<String, SettingValue> values, Consumer<String> warnings) {
+        this.values = new WrittenSettings(values);
+        this.warnings = warnings;
+    }
+
+    ServerSettings read() throws SettingsException {
+        NodeSettings node =
+                new NodeSettings(clusterId(), brokerId(), RackSetting.read(values), folder(SettingCatalogue.DATA_DIR));
+        QuorumSettings quorum = new QuorumSettings(
+                voters(),
+                duration(SettingCatalogue.SESSION_TIMEOUT, Duration.ofSeconds(2), Duration.ofMinutes(1)),
+                duration(SettingCatalogue.ELECTION_TIMEOUT, Duration.ofMillis(100), Duration.ofSeconds(30)));
+        Duration shutdown = duration(SettingCatalogue.SHUTDOWN_TIMEOUT, Duration.ZERO, Duration.ofHours(1));
+        ListenersSettings listeners = listeners(node.broker(), quorum);
+        SecuritySettings security = new SecurityReader(values).read(listeners);
+        ServerSettings settings = new ServerSettings(
+                node,
+                listeners,
+                quorum,
+                rate(SettingCatalogue.BULK_RATE),
+                rate(SettingCatalogue.COMPACTION_RATE),
+                shutdown,
+                MonitoringSettings.read(values),
+                security,
+                ConsoleSettings.read(values),
+                values.shown());
+        ProbableMistakes.tell(settings, warnings);
+        return settings;
+    }
+
+    private ListenersSettings listeners(BrokerId self, QuorumSettings quorum) throws SettingsException {
+        HostPort ownVoter = quorum.voter(self)
+                .map(voter -> new HostPort(voter.host(), voter.peerPort()))
+                .orElse(null);
+        HostPort raft = address(SettingCatalogue.RAFT_BIND);
+        HostPort http = address(SettingCatalogue.HTTP_BIND);
+        return new ListenersSettings(
+                advertised("client", SettingCatalogue.CLIENT_BIND, SettingCatalogue.CLIENT_ADVERTISED, null),
+                optional("external", SettingCatalogue.EXTERNAL_BIND, SettingCatalogue.EXTERNAL_ADVERTISED, 7403),
+                kafka(),
+                advertised("peer", SettingCatalogue.PEER_BIND, SettingCatalogue.PEER_ADVERTISED, ownVoter),
+                new ListenerSettings("raft", raft, raft),
+                new ListenerSettings("http", http, http),
+                new ListenersSettings.MostConnections(
+                        connections(SettingCatalogue.CLIENT_CONNECTIONS),
+                        connections(SettingCatalogue.PEER_CONNECTIONS)));
+    }
+
+    private @Nullable KafkaSettings kafka() throws SettingsException {
+        boolean createsTopics = values.choice(SettingCatalogue.KAFKA_CREATES_TOPICS, new Boolean[] {true, false});
+        ListenerSettings listener =
+                optional("kafka", SettingCatalogue.KAFKA_BIND, SettingCatalogue.KAFKA_ADVERTISED, 9092);
+        return listener == null ? null : new KafkaSettings(listener, createsTopics);
+    }
+
+    private @Nullable ListenerSettings optional(String name, String bindKey, String advertisedKey, int usualPort)
+            throws SettingsException {
+        if (values.isSet(bindKey)) {
+            return advertised(name, bindKey, advertisedKey, null);
+        }
+        if (values.isSet(advertisedKey)) {
+            throw new SettingsException(
+                    bindKey + " is needed",
+                    advertisedKey + " is set, and no port would answer there.",
+                    "Set " + bindKey + ", for example to 0.0.0.0:" + usualPort + ".");
+        }
+        return null;
+    }
+
+    private int connections(String key) throws SettingsException {
+        int most = VotersSetting.positive(values.text(key));
+        if (most < 1 || most > MOST_CONNECTIONS) {
+            throw values.notAllowed(key);
+        }
+        return most;
+    }
+
+    private ListenerSettings advertised(String name, String bindKey, String advertisedKey, @Nullable HostPort preferred)
+            throws SettingsException {
+        HostPort bind = address(bindKey);
+        HostPort advertised = preferred != null ? preferred : bind;
+        if (!values.text(advertisedKey).isEmpty()) {
+            advertised = address(advertisedKey);
+        }
+        if (advertised.isWildcard()) {
+            throw new SettingsException(
+                    advertisedKey + " is needed",
+                    bindKey + " = " + bind + " means every address of this machine, which others cannot dial.",
+                    "Set " + advertisedKey + " to the host and port that others reach this broker at.");
+        }
+        return new ListenerSettings(name, bind, advertised);
+    }
+
+    private UUID clusterId() throws SettingsException {
+        String text = values.text(SettingCatalogue.CLUSTER_ID);
+        try {
+            UUID id = UUID.fromString(text);
+            if (id.toString().equalsIgnoreCase(text)) {
+                return id;
+            }
+        } catch (IllegalArgumentException e) {
+            throw values.notAllowed(SettingCatalogue.CLUSTER_ID);
+        }
+        throw values.notAllowed(SettingCatalogue.CLUSTER_ID);
+    }
+
+    private BrokerId brokerId() throws SettingsException {
+        int id = VotersSetting.positive(values.text(SettingCatalogue.BROKER_ID));
+        if (id < 1) {
+            throw values.notAllowed(SettingCatalogue.BROKER_ID);
+        }
+        return new BrokerId(id);
+    }
+
+    private List<VoterSettings> voters() throws SettingsException {
+        List<VoterSettings> voters = VotersSetting.parse(values.text(SettingCatalogue.METADATA_VOTERS));
+        if (voters == null) {
+            throw values.notAllowed(SettingCatalogue.METADATA_VOTERS);
+        }
+        return voters;
+    }
+
+    private long rate(String key) throws SettingsException {
+        String text = values.text(key);
+        long rate = text.matches("\\d{1,13}") ? Long.parseLong(text) : -1;
+        if (rate != ServerSettings.NO_BOUND && (rate < LEAST_RATE || rate > MOST_RATE)) {
+            throw values.notAllowed(key);
+        }
+        return rate;
+    }
+
+    private Duration duration(String key, Duration least, Duration most) throws SettingsException {
+        Matcher parts = DURATION.matcher(values.text(key));
+        if (!parts.matches()) {
+            throw values.notAllowed(key);
+        }
+        long number = Long.parseLong(parts.group(1));
+        Duration duration = switch (parts.group(2)) {
+            case "ms" -> Duration.ofMillis(number);
+            case "s" -> Duration.ofSeconds(number);
+            case "m" -> Duration.ofMinutes(number);
+            default -> Duration.ofHours(number);
+        };
+        if (duration.compareTo(least) < 0 || duration.compareTo(most) > 0) {
+            throw values.notAllowed(key);
+        }
+        return duration;
+    }
+
+    private Path folder(String key) throws SettingsException {
+        return new FolderSetting(key, values.written(key), warnings).read();
+    }
+
+    private HostPort address(String key) throws SettingsException {
+        HostPort address = HostPort.parse(values.text(key));
+        if (address == null) {
+            throw values.notAllowed(key);
+        }
+        return address;
+    }
+}

@@ -1,0 +1,87 @@
+package io.thalweg.broker.config;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** What the operator wrote, with the catalogue's defaults behind it. Immutable. */
+final class WrittenSettings {
+
+    private final Map<String, SettingValue> values;
+
+    WrittenSettings(Map<String, SettingValue> values) {
+        this.values = Map.copyOf(values);
+    }
+
+    /** True when the operator gave the key a value that is not empty. */
+    boolean isSet(String key) {
+        SettingValue written = values.get(key);
+        return written != null && !written.text().isEmpty();
+    }
+
+    String text(String key) throws SettingsException {
+        return written(key).text();
+    }
+
+    <T> T choice(String key, T[] choices) throws SettingsException {
+        for (T choice : choices) {
+            if (choice.toString().equalsIgnoreCase(text(key))) {
+                return choice;
+            }
+        }
+        throw notAllowed(key);
+    }
+
+    SettingValue written(String key) throws SettingsException {
+        SettingValue value = value(key);
+        if (value == null) {
+            Setting setting = setting(key);
+            throw new SettingsException(
+                    key + " is not set",
+                    "It has no default. " + setting.meaning(),
+                    "Set it in the configuration file, as " + setting.environmentName() + " or with --set " + key
+                            + "=…; allowed: " + setting.allowed() + ".");
+        }
+        return value;
+    }
+
+    /** Without the query of a URL, which may hold a key. */
+    List<ShownSetting> shown() {
+        return SettingCatalogue.ALL.stream()
+                .map(setting -> {
+                    SettingValue value =
+                            Objects.requireNonNullElse(value(setting.key()), new SettingValue("", "default"));
+                    return new ShownSetting(
+                            setting, value.text().replaceFirst("^(https://[^?]*\\?).*", "$1…"), value.origin());
+                })
+                .toList();
+    }
+
+    private @Nullable SettingValue value(String key) {
+        SettingValue written = values.get(key);
+        String defaultValue = setting(key).defaultValue();
+        if (written != null || defaultValue == null) {
+            return written;
+        }
+        return new SettingValue(defaultValue, "default");
+    }
+
+    SettingsException notAllowed(String key) {
+        SettingValue value = value(key);
+        String written = value == null ? "" : " = " + value.text() + " (" + value.origin() + ")";
+        String strange = value == null ? null : StrayText.in(value.text());
+        return new SettingsException(
+                key + written + " is not allowed",
+                "Allowed is " + setting(key).allowed() + "." + (strange == null ? "" : " " + strange),
+                "Correct the value. " + setting(key).meaning());
+    }
+
+    static Setting setting(String key) {
+        Setting setting = SettingCatalogue.find(key);
+        if (setting == null) {
+            throw new IllegalArgumentException("no setting " + key);
+        }
+        return setting;
+    }
+}

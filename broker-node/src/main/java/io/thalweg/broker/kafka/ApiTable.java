@@ -1,0 +1,58 @@
+package io.thalweg.broker.kafka;
+
+import io.thalweg.broker.rpc.RejectedException;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import thalweg.shaded.kafka.common.protocol.ApiKeys;
+import thalweg.shaded.kafka.common.protocol.ApiMessage;
+
+/**
+ * The APIs of the Kafka port with their versions. Clients are told exactly this table, so what is not built is not
+ * advertised. Filled before the port opens, and only read afterwards.
+ */
+public final class ApiTable {
+
+    /** Answers the requests of one API. */
+    @FunctionalInterface
+    public interface Handler<Q> {
+        /**
+         * Runs on the connection's event loop and must not block. Records in the request are views of the frame, which
+         * is given back when this returns. The future may complete on any thread. If it fails with a {@link
+         * RejectedException} or one of Kafka's {@code ApiException}s, the whole request is answered with that error.
+         */
+        CompletableFuture<? extends ApiMessage> answer(Q request, KafkaCall call) throws RejectedException;
+    }
+
+    /** One API. Both versions are served. */
+    public record Api(ApiKeys key, short lowestVersion, short highestVersion, Handler<ApiMessage> handler) {
+
+        boolean serves(short version) {
+            return version >= lowestVersion && version <= highestVersion;
+        }
+    }
+
+    private final Map<ApiKeys, Api> apis = new EnumMap<>(ApiKeys.class);
+
+    /** Adds an API that is not in the table yet. */
+    public <Q extends ApiMessage> void add(
+            ApiKeys key, int lowestVersion, int highestVersion, Class<Q> requestType, Handler<Q> handler) {
+        if (highestVersion > key.latestVersion() || apis.containsKey(key)) {
+            throw new IllegalArgumentException(key + " is there already, or has no version " + highestVersion);
+        }
+        Handler<ApiMessage> typed = (request, call) -> handler.answer(requestType.cast(request), call);
+        apis.put(key, new Api(key, (short) lowestVersion, (short) highestVersion, typed));
+    }
+
+    /** All APIs, in the order of their keys. */
+    public List<Api> all() {
+        return List.copyOf(apis.values());
+    }
+
+    @Nullable
+    Api find(short key) {
+        return ApiKeys.hasId(key) ? apis.get(ApiKeys.forId(key)) : null;
+    }
+}

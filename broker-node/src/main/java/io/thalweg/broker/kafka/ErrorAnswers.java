@@ -1,0 +1,42 @@
+package io.thalweg.broker.kafka;
+
+import thalweg.shaded.kafka.common.message.ApiVersionsResponseData;
+import thalweg.shaded.kafka.common.message.DescribeUserScramCredentialsRequestData;
+import thalweg.shaded.kafka.common.message.DescribeUserScramCredentialsResponseData;
+import thalweg.shaded.kafka.common.protocol.ApiKeys;
+import thalweg.shaded.kafka.common.protocol.ApiMessage;
+import thalweg.shaded.kafka.common.protocol.Errors;
+import thalweg.shaded.kafka.common.protocol.MessageUtil;
+import thalweg.shaded.kafka.common.requests.AbstractRequest;
+
+/** Answers every part of a request with one error. Pure. */
+final class ErrorAnswers {
+
+    private ErrorAnswers() {}
+
+    static ApiMessage of(ApiMessage request, short version, Throwable problem) {
+        if (request instanceof DescribeUserScramCredentialsRequestData) {
+            // The library fails on the request for all users.
+            return new DescribeUserScramCredentialsResponseData()
+                    .setErrorCode(KafkaErrors.of(problem).code())
+                    .setErrorMessage(KafkaErrors.message(problem));
+        }
+        // The library knows the shape of each API's errors, but only for requests that it has parsed itself.
+        AbstractRequest parsed = AbstractRequest.parseRequest(
+                        ApiKeys.forId(request.apiKey()), version, MessageUtil.toByteBufferAccessor(request, version))
+                .request;
+        return parsed.getErrorResponse(KafkaErrors.of(problem).exception(KafkaErrors.message(problem)))
+                .data();
+    }
+
+    /** For ApiVersions of a version that is not served: the answer of version 0, which every client reads. */
+    static ApiMessage unsupportedVersion(ApiTable.Api apiVersions) {
+        ApiVersionsResponseData answer = new ApiVersionsResponseData().setErrorCode(Errors.UNSUPPORTED_VERSION.code());
+        answer.apiKeys()
+                .add(new ApiVersionsResponseData.ApiVersion()
+                        .setApiKey(apiVersions.key().id)
+                        .setMinVersion(apiVersions.lowestVersion())
+                        .setMaxVersion(apiVersions.highestVersion()));
+        return answer;
+    }
+}

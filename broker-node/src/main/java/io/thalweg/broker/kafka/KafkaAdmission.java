@@ -1,0 +1,228 @@
+package io.thalweg.broker.kafka;
+
+import io.thalweg.broker.rpc.Failure;
+import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.broker.rpc.authentication.CallOrigin;
+import io.thalweg.broker.rpc.authentication.ConnectionLogins;
+import io.thalweg.broker.rpc.authentication.LoginStep;
+import io.thalweg.broker.rpc.authentication.OpenSessions;
+import io.thalweg.broker.rpc.authentication.SaslLogin;
+import io.thalweg.broker.rpc.authorization.AccessGate;
+import io.thalweg.broker.rpc.authorization.Caller;
+import io.thalweg.broker.security.authentication.Principal;
+import io.thalweg.broker.security.authentication.sasl.SaslMechanism;
+import io.thalweg.proto.v1.ErrorReason;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import thalweg.shaded.kafka.common.protocol.ApiKeys;
+
+/**
+ * Decides for one connection whether it may ask a request, and as whom. Its user is that of its SASL log-in or else,
+ * from the first request that needs one, that of its certificate or the anonymous one. The name never changes, since
+ * handlers keep state for the connection; the connection ends with its credential.
+ *
+ * <p>For the connection's event loop, unless a method says otherwise.
+ */
+public final class KafkaAdmission {
+
+    /** How long a log-in may take. Longer than a full queue of paced passwords takes. */
+    public static final long LOGIN_SECONDS = 30;
+
+    static final int MOST_FRAME_BYTES = 16 << 20;
+
+    /** Room for the longest message of SASL. */
+    static final int MOST_FRAME_BYTES_BEFORE_LOGIN = 32 << 10;
+
+    /** What the audit log calls the connection as a whole. */
+    private static final String CONNECTION = "KafkaConnection";
+
+    /**
+     * What the connections share.
+     *
+     * @param afterLoginTime runs a task after {@link #LOGIN_SECONDS}, on any thread
+     */
+    public record Parts(
+            AccessGate gate,
+            ConnectionLogins logins,
+            OpenSessions sessions,
+            AnonymousAnswers anonymous,
+            Function<Runnable, Future<?>> afterLoginTime) {}
+
+    private final Parts parts;
+    private final KafkaConnection connection;
+    private final KafkaTransport transport;
+    private volatile OpenSessions.@Nullable Session session;
+    private @Nullable SaslLogin exchange;
+    private @Nullable Future<?> deadline;
+
+    /** Counts the connection towards its user's quota, also between requests. */
+    private @Nullable Caller counted;
+
+    private boolean usesSasl;
+    private boolean bareTokens;
+    private boolean closed;
+
+    KafkaAdmission(Parts parts, KafkaConnection connection, KafkaTransport transport) {
+        this.parts = parts;
+        this.connection = connection;
+        this.transport = transport;
+    }
+
+    /** Who is at the other end now, so that a request of many steps does not outlive its credential; any thread. */
+    public Principal principal() {
+        OpenSessions.Session now = session;
+        return now == null ? Principal.ANONYMOUS : now.presentPrincipal();
+    }
+
+    /** The time until the connection's credential expires; {@link Principal#NEVER} if it does not. */
+    public long remainingMillis() {
+        OpenSessions.Session now = session;
+        return now == null ? Principal.NEVER : now.remainingMillis();
+    }
+
+    /**
+     * Begins a log-in, the first or one with a fresh credential (KIP-368).
+     *
+     * @param bare whether its messages come without a request around them, as after SaslHandshake 0
+     * @return false during another one, and once the connection was served without SASL
+     */
+    public boolean beginLogin(SaslMechanism mechanism, boolean bare) {
+        if (exchange != null || (session != null && !usesSasl)) {
+            return false;
+        }
+        exchange = parts.logins().begin(mechanism, origin(KafkaConnection.methodName(ApiKeys.SASL_AUTHENTICATE)));
+        usesSasl = true;
+        bareTokens = bare;
+        return true;
+    }
+
+    /** Takes a message of the log-in; null if none has begun. The step completes on the event loop. */
+    public @Nullable CompletableFuture<LoginStep> continueLogin(byte[] message) {
+        return exchange == null ? null : exchange.next(message).thenApplyAsync(this::onStep, transport::execute);
+    }
+
+    private LoginStep onStep(LoginStep step) {
+        if (step instanceof LoginStep.Admitted login) {
+            try {
+                beginSession(login);
+            } catch (RejectedException e) {
+                return new LoginStep.Refused(e.failure());
+            }
+            exchange = null;
+            bareTokens = false;
+        }
+        return step;
+    }
+
+    private void beginSession(LoginStep.Admitted login) throws RejectedException {
+        OpenSessions.Session former = session;
+        Principal next = login.principal();
+        if (closed
+                || (former != null
+                        && !(former.close() && former.principal().name().equals(next.name())))) {
+            throw new RejectedException(
+                    Failure.of(ErrorReason.ERROR_REASON_FORBIDDEN, "It logged in again as another user, or too late."));
+        }
+        if (former == null && !next.isAnonymous()) {
+            counted = parts.gate().admit(next, CONNECTION, connection.remoteAddress());
+        }
+        session = parts.sessions().begin(login, origin(CONNECTION), cause -> transport.execute(connection::drain));
+        cancelDeadline();
+    }
+
+    private CallOrigin origin(String method) {
+        return CallOrigin.of(connection.remoteAddress(), transport.tlsSession() != null, method);
+    }
+
+    /** Whether the next frame is a message of SASL, and no request. */
+    boolean expectsBareToken() {
+        return bareTokens;
+    }
+
+    /** How long the next frame may be. Who will be refused cannot make the broker hold much. */
+    int mostFrameBytes() {
+        return mayBeServed() ? MOST_FRAME_BYTES : MOST_FRAME_BYTES_BEFORE_LOGIN;
+    }
+
+    private boolean mayBeServed() {
+        return session != null
+                || !parts.logins().needsCredential()
+                || (!usesSasl && parts.logins().namesUser(transport.tlsSession()));
+    }
+
+    /** False once the credential has ended, and so the connection is ending. */
+    boolean isCurrent() {
+        OpenSessions.Session now = session;
+        return now == null || now.isCurrent();
+    }
+
+    /**
+     * Lets a request in.
+     *
+     * @return null for one that is served before the log-in
+     * @throws RejectedException {@code UNAUTHENTICATED} if the request needs a credential; else the connection must end
+     */
+    @Nullable
+    Caller admit(ApiKeys api) throws RejectedException {
+        if (api == ApiKeys.API_VERSIONS || api == ApiKeys.SASL_HANDSHAKE || api == ApiKeys.SASL_AUTHENTICATE) {
+            return null;
+        }
+        String method = KafkaConnection.methodName(api);
+        if (session == null) {
+            if (usesSasl) {
+                throw new RejectedException(Failure.invalid("It asked for " + api.name + " before its log-in ended."));
+            }
+            LoginStep step = parts.logins().withoutSasl(transport.tlsSession(), origin(method));
+            if (step instanceof LoginStep.Refused refused) {
+                throw new RejectedException(refused.failure());
+            }
+            beginSession((LoginStep.Admitted) step);
+        }
+        return parts.gate().admit(Objects.requireNonNull(session).principal(), method, connection.remoteAddress());
+    }
+
+    AnonymousAnswers anonymous() {
+        return parts.anonymous();
+    }
+
+    /** The time for the log-in begins. */
+    void awaitLogin() {
+        deadline = parts.afterLoginTime().apply(() -> transport.execute(this::onDeadline));
+    }
+
+    private void onDeadline() {
+        if (closed || session != null) {
+            return;
+        }
+        if (!usesSasl && mayBeServed()) {
+            // Clients open connections in advance.
+            awaitLogin();
+        } else {
+            connection.refuse(Failure.of(
+                    ErrorReason.ERROR_REASON_UNAUTHENTICATED,
+                    "It did not log in within " + LOGIN_SECONDS + " s. Give that client a credential."));
+        }
+    }
+
+    private void cancelDeadline() {
+        if (deadline != null) {
+            deadline.cancel(false);
+        }
+    }
+
+    /** The connection has ended. Repeatable. */
+    void close() {
+        closed = true;
+        cancelDeadline();
+        OpenSessions.Session last = session;
+        if (last != null) {
+            last.close();
+        }
+        if (counted != null) {
+            counted.end();
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package io.thalweg.broker.kafka;
+
+import io.thalweg.broker.rpc.authorization.Caller;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** One request on its way to its answer. Thread-safe. */
+public final class KafkaCall {
+
+    private final KafkaConnection connection;
+    private final short version;
+    private final String clientId;
+    private final @Nullable Caller caller;
+    private final CompletableFuture<Void> over = new CompletableFuture<>();
+    private volatile boolean answered = true;
+    private volatile boolean last;
+
+    KafkaCall(KafkaConnection connection, short version, String clientId, @Nullable Caller caller) {
+        this.connection = connection;
+        this.version = version;
+        this.clientId = clientId;
+        this.caller = caller;
+    }
+
+    public KafkaConnection connection() {
+        return connection;
+    }
+
+    /** Of the request, and so of the answer. */
+    public short version() {
+        return version;
+    }
+
+    /** What the client calls itself, unchecked; empty if it did not say. */
+    public String clientId() {
+        return clientId;
+    }
+
+    /** Who asks. The requests that come before a log-in have nobody. */
+    public Caller caller() {
+        return Objects.requireNonNull(caller, "this API is served before the log-in");
+    }
+
+    /** The client expects no answer, so that of the handler is dropped. */
+    public void omitAnswer() {
+        answered = false;
+    }
+
+    /** The connection ends behind the answer to this request. */
+    public void closeAfterAnswer() {
+        last = true;
+    }
+
+    /**
+     * Runs the task once, when the handler has answered and the answer has left or never will. It runs at once if that
+     * is past.
+     */
+    public void whenOver(Runnable task) {
+        over.thenRun(task);
+    }
+
+    boolean isAnswered() {
+        return answered;
+    }
+
+    boolean isLast() {
+        return last;
+    }
+
+    void end() {
+        if (caller != null) {
+            caller.end();
+        }
+        over.complete(null);
+    }
+}

@@ -1,0 +1,371 @@
+package io.thalweg.broker.kafka;
+
+import io.thalweg.broker.rpc.Failure;
+import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.proto.v1.ErrorReason;
+import java.net.SocketAddress;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import thalweg.shaded.kafka.common.message.RequestHeaderData;
+import thalweg.shaded.kafka.common.message.SaslAuthenticateRequestData;
+import thalweg.shaded.kafka.common.message.SaslAuthenticateResponseData;
+import thalweg.shaded.kafka.common.protocol.ApiKeys;
+import thalweg.shaded.kafka.common.protocol.ApiMessage;
+import thalweg.shaded.kafka.common.protocol.Errors;
+
+/**
+ * One client's connection to the Kafka port. Answers leave in the order of the requests. A request starts when all
+ * before it are answered, as in Kafka, but for Produce behind Produce: those overlap, so that one sync serves several.
+ *
+ * <p>For the connection's event loop, unless a method says otherwise.
+ */
+public final class KafkaConnection {
+
+    /** Key, version and correlation id. */
+    private static final int LEAST_FRAME_BYTES = 8;
+
+    static final int MOST_OPEN_REQUESTS = 256;
+    static final int MOST_OPEN_BYTES = 8 << 20;
+
+    private static final Logger LOG = LoggerFactory.getLogger(KafkaConnection.class);
+    private static final Set<ApiKeys> WAITING_APIS = Set.of(ApiKeys.FETCH, ApiKeys.JOIN_GROUP, ApiKeys.SYNC_GROUP);
+    private static final Map<ApiKeys, String> METHOD_NAMES = new EnumMap<>(ApiKeys.class);
+
+    static {
+        for (ApiKeys api : ApiKeys.values()) {
+            METHOD_NAMES.put(api, "Kafka" + api.name);
+        }
+    }
+
+    private final KafkaService service;
+    private final KafkaTransport transport;
+    private final KafkaAdmission admission;
+    private final SocketAddress remoteAddress;
+    private final ArrayDeque<Open> open = new ArrayDeque<>();
+    private final Map<Class<?>, Object> states = new ConcurrentHashMap<>();
+    private final Set<Runnable> closeListeners = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger pauses = new AtomicInteger();
+    private long openBytes;
+    private int unsentAnswers;
+    private boolean draining;
+
+    /** The open request is a message of SASL without a header, and so is its answer. */
+    private boolean bare;
+
+    private volatile boolean closed;
+
+    /** A request whose answer has not been sent. */
+    private record Open(
+            ApiKeys api,
+            int correlationId,
+            int bytes,
+            long startNanos,
+            KafkaCall call,
+            CompletableFuture<? extends ApiMessage> answer) {}
+
+    KafkaConnection(KafkaService service, KafkaTransport transport, KafkaAdmission.Parts admissions) {
+        this.service = service;
+        this.transport = transport;
+        this.admission = new KafkaAdmission(admissions, this, transport);
+        this.remoteAddress = transport.remoteAddress();
+    }
+
+    /** What metrics and the audit log call an API. */
+    public static String methodName(ApiKeys api) {
+        return Objects.requireNonNull(METHOD_NAMES.get(api));
+    }
+
+    /** From any thread. */
+    public KafkaAdmission admission() {
+        return admission;
+    }
+
+    /** From any thread. */
+    public SocketAddress remoteAddress() {
+        return remoteAddress;
+    }
+
+    /** Runs the task on the event loop, later; from any thread. */
+    public void execute(Runnable task) {
+        transport.execute(task);
+    }
+
+    /** How many more bytes the unsent answers of the whole port may hold; from any thread. */
+    public long roomForAnswers() {
+        return transport.roomForAnswers();
+    }
+
+    /** Counts a large answer against that room from now on, not only when it is sent; from any thread. */
+    public void holdAnswer(KafkaCall call, long bytes) {
+        transport.holdAnswer(bytes);
+        call.whenOver(() -> transport.holdAnswer(0));
+    }
+
+    /** What a handler keeps from one request to the next, made at the first call; from any thread. */
+    public <T> T state(Class<T> type, Supplier<T> first) {
+        return type.cast(states.computeIfAbsent(type, absent -> first.get()));
+    }
+
+    /** Runs the task once, when the connection has ended, unless the returned action ran before; from any thread. */
+    public Runnable onClose(Runnable task) {
+        closeListeners.add(task);
+        if (closed && closeListeners.remove(task)) {
+            task.run();
+        }
+        return () -> closeListeners.remove(task);
+    }
+
+    /** No further request starts until the returned action has run, once; both from any thread. */
+    public Runnable pauseReading() {
+        pauses.incrementAndGet();
+        return () -> {
+            if (pauses.decrementAndGet() == 0) {
+                transport.execute(transport::resumeReading);
+            }
+        };
+    }
+
+    /** Ends the connection without further answers; from any thread. */
+    public void close() {
+        transport.execute(this::end);
+    }
+
+    /** Ends the connection because of what the client did, and says so in the log. */
+    public void refuse(Failure failure) {
+        if (!closed) {
+            service.onRefused(remoteAddress, failure);
+            end();
+        }
+    }
+
+    /** Takes no more requests, and ends behind the answers to the open ones, or at once if they wait for others. */
+    void drain() {
+        draining = true;
+        endIfDrained();
+    }
+
+    private void endIfDrained() {
+        Open first = open.peek();
+        if (draining && (first == null || WAITING_APIS.contains(first.api()))) {
+            end();
+        }
+    }
+
+    private void end() {
+        transport.close();
+        onClosed();
+    }
+
+    /** How short the next frame may be. */
+    public int leastFrameBytes() {
+        return admission.expectsBareToken() ? Short.BYTES : LEAST_FRAME_BYTES;
+    }
+
+    /** How long the next frame may be. */
+    public int mostFrameBytes() {
+        return admission.mostFrameBytes();
+    }
+
+    /** Whether no request waits for its answer. */
+    public boolean isIdle() {
+        return open.isEmpty();
+    }
+
+    /** Whether a request of that API may start now. If not, the transport is told to resume when that may change. */
+    public boolean takes(short apiKey) {
+        if (closed || unsentAnswers > 0 || pauses.get() > 0 || !admission.isCurrent()) {
+            return false;
+        }
+        Open last = open.peekLast();
+        return last == null
+                || apiKey == ApiKeys.PRODUCE.id
+                        && last.api() == ApiKeys.PRODUCE
+                        && open.size() < MOST_OPEN_REQUESTS
+                        && openBytes < MOST_OPEN_BYTES;
+    }
+
+    /** Starts a request that it {@link #takes}. The frame is without its length, and not used after the return. */
+    public void onFrame(ByteBuffer frame) {
+        bare = admission.expectsBareToken();
+        if (bare) {
+            startBareToken(frame);
+            return;
+        }
+        int start = frame.position();
+        short key = frame.getShort(start);
+        short version = frame.getShort(start + Short.BYTES);
+        ApiTable.Api api = service.apis().find(key);
+        if (api != null && api.serves(version)) {
+            start(api, version, frame);
+        } else if (api != null && api.key() == ApiKeys.API_VERSIONS) {
+            var answer = CompletableFuture.completedFuture(ErrorAnswers.unsupportedVersion(api));
+            KafkaCall call = new KafkaCall(this, (short) 0, "", null);
+            await(new Open(api.key(), frame.getInt(start + Integer.BYTES), 0, service.nowNanos(), call, answer));
+        } else {
+            String name = ApiKeys.hasId(key) ? ApiKeys.forId(key).name : "API " + key;
+            refuse(Failure.invalid("It asked for " + name + " in version " + version + ", which is not served."
+                    + " Use a client for Kafka 2.1 or later that asks for the versions first."));
+        }
+    }
+
+    private void startBareToken(ByteBuffer frame) {
+        byte[] token = new byte[frame.remaining()];
+        frame.get(token);
+        ApiTable.Api api = Objects.requireNonNull(service.apis().find(ApiKeys.SASL_AUTHENTICATE.id));
+        KafkaCall call = new KafkaCall(this, (short) 0, "", null);
+        var answer = answer(api, new SaslAuthenticateRequestData().setAuthBytes(token), call);
+        await(new Open(api.key(), 0, token.length, service.nowNanos(), call, answer));
+    }
+
+    private void start(ApiTable.Api api, short version, ByteBuffer frame) {
+        int bytes = frame.remaining();
+        RequestHeaderData header;
+        ApiMessage request;
+        try {
+            RequestReader reader = new RequestReader(frame);
+            header = reader.header(api.key(), version);
+            request = reader.body(api.key(), version);
+        } catch (RuntimeException e) {
+            refuse(Failure.invalid("Its " + api.key().name + " of version " + version + " cannot be read: " + e));
+            return;
+        }
+        try {
+            String clientId = Objects.requireNonNullElse(header.clientId(), "");
+            KafkaCall call = new KafkaCall(this, version, clientId, admission.admit(api.key()));
+            long startNanos = service.nowNanos();
+            await(new Open(api.key(), header.correlationId(), bytes, startNanos, call, answer(api, request, call)));
+        } catch (RejectedException e) {
+            turnAway(header, request, e.failure());
+        }
+    }
+
+    private void turnAway(RequestHeaderData header, ApiMessage request, Failure why) {
+        short version = header.requestApiVersion();
+        ApiMessage answer = why.reason() == ErrorReason.ERROR_REASON_UNAUTHENTICATED
+                ? admission.anonymous().to(request, version, why)
+                : null;
+        if (answer == null) {
+            refuse(why);
+            return;
+        }
+        KafkaCall call = new KafkaCall(this, version, "", null);
+        await(new Open(
+                ApiKeys.forId(request.apiKey()),
+                header.correlationId(),
+                0,
+                service.nowNanos(),
+                call,
+                CompletableFuture.completedFuture(answer)));
+    }
+
+    private static CompletableFuture<? extends ApiMessage> answer(
+            ApiTable.Api api, ApiMessage request, KafkaCall call) {
+        CompletableFuture<? extends ApiMessage> answer;
+        try {
+            answer = api.handler().answer(request, call);
+        } catch (RejectedException | RuntimeException e) {
+            answer = CompletableFuture.failedFuture(e);
+        }
+        if (api.key() == ApiKeys.PRODUCE) {
+            // Its records are gone by then, and some of them may be stored: a failure ends the connection.
+            return answer;
+        }
+        return answer.handle((given, problem) -> {
+            if (problem == null) {
+                return given;
+            }
+            if (KafkaErrors.of(problem) == Errors.UNKNOWN_SERVER_ERROR) {
+                LOG.error("Kafka's {} failed.", api.key().name, problem);
+            }
+            return ErrorAnswers.of(request, call.version(), problem);
+        });
+    }
+
+    private void await(Open request) {
+        if (closed) {
+            abandon(request);
+            return;
+        }
+        open.add(request);
+        openBytes += request.bytes();
+        if (request.answer().isDone()) {
+            sendAnswers();
+        } else {
+            request.answer().whenComplete((answer, problem) -> transport.execute(this::onAnswer));
+        }
+    }
+
+    private void onAnswer() {
+        sendAnswers();
+        endIfDrained();
+        transport.resumeReading();
+    }
+
+    private void sendAnswers() {
+        while (!open.isEmpty() && open.element().answer().isDone()) {
+            Open request = open.remove();
+            openBytes -= request.bytes();
+            service.onAnswered(request.api(), request.startNanos());
+            try {
+                send(request);
+            } catch (RuntimeException | OutOfMemoryError e) {
+                LOG.error("The answer to Kafka's {} failed.", request.api().name, e);
+                request.call().end();
+                end();
+            }
+        }
+    }
+
+    private void send(Open request) {
+        KafkaCall call = request.call();
+        ApiMessage answer = request.answer().join();
+        if (call.isAnswered()) {
+            short version = (short) Math.max(call.version(), request.api().oldestVersion());
+            List<ByteBuffer> frame = bare
+                    ? ResponseWriter.bareToken((SaslAuthenticateResponseData) answer)
+                    : ResponseWriter.frame(request.correlationId(), answer, version);
+            unsentAnswers++;
+            transport.send(frame, () -> {
+                unsentAnswers--;
+                call.end();
+                if (!call.isLast()) {
+                    transport.resumeReading();
+                }
+            });
+        } else {
+            call.end();
+        }
+        if (call.isLast()) {
+            end();
+        }
+    }
+
+    /** The socket is closed. Repeatable. */
+    public void onClosed() {
+        closed = true;
+        admission.close();
+        for (Open request = open.poll(); request != null; request = open.poll()) {
+            abandon(request);
+        }
+        for (Runnable listener : List.copyOf(closeListeners)) {
+            if (closeListeners.remove(listener)) {
+                listener.run();
+            }
+        }
+    }
+
+    private static void abandon(Open request) {
+        request.answer().whenComplete((answer, problem) -> request.call().end());
+    }
+}

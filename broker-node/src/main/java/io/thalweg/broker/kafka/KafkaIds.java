@@ -1,0 +1,45 @@
+package io.thalweg.broker.kafka;
+
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Broker;
+import io.thalweg.metadata.model.Endpoint;
+import io.thalweg.metadata.model.TopicId;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import thalweg.shaded.kafka.common.Uuid;
+
+/** Ids, epochs and addresses as Kafka's protocol has them. Pure. */
+public final class KafkaIds {
+
+    /** An epoch or a broker that is not known. */
+    public static final int UNKNOWN = -1;
+
+    private KafkaIds() {}
+
+    public static Uuid uuid(TopicId topic) {
+        return uuid(topic.value());
+    }
+
+    private static Uuid uuid(UUID id) {
+        return new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits());
+    }
+
+    public static TopicId topicId(Uuid id) {
+        return new TopicId(new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()));
+    }
+
+    /** The cluster's id in the 22 characters that Kafka's have. */
+    public static String clusterId(ClusterImage image) {
+        return uuid(image.clusterId()).toString();
+    }
+
+    /** Ours are indexes of the metadata log, and have 64 bits; one that does not fit into 32 is unknown. */
+    public static int leaderEpoch(long epoch) {
+        return epoch < 0 || epoch > Integer.MAX_VALUE ? UNKNOWN : (int) epoch;
+    }
+
+    /** Where Kafka's clients reach a broker; null if it is fenced or has no Kafka port. */
+    public static @Nullable Endpoint endpoint(@Nullable Broker broker) {
+        return broker == null || !broker.active() ? null : broker.listener(KafkaParts.LISTENER);
+    }
+}

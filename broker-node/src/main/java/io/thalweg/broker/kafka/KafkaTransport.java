@@ -1,0 +1,35 @@
+package io.thalweg.broker.kafka;
+
+import java.net.SocketAddress;
+import java.nio.ByteBuffer;
+import java.util.List;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/** The socket under a {@link KafkaConnection}. For its event loop, unless a method says otherwise. */
+public interface KafkaTransport {
+
+    SocketAddress remoteAddress();
+
+    /** Null without TLS. */
+    @Nullable
+    SSLSession tlsSession();
+
+    /** Runs the task on the event loop, later; from any thread. */
+    void execute(Runnable task);
+
+    /** Sends the buffers one after the other. Runs {@code done} when they are sent, or never will be. */
+    void send(List<ByteBuffer> frame, Runnable done);
+
+    /** How many more bytes the unsent answers of all connections may hold; from any thread. */
+    long roomForAnswers();
+
+    /** Counts an answer that is made and not yet given to {@link #send}; 0 ends that. From any thread. */
+    void holdAnswer(long bytes);
+
+    /** The connection may take requests again. */
+    void resumeReading();
+
+    /** Closes the socket behind what was sent. */
+    void close();
+}

@@ -1,0 +1,85 @@
+package io.thalweg.broker.kafka;
+
+import java.nio.ByteBuffer;
+import thalweg.shaded.kafka.common.message.RequestHeaderData;
+import thalweg.shaded.kafka.common.protocol.ApiKeys;
+import thalweg.shaded.kafka.common.protocol.ApiMessage;
+import thalweg.shaded.kafka.common.protocol.ByteBufferAccessor;
+
+/**
+ * Decodes one frame. A few bytes on the wire can become a large object, so the number of fields is bounded as well as
+ * the length of the frame.
+ */
+final class RequestReader extends ByteBufferAccessor {
+
+    /** Enough for a fetch or a commit of 50,000 partitions. */
+    static final int MOST_FIELDS = 500_000;
+
+    private int fields;
+
+    RequestReader(ByteBuffer frame) {
+        super(frame);
+    }
+
+    RequestHeaderData header(ApiKeys api, short version) {
+        return new RequestHeaderData(this, api.requestHeaderVersion(version));
+    }
+
+    /** What follows the header. */
+    ApiMessage body(ApiKeys api, short version) {
+        if (version < api.oldestVersion()) {
+            return oldProduce(api, version);
+        }
+        ApiMessage request = api.messageType.newRequest();
+        request.read(this, version);
+        return request;
+    }
+
+    /**
+     * The library has dropped Produce 2, which is Produce 3 without the transactional id and has the same answer. It is
+     * read so that the client can be told what is wrong.
+     */
+    private ApiMessage oldProduce(ApiKeys api, short version) {
+        if (api != ApiKeys.PRODUCE || version != 2) {
+            throw new IllegalArgumentException("clients older than Kafka 0.11 are not served");
+        }
+        ByteBuffer withoutId = ByteBuffer.allocate(Short.BYTES + remaining()).putShort((short) -1);
+        return new RequestReader(withoutId.put(buffer()).flip()).body(api, api.oldestVersion());
+    }
+
+    @Override
+    public byte readByte() {
+        count();
+        return super.readByte();
+    }
+
+    @Override
+    public short readShort() {
+        count();
+        return super.readShort();
+    }
+
+    @Override
+    public int readInt() {
+        count();
+        return super.readInt();
+    }
+
+    @Override
+    public long readLong() {
+        count();
+        return super.readLong();
+    }
+
+    @Override
+    public int readUnsignedVarint() {
+        count();
+        return super.readUnsignedVarint();
+    }
+
+    private void count() {
+        if (++fields > MOST_FIELDS) {
+            throw new IllegalArgumentException("it has more than " + MOST_FIELDS + " fields");
+        }
+    }
+}

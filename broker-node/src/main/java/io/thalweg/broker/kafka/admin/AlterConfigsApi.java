@@ -1,0 +1,151 @@
+package io.thalweg.broker.kafka.admin;
+
+import io.thalweg.broker.kafka.KafkaCall;
+import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.kafka.admin.config.ConfigChanges;
+import io.thalweg.broker.rpc.Failure;
+import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Topic;
+import io.thalweg.metadata.model.access.Operation;
+import io.thalweg.proto.v1.AdminServiceGrpc;
+import io.thalweg.proto.v1.AlterTopicRequest;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import thalweg.shaded.kafka.common.message.AlterConfigsRequestData;
+import thalweg.shaded.kafka.common.message.AlterConfigsResponseData;
+import thalweg.shaded.kafka.common.message.IncrementalAlterConfigsRequestData;
+import thalweg.shaded.kafka.common.message.IncrementalAlterConfigsResponseData;
+import thalweg.shaded.kafka.common.protocol.Errors;
+
+/** IncrementalAlterConfigs, and AlterConfigs, which sets back whatever it does not name. */
+final class AlterConfigsApi {
+
+    private static final byte SET = 0;
+    private static final byte DELETE = 1;
+    private static final byte APPEND = 2;
+    private static final byte SUBTRACT = 3;
+
+    private record Edit(
+            byte operation, String name, @Nullable String value) {}
+
+    private record Alteration(ConfigResource resource, List<Edit> edits, boolean deletesOthers) {}
+
+    private record Altered(ConfigResource resource, ItemError error) {}
+
+    private final KafkaParts parts;
+
+    AlterConfigsApi(KafkaParts parts) {
+        this.parts = parts;
+    }
+
+    CompletableFuture<AlterConfigsResponseData> replace(AlterConfigsRequestData request, KafkaCall call) {
+        List<Alteration> wanted = request.resources().stream()
+                .map(resource -> new Alteration(
+                        new ConfigResource(resource.resourceType(), resource.resourceName()),
+                        resource.configs().stream()
+                                .map(config ->
+                                        new Edit(config.value() == null ? DELETE : SET, config.name(), config.value()))
+                                .toList(),
+                        true))
+                .toList();
+        return alter(wanted, request.validateOnly(), call)
+                .thenApply(all -> new AlterConfigsResponseData()
+                        .setResponses(
+                                all.stream().map(AlterConfigsApi::replaced).toList()));
+    }
+
+    CompletableFuture<IncrementalAlterConfigsResponseData> edit(
+            IncrementalAlterConfigsRequestData request, KafkaCall call) {
+        List<Alteration> wanted = request.resources().stream()
+                .map(resource -> new Alteration(
+                        new ConfigResource(resource.resourceType(), resource.resourceName()),
+                        resource.configs().stream()
+                                .map(config -> new Edit(config.configOperation(), config.name(), config.value()))
+                                .toList(),
+                        false))
+                .toList();
+        return alter(wanted, request.validateOnly(), call)
+                .thenApply(all -> new IncrementalAlterConfigsResponseData()
+                        .setResponses(all.stream().map(AlterConfigsApi::edited).toList()));
+    }
+
+    private CompletableFuture<List<Altered>> alter(List<Alteration> wanted, boolean validateOnly, KafkaCall call) {
+        Items<Alteration, Void, Altered> resources = Items.of(
+                parts,
+                each -> alter(each, validateOnly, call),
+                (each, none, problem) ->
+                        new Altered(each.resource(), each.resource().error(problem)));
+        return resources.run(wanted, Alteration::resource);
+    }
+
+    private CompletableFuture<Void> alter(Alteration wanted, boolean validateOnly, KafkaCall call)
+            throws RejectedException {
+        wanted.resource().require(Operation.ALTER_CONFIGS, call);
+        if (!wanted.resource().isTopic()) {
+            // Nothing is set, so deleting succeeds: Kafka's tool for reassignments removes its throttles in any case.
+            if (wanted.edits().stream().anyMatch(edit -> edit.operation() != DELETE)) {
+                throw Errors.INVALID_CONFIG.exception("The settings of a Thalweg broker are in its configuration file."
+                        + " Set retention and the like for each topic, and throttle moves with"
+                        + " `thalweg partition reassign --throttle`.");
+            }
+            return CompletableFuture.completedFuture(null);
+        }
+        return parts.freshImages().next().thenCompose(image -> {
+            try {
+                AlterTopicRequest change = change(image, wanted, validateOnly);
+                return parts.nativeCalls()
+                        .call(call, AdminServiceGrpc.getAlterTopicMethod(), change)
+                        .thenAccept(altered -> {});
+            } catch (RejectedException e) {
+                return CompletableFuture.failedFuture(e);
+            }
+        });
+    }
+
+    private static AlterTopicRequest change(ClusterImage image, Alteration wanted, boolean validateOnly)
+            throws RejectedException {
+        Topic topic = wanted.resource().topic(image);
+        int replicas = topic.partitions().stream()
+                .mapToInt(uid -> Objects.requireNonNull(image.partition(uid)).fewestReplicas())
+                .min()
+                .orElseThrow();
+        ConfigChanges changes = new ConfigChanges(topic.config(), replicas);
+        for (Edit edit : wanted.edits()) {
+            switch (edit.operation()) {
+                case SET -> changes.set(edit.name(), edit.value());
+                case DELETE -> changes.delete(edit.name());
+                case APPEND -> changes.append(edit.name(), edit.value());
+                case SUBTRACT -> changes.subtract(edit.name(), edit.value());
+                default -> throw new RejectedException(Failure.invalid("There is no operation " + edit.operation()));
+            }
+        }
+        if (wanted.deletesOthers()) {
+            changes.deleteOthers();
+        }
+        return AlterTopicRequest.newBuilder()
+                .setName(topic.name())
+                .putAllConfig(changes.changed())
+                .addAllResetConfig(changes.reset())
+                .setValidateOnly(validateOnly)
+                .build();
+    }
+
+    private static AlterConfigsResponseData.AlterConfigsResourceResponse replaced(Altered done) {
+        return new AlterConfigsResponseData.AlterConfigsResourceResponse()
+                .setResourceType(done.resource().type())
+                .setResourceName(done.resource().name())
+                .setErrorCode(done.error().code())
+                .setErrorMessage(done.error().message());
+    }
+
+    private static IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse edited(Altered done) {
+        return new IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse()
+                .setResourceType(done.resource().type())
+                .setResourceName(done.resource().name())
+                .setErrorCode(done.error().code())
+                .setErrorMessage(done.error().message());
+    }
+}

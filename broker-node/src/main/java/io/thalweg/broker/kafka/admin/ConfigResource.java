@@ -1,0 +1,50 @@
+package io.thalweg.broker.kafka.admin;
+
+import io.thalweg.broker.kafka.KafkaCall;
+import io.thalweg.broker.rpc.PartitionLookup;
+import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.broker.security.authorization.Right;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Topic;
+import io.thalweg.metadata.model.access.Operation;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import thalweg.shaded.kafka.common.protocol.Errors;
+
+/**
+ * What a request about settings names.
+ *
+ * @param type by the numbers of Kafka's protocol
+ * @param name of a topic; or a broker's id, or nothing for all brokers
+ */
+record ConfigResource(byte type, String name) {
+
+    private static final byte TOPIC = 2;
+    private static final byte BROKER = 4;
+
+    boolean isTopic() {
+        return type == TOPIC;
+    }
+
+    /** Refuses a kind of resource that has no settings here, and a caller without the right. */
+    void require(Operation operation, KafkaCall call) throws RejectedException {
+        if (type != TOPIC && type != BROKER) {
+            throw Errors.INVALID_REQUEST.exception(
+                    "Thalweg has settings of topics and brokers only: none of groups, loggers or client metrics.");
+        }
+        call.caller().require(isTopic() ? Right.topic(operation, name) : Right.cluster(operation));
+    }
+
+    /** The brokers' own topics are not shown on this port. */
+    Topic topic(ClusterImage image) throws RejectedException {
+        Topic topic = image.topic(name);
+        if (topic == null || topic.internal()) {
+            throw new RejectedException(PartitionLookup.unknownTopic(name));
+        }
+        return topic;
+    }
+
+    ItemError error(@Nullable Throwable problem) {
+        return isTopic() ? ItemError.ofTopic(problem) : ItemError.of(problem, Map.of());
+    }
+}

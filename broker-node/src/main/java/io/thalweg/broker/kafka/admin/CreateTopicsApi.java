@@ -1,0 +1,139 @@
+package io.thalweg.broker.kafka.admin;
+
+import io.thalweg.broker.kafka.ApiTable;
+import io.thalweg.broker.kafka.KafkaCall;
+import io.thalweg.broker.kafka.KafkaIds;
+import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.kafka.admin.config.ConfigChanges;
+import io.thalweg.broker.kafka.admin.config.ShownConfig;
+import io.thalweg.broker.kafka.admin.config.ShownConfigs;
+import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.broker.security.authorization.Right;
+import io.thalweg.metadata.model.TopicId;
+import io.thalweg.metadata.model.TopicLimits;
+import io.thalweg.metadata.model.access.Operation;
+import io.thalweg.proto.v1.AdminServiceGrpc;
+import io.thalweg.proto.v1.CreateTopicRequest;
+import io.thalweg.proto.v1.CreateTopicResponse;
+import io.thalweg.proto.v1.ErrorReason;
+import io.thalweg.proto.v1.ReplicaPlacement;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import thalweg.shaded.kafka.common.message.CreateTopicsRequestData;
+import thalweg.shaded.kafka.common.message.CreateTopicsRequestData.CreatableReplicaAssignment;
+import thalweg.shaded.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import thalweg.shaded.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
+import thalweg.shaded.kafka.common.message.CreateTopicsResponseData;
+import thalweg.shaded.kafka.common.message.CreateTopicsResponseData.CreatableTopicConfigs;
+import thalweg.shaded.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
+import thalweg.shaded.kafka.common.protocol.Errors;
+
+/** CreateTopics. An answer comes when the topic's leaders serve, whatever time the request allows. */
+final class CreateTopicsApi implements ApiTable.Handler<CreateTopicsRequestData> {
+
+    /** In place of a number of partitions or replicas. */
+    private static final int UNSAID = -1;
+
+    private final KafkaParts parts;
+
+    CreateTopicsApi(KafkaParts parts) {
+        this.parts = parts;
+    }
+
+    @Override
+    public CompletableFuture<CreateTopicsResponseData> answer(CreateTopicsRequestData request, KafkaCall call) {
+        Items<CreatableTopic, CreateTopicResponse, CreatableTopicResult> topics = Items.of(
+                parts,
+                topic -> parts.nativeCalls()
+                        .call(call, AdminServiceGrpc.getCreateTopicMethod(), creation(topic, request.validateOnly())),
+                (topic, created, problem) -> created == null ? refused(topic, problem) : created(topic, created, call));
+        return topics.run(request.topics(), CreatableTopic::name).thenApply(results -> {
+            CreateTopicsResponseData response = new CreateTopicsResponseData();
+            results.forEach(response.topics()::mustAdd);
+            return response;
+        });
+    }
+
+    private static CreateTopicRequest creation(CreatableTopic topic, boolean validateOnly) throws RejectedException {
+        if (topic.numPartitions() < 1 && topic.numPartitions() != UNSAID) {
+            throw Errors.INVALID_PARTITIONS.exception("A topic has at least one partition; -1 asks for the default.");
+        }
+        if (topic.replicationFactor() < 1 && topic.replicationFactor() != UNSAID) {
+            throw Errors.INVALID_REPLICATION_FACTOR.exception(
+                    "A topic has at least one replica; -1 asks for the default.");
+        }
+        ConfigChanges configs = ConfigChanges.ofNewTopic();
+        for (CreatableTopicConfig config : topic.configs()) {
+            configs.set(config.name(), config.value());
+        }
+        return CreateTopicRequest.newBuilder()
+                .setName(topic.name())
+                .setPartitions(Math.max(0, topic.numPartitions()))
+                .setReplicas(Math.max(0, topic.replicationFactor()))
+                .addAllPlacement(placement(topic))
+                .putAllConfig(configs.changed())
+                .setValidateOnly(validateOnly)
+                .build();
+    }
+
+    private static List<ReplicaPlacement> placement(CreatableTopic topic) {
+        List<CreatableReplicaAssignment> assigned = new ArrayList<>(topic.assignments());
+        if (!assigned.isEmpty() && (topic.numPartitions() != UNSAID || topic.replicationFactor() != UNSAID)) {
+            throw Errors.INVALID_REQUEST.exception(
+                    "With an assignment, the numbers of partitions and replicas are -1.");
+        }
+        assigned.sort(Comparator.comparingInt(CreatableReplicaAssignment::partitionIndex));
+        List<ReplicaPlacement> placement = new ArrayList<>();
+        for (CreatableReplicaAssignment partition : assigned) {
+            if (partition.partitionIndex() != placement.size()) {
+                throw Errors.INVALID_REPLICA_ASSIGNMENT.exception(
+                        "An assignment names each partition once, from 0 on.");
+            }
+            placement.add(ReplicaPlacement.newBuilder()
+                    .addAllBrokers(partition.brokerIds())
+                    .build());
+        }
+        return placement;
+    }
+
+    private static CreatableTopicResult refused(CreatableTopic topic, @Nullable Throwable problem) {
+        Map<ErrorReason, Errors> particular = Map.of();
+        if (!topic.assignments().isEmpty()) {
+            particular = ItemError.ofPlacement();
+        } else if (topic.numPartitions() > TopicLimits.MAX_PARTITIONS) {
+            particular = Map.of(ErrorReason.ERROR_REASON_INVALID_REQUEST, Errors.INVALID_PARTITIONS);
+        } else if (topic.replicationFactor() > TopicLimits.MAX_REPLICAS) {
+            particular = Map.of(ErrorReason.ERROR_REASON_INVALID_REQUEST, Errors.INVALID_REPLICATION_FACTOR);
+        }
+        ItemError error = ItemError.ofTopic(problem, particular);
+        return new CreatableTopicResult()
+                .setName(topic.name())
+                .setErrorCode(error.code())
+                .setErrorMessage(error.message());
+    }
+
+    private static CreatableTopicResult created(CreatableTopic topic, CreateTopicResponse created, KafkaCall call) {
+        CreatableTopicResult result =
+                new CreatableTopicResult().setName(topic.name()).setErrorMessage(null);
+        if (!created.getTopicId().isEmpty()) {
+            result.setTopicId(
+                    KafkaIds.uuid(TopicId.fromBytes(created.getTopicId().toByteArray())));
+        }
+        if (!call.caller().may(Right.topic(Operation.DESCRIBE_CONFIGS, topic.name()))) {
+            return result.setTopicConfigErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
+        }
+        for (ShownConfig config : ShownConfigs.ofTopic(created.getConfigMap())) {
+            result.configs()
+                    .add(new CreatableTopicConfigs()
+                            .setName(config.key().name())
+                            .setValue(config.value())
+                            .setReadOnly(config.readOnly())
+                            .setConfigSource(config.source().code()));
+        }
+        return result.setNumPartitions(created.getPartitions()).setReplicationFactor((short) created.getReplicas());
+    }
+}

@@ -1,0 +1,116 @@
+package io.thalweg.broker.kafka.admin;
+
+import io.thalweg.broker.kafka.ApiTable;
+import io.thalweg.broker.kafka.KafkaCall;
+import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.kafka.admin.config.ConfigKey;
+import io.thalweg.broker.kafka.admin.config.ShownConfig;
+import io.thalweg.broker.kafka.admin.config.ShownConfigs;
+import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Broker;
+import io.thalweg.metadata.model.access.Operation;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import thalweg.shaded.kafka.common.errors.ApiException;
+import thalweg.shaded.kafka.common.message.DescribeConfigsRequestData;
+import thalweg.shaded.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
+import thalweg.shaded.kafka.common.message.DescribeConfigsResponseData;
+import thalweg.shaded.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
+import thalweg.shaded.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
+import thalweg.shaded.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsSynonym;
+import thalweg.shaded.kafka.common.protocol.Errors;
+
+/** DescribeConfigs of topics and brokers. It shows what was changed before, through whichever broker. */
+final class DescribeConfigsApi implements ApiTable.Handler<DescribeConfigsRequestData> {
+
+    /** Without a metadata leader, what this broker knows has to do. */
+    private static final long FRESH_IMAGE_SECONDS = 2;
+
+    private final KafkaParts parts;
+    private final boolean createsTopics;
+
+    DescribeConfigsApi(KafkaParts parts, boolean createsTopics) {
+        this.parts = parts;
+        this.createsTopics = createsTopics;
+    }
+
+    @Override
+    public CompletableFuture<DescribeConfigsResponseData> answer(DescribeConfigsRequestData request, KafkaCall call) {
+        return parts.freshImages()
+                .next()
+                .orTimeout(FRESH_IMAGE_SECONDS, TimeUnit.SECONDS)
+                .handleAsync((fresh, problem) -> describe(parts.view().image(), request, call), parts.readers());
+    }
+
+    /** An answer is many times as large as its question, so what is asked twice is answered once. */
+    private DescribeConfigsResponseData describe(
+            ClusterImage image, DescribeConfigsRequestData request, KafkaCall call) {
+        DescribeConfigsResponseData response = new DescribeConfigsResponseData();
+        Set<ConfigResource> answered = new HashSet<>();
+        for (DescribeConfigsResource asked : request.resources()) {
+            ConfigResource resource = new ConfigResource(asked.resourceType(), asked.resourceName());
+            if (!answered.add(resource)) {
+                continue;
+            }
+            DescribeConfigsResult result =
+                    new DescribeConfigsResult().setResourceType(resource.type()).setResourceName(resource.name());
+            ItemError error = ItemError.NONE;
+            try {
+                resource.require(Operation.DESCRIBE_CONFIGS, call);
+                List<String> keys = Objects.requireNonNullElse(asked.configurationKeys(), List.of());
+                configs(image, resource).stream()
+                        .filter(config ->
+                                keys.isEmpty() || keys.contains(config.key().name()))
+                        .forEach(config -> result.configs().add(entry(config, request)));
+            } catch (RejectedException | ApiException e) {
+                error = resource.error(e);
+            }
+            response.results().add(result.setErrorCode(error.code()).setErrorMessage(error.message()));
+        }
+        return response;
+    }
+
+    private List<ShownConfig> configs(ClusterImage image, ConfigResource resource) throws RejectedException {
+        if (resource.isTopic()) {
+            return ShownConfigs.ofTopic(resource.topic(image).config().toMap());
+        }
+        if (resource.name().isEmpty()) {
+            // What was set for all brokers while they run.
+            return List.of();
+        }
+        Broker self = image.broker(parts.self());
+        if (self == null || !self.id().toString().equals(resource.name())) {
+            throw Errors.INVALID_REQUEST.exception(
+                    "This is broker " + parts.self() + "; ask broker " + resource.name() + " for its settings.");
+        }
+        return ShownConfigs.ofBroker(image, self, createsTopics);
+    }
+
+    private static DescribeConfigsResourceResult entry(ShownConfig config, DescribeConfigsRequestData request) {
+        ConfigKey key = config.key();
+        DescribeConfigsResourceResult entry = new DescribeConfigsResourceResult()
+                .setName(key.name())
+                .setValue(config.value())
+                .setReadOnly(config.readOnly())
+                .setConfigSource(config.source().code())
+                .setConfigType(key.type().code())
+                .setDocumentation(request.includeDocumentation() ? key.meaning() : null);
+        if (request.includeSynonyms() && config.source() != ShownConfig.Source.DEFAULT) {
+            entry.synonyms().add(synonym(key.name(), config.value(), config.source()));
+        }
+        if (request.includeSynonyms() && config.usual() != null) {
+            entry.synonyms().add(synonym(key.brokerName(), config.usual(), ShownConfig.Source.DEFAULT));
+        }
+        return entry;
+    }
+
+    private static DescribeConfigsSynonym synonym(String name, @Nullable String value, ShownConfig.Source source) {
+        return new DescribeConfigsSynonym().setName(name).setValue(value).setSource(source.code());
+    }
+}

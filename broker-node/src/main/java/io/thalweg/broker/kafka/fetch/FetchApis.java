@@ -1,0 +1,27 @@
+package io.thalweg.broker.kafka.fetch;
+
+import io.thalweg.broker.kafka.ApiTable;
+import io.thalweg.broker.kafka.KafkaParts;
+import thalweg.shaded.kafka.common.message.FetchRequestData;
+import thalweg.shaded.kafka.common.message.ListOffsetsRequestData;
+import thalweg.shaded.kafka.common.message.OffsetForLeaderEpochRequestData;
+import thalweg.shaded.kafka.common.protocol.ApiKeys;
+
+/** The APIs of this package. */
+public final class FetchApis {
+
+    private FetchApis() {}
+
+    public static void addTo(ApiTable table, KafkaParts parts) {
+        ReadAhead.Shared ahead = ReadAhead.Shared.of(parts);
+        table.add(
+                ApiKeys.FETCH,
+                4,
+                17,
+                FetchRequestData.class,
+                (request, call) -> PendingFetch.start(parts, ahead, request, call));
+        table.add(ApiKeys.LIST_OFFSETS, 1, 7, ListOffsetsRequestData.class, new ListOffsetsApi(parts));
+        table.add(
+                ApiKeys.OFFSET_FOR_LEADER_EPOCH, 2, 4, OffsetForLeaderEpochRequestData.class, new EpochEndsApi(parts));
+    }
+}

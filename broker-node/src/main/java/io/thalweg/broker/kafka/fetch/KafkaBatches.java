@@ -1,0 +1,135 @@
+package io.thalweg.broker.kafka.fetch;
+
+import io.thalweg.broker.kafka.KafkaIds;
+import io.thalweg.broker.kafka.RecordBuffers;
+import io.thalweg.broker.record.Codec;
+import io.thalweg.broker.record.KafkaConversion;
+import io.thalweg.broker.record.KafkaHeader;
+import io.thalweg.broker.record.MalformedBatchException;
+import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.record.RecordBatches;
+import io.thalweg.broker.runtime.access.CommittedBatches;
+import java.nio.ByteBuffer;
+import thalweg.shaded.kafka.common.record.TimestampType;
+import thalweg.shaded.kafka.common.record.internal.DefaultRecordBatch;
+
+/**
+ * Collects what a Kafka client gets of one partition's stored batches. Kafka records are passed on untouched behind a
+ * new header, others are converted, and the brokers' control batches are left out.
+ */
+final class KafkaBatches {
+
+    private final RecordBuffers buffers = new RecordBuffers();
+    private final int maxBytes;
+    private final boolean readsZstd;
+    private long nextOffset;
+    private int records;
+    private int convertedRecords;
+    private boolean full;
+
+    /** @param maxBytes exceeded only by the first batch */
+    KafkaBatches(long offset, int maxBytes, boolean readsZstd) {
+        this.nextOffset = offset;
+        this.maxBytes = maxBytes;
+        this.readsZstd = readsZstd;
+    }
+
+    /**
+     * Takes what was read from {@link #nextOffset} on, as far as it fits.
+     *
+     * @throws MalformedBatchException if the very first record cannot be converted
+     */
+    void add(CommittedBatches read) {
+        for (ByteBuffer buffer : read.batches()) {
+            for (RecordBatch batch : RecordBatches.of(buffer)) {
+                add(batch);
+                if (full) {
+                    return;
+                }
+            }
+        }
+        nextOffset = Math.max(nextOffset, read.nextOffset());
+    }
+
+    private void add(RecordBatch batch) {
+        if (batch.isControl() || batch.nextOffset() <= nextOffset) {
+            return;
+        }
+        if (!isEmpty() && buffers.sizeInBytes() + batch.length() > maxBytes) {
+            full = true;
+        } else if (passesAsItIs(batch)) {
+            ByteBuffer header = ByteBuffer.allocate(KafkaHeader.BYTES);
+            KafkaHeader.write(batch, header);
+            buffers.add(header.flip());
+            buffers.add(batch.recordBytes());
+            records += batch.recordCount();
+            nextOffset = batch.nextOffset();
+        } else {
+            convert(batch);
+        }
+    }
+
+    /** A sparse batch may have no record from the offset on, and some clients then ask for the same for ever. */
+    private boolean passesAsItIs(RecordBatch batch) {
+        return batch.hasKafkaRecords()
+                && (readsZstd || batch.codecId() != Codec.ZSTD.id())
+                && !(batch.isSparse() && batch.baseOffset() < nextOffset);
+    }
+
+    private void convert(RecordBatch batch) {
+        try {
+            KafkaConversion converted = KafkaConversion.of(batch, nextOffset, maxBytes - buffers.sizeInBytes());
+            buffers.add(converted.batches());
+            records += converted.records();
+            convertedRecords += converted.records();
+            nextOffset = converted.nextOffset();
+            full = nextOffset < batch.nextOffset();
+        } catch (MalformedBatchException e) {
+            if (isEmpty()) {
+                throw e;
+            }
+            full = true;
+        }
+    }
+
+    /** Moves the client over offsets that have no record, by a batch without any, as Kafka leaves after compaction. */
+    void skipTo(long offset) {
+        ByteBuffer header = ByteBuffer.allocate(KafkaHeader.BYTES);
+        long last = offset - 1;
+        DefaultRecordBatch.writeEmptyHeader(
+                header,
+                (byte) 2,
+                -1,
+                (short) -1,
+                -1,
+                last,
+                last,
+                KafkaIds.UNKNOWN,
+                TimestampType.CREATE_TIME,
+                -1,
+                false,
+                false);
+        buffers.add(header.flip());
+        nextOffset = offset;
+    }
+
+    boolean isEmpty() {
+        return buffers.sizeInBytes() == 0;
+    }
+
+    long nextOffset() {
+        return nextOffset;
+    }
+
+    int records() {
+        return records;
+    }
+
+    int convertedRecords() {
+        return convertedRecords;
+    }
+
+    RecordBuffers buffers() {
+        return buffers;
+    }
+}

@@ -1,0 +1,148 @@
+package io.thalweg.broker.kafka.fetch;
+
+import io.thalweg.broker.kafka.ApiTable;
+import io.thalweg.broker.kafka.KafkaCall;
+import io.thalweg.broker.kafka.KafkaIds;
+import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.broker.rpc.fetch.OffsetLookup;
+import io.thalweg.broker.runtime.access.PartitionPositions;
+import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.Topic;
+import io.thalweg.metadata.model.access.Operation;
+import io.thalweg.proto.v1.ListOffsetsRequest;
+import io.thalweg.proto.v1.ListOffsetsResponse;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import thalweg.shaded.kafka.common.message.ListOffsetsRequestData;
+import thalweg.shaded.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
+import thalweg.shaded.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
+import thalweg.shaded.kafka.common.message.ListOffsetsResponseData;
+import thalweg.shaded.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
+import thalweg.shaded.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
+import thalweg.shaded.kafka.common.protocol.Errors;
+
+/**
+ * Answers ListOffsets, on a reader thread. The two ends leave out the brokers' control batches, so that a reader of
+ * all records has no lag, and an empty partition begins where it ends.
+ */
+final class ListOffsetsApi implements ApiTable.Handler<ListOffsetsRequestData> {
+
+    private static final long LATEST = -1;
+    private static final long EARLIEST = -2;
+    private static final long MAX_TIMESTAMP = -3;
+    private static final int FIRST_VERSION_WITH_EPOCH = 4;
+    private static final int FIRST_VERSION_WITH_NOT_AVAILABLE = 5;
+    /** One request keeps a reader thread no longer. */
+    private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(20);
+
+    private final KafkaParts parts;
+    private final LedPartitions led;
+    private final OffsetLookup lookup;
+
+    /** An offset, with the create time of its record if that was asked for. */
+    private record Found(long offset, long timeMillis) {
+        static final Found NOTHING = new Found(-1, -1);
+    }
+
+    ListOffsetsApi(KafkaParts parts) {
+        this.parts = parts;
+        this.led = new LedPartitions(parts);
+        this.lookup = new OffsetLookup(parts.partitions(), parts.hints());
+    }
+
+    @Override
+    public CompletableFuture<ListOffsetsResponseData> answer(ListOffsetsRequestData request, KafkaCall call) {
+        long deadlineNanos = parts.nanos().getAsLong() + LONGEST_NANOS;
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    ListOffsetsResponseData response = new ListOffsetsResponseData();
+                    for (ListOffsetsTopic topic : request.topics()) {
+                        var answers = topic.partitions().stream()
+                                .map(partition -> answer(topic.name(), partition, call, deadlineNanos))
+                                .toList();
+                        response.topics()
+                                .add(new ListOffsetsTopicResponse()
+                                        .setName(topic.name())
+                                        .setPartitions(answers));
+                    }
+                    return response;
+                },
+                parts.readers());
+    }
+
+    private ListOffsetsPartitionResponse answer(
+            String name, ListOffsetsPartition wanted, KafkaCall call, long deadlineNanos) {
+        var answer = new ListOffsetsPartitionResponse().setPartitionIndex(wanted.partitionIndex());
+        try {
+            requireTime(deadlineNanos);
+            Topic topic = led.topic(call.caller(), Operation.DESCRIBE, name);
+            PartitionPositions positions = led.positions(topic, wanted.partitionIndex(), wanted.currentLeaderEpoch());
+            Found found = find(positions, wanted.timestamp(), deadlineNanos);
+            if (call.version() >= FIRST_VERSION_WITH_EPOCH && found.offset() >= 0) {
+                answer.setLeaderEpoch(KafkaIds.leaderEpoch(positions.leaderEpoch()));
+            }
+            return answer.setOffset(found.offset()).setTimestamp(found.timeMillis());
+        } catch (LedPartitions.Refused e) {
+            boolean unknownToClient =
+                    e.error() == Errors.OFFSET_NOT_AVAILABLE && call.version() < FIRST_VERSION_WITH_NOT_AVAILABLE;
+            return answer.setErrorCode((unknownToClient ? Errors.LEADER_NOT_AVAILABLE : e.error()).code());
+        }
+    }
+
+    private void requireTime(long deadlineNanos) throws LedPartitions.Refused {
+        if (parts.nanos().getAsLong() - deadlineNanos > 0) {
+            throw new LedPartitions.Refused(Errors.REQUEST_TIMED_OUT);
+        }
+    }
+
+    private Found find(PartitionPositions positions, long timestamp, long deadlineNanos) throws LedPartitions.Refused {
+        PartitionId partition = positions.partition();
+        if (timestamp == EARLIEST) {
+            return new Found(led.found(parts.partitions().firstRecord(partition), partition), -1);
+        }
+        // The end that a new or a deposed leader knows may lie below one that clients were told.
+        if (!positions.epochCommitted() || !positions.leased()) {
+            throw new LedPartitions.Refused(Errors.OFFSET_NOT_AVAILABLE);
+        }
+        if (timestamp == LATEST) {
+            return new Found(positions.recordsEnd(), -1);
+        }
+        if (timestamp < MAX_TIMESTAMP) {
+            throw new LedPartitions.Refused(Errors.UNSUPPORTED_VERSION);
+        }
+        return timestamp == MAX_TIMESTAMP ? withLatestTime(partition, deadlineNanos) : firstFrom(partition, timestamp);
+    }
+
+    /** No index has it, so the time is searched for: in doubling steps, then by halves. */
+    private Found withLatestTime(PartitionId partition, long deadlineNanos) throws LedPartitions.Refused {
+        Found latest = firstFrom(partition, 0);
+        long tooLate = Long.MAX_VALUE;
+        long step = 1;
+        while (latest.offset() >= 0 && tooLate - latest.timeMillis() > 1) {
+            requireTime(deadlineNanos);
+            long time = latest.timeMillis() + Math.min(step, (tooLate - latest.timeMillis()) / 2);
+            Found later = firstFrom(partition, time);
+            if (later.offset() < 0) {
+                tooLate = time;
+            } else {
+                latest = later;
+                step = Math.min(step, Long.MAX_VALUE / 2) * 2;
+            }
+        }
+        return latest;
+    }
+
+    private Found firstFrom(PartitionId partition, long timeMillis) throws LedPartitions.Refused {
+        try {
+            ListOffsetsResponse found = lookup.answer(
+                    partition,
+                    ListOffsetsRequest.newBuilder().setTimeMillis(timeMillis).build());
+            return found.getTimeMillis() < timeMillis
+                    ? Found.NOTHING
+                    : new Found(found.getOffset(), found.getTimeMillis());
+        } catch (RejectedException e) {
+            throw led.refused(e.failure());
+        }
+    }
+}

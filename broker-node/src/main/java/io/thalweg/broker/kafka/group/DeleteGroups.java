@@ -1,0 +1,39 @@
+package io.thalweg.broker.kafka.group;
+
+import io.thalweg.broker.kafka.KafkaCall;
+import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.metadata.model.access.Operation;
+import io.thalweg.proto.v1.DeleteGroupRequest;
+import io.thalweg.proto.v1.GroupServiceGrpc;
+import java.util.concurrent.CompletableFuture;
+import thalweg.shaded.kafka.common.message.DeleteGroupsRequestData;
+import thalweg.shaded.kafka.common.message.DeleteGroupsResponseData;
+import thalweg.shaded.kafka.common.message.DeleteGroupsResponseData.DeletableGroupResult;
+import thalweg.shaded.kafka.common.protocol.Errors;
+
+/** Removes groups without members through our own service, which writes the audit log. Thread-safe. */
+final class DeleteGroups {
+    private final KafkaParts parts;
+
+    DeleteGroups(KafkaParts parts) {
+        this.parts = parts;
+    }
+
+    CompletableFuture<DeleteGroupsResponseData> answer(DeleteGroupsRequestData request, KafkaCall call) {
+        return GroupCalls.each(request.groupsNames().stream().distinct().toList(), name -> delete(name, call))
+                .thenApply(results -> {
+                    var response = new DeleteGroupsResponseData();
+                    response.results().addAll(results);
+                    return response;
+                });
+    }
+
+    private CompletableFuture<DeletableGroupResult> delete(String name, KafkaCall call) {
+        var request = DeleteGroupRequest.newBuilder().setGroup(name).build();
+        return GroupCalls.group(call.caller(), Operation.DELETE, name)
+                .thenCompose(group -> parts.nativeCalls().call(call, GroupServiceGrpc.getDeleteGroupMethod(), request))
+                .thenApply(deleted -> Errors.NONE)
+                .exceptionally(GroupErrors::of)
+                .thenApply(error -> new DeletableGroupResult().setGroupId(name).setErrorCode(error.code()));
+    }
+}

@@ -1,0 +1,48 @@
+package io.thalweg.broker.kafka.group;
+
+import io.thalweg.broker.kafka.ApiTable;
+import io.thalweg.broker.kafka.KafkaParts;
+import thalweg.shaded.kafka.common.message.ConsumerGroupDescribeRequestData;
+import thalweg.shaded.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import thalweg.shaded.kafka.common.message.DeleteGroupsRequestData;
+import thalweg.shaded.kafka.common.message.DescribeGroupsRequestData;
+import thalweg.shaded.kafka.common.message.FindCoordinatorRequestData;
+import thalweg.shaded.kafka.common.message.ListGroupsRequestData;
+import thalweg.shaded.kafka.common.message.OffsetCommitRequestData;
+import thalweg.shaded.kafka.common.message.OffsetDeleteRequestData;
+import thalweg.shaded.kafka.common.message.OffsetFetchRequestData;
+import thalweg.shaded.kafka.common.protocol.ApiKeys;
+
+/** The APIs of this package. Version 10 of OffsetCommit and OffsetFetch, which names topics by id, is not served. */
+public final class GroupApis {
+
+    private GroupApis() {}
+
+    public static void addTo(ApiTable table, KafkaParts parts) {
+        var calls = new GroupCalls(parts);
+        table.add(ApiKeys.FIND_COORDINATOR, 0, 5, FindCoordinatorRequestData.class, new FindCoordinator(parts)::answer);
+        table.add(ApiKeys.OFFSET_COMMIT, 2, 9, OffsetCommitRequestData.class, new OffsetCommit(parts, calls)::answer);
+        table.add(ApiKeys.OFFSET_FETCH, 1, 9, OffsetFetchRequestData.class, new OffsetFetch(parts, calls)::answer);
+        table.add(ApiKeys.OFFSET_DELETE, 0, 0, OffsetDeleteRequestData.class, new OffsetDelete(parts, calls)::answer);
+        table.add(ApiKeys.LIST_GROUPS, 0, 5, ListGroupsRequestData.class, new ListGroups(parts)::answer);
+        table.add(
+                ApiKeys.DESCRIBE_GROUPS,
+                0,
+                6,
+                DescribeGroupsRequestData.class,
+                new DescribeGroups(parts, calls)::answer);
+        table.add(ApiKeys.DELETE_GROUPS, 0, 2, DeleteGroupsRequestData.class, new DeleteGroups(parts)::answer);
+        table.add(
+                ApiKeys.CONSUMER_GROUP_HEARTBEAT,
+                0,
+                1,
+                ConsumerGroupHeartbeatRequestData.class,
+                new ConsumerGroupHeartbeat(parts, calls)::answer);
+        table.add(
+                ApiKeys.CONSUMER_GROUP_DESCRIBE,
+                0,
+                1,
+                ConsumerGroupDescribeRequestData.class,
+                new ConsumerGroupDescribe(parts, calls)::answer);
+    }
+}

@@ -1,0 +1,83 @@
+package io.thalweg.broker.kafka.group;
+
+import io.thalweg.broker.group.GroupDescription;
+import io.thalweg.broker.group.GroupId;
+import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.kafka.classic.CoordinatorErrors;
+import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.broker.rpc.authorization.Caller;
+import io.thalweg.broker.runtime.group.GroupAccess;
+import io.thalweg.broker.runtime.group.GroupListener;
+import io.thalweg.broker.runtime.group.GroupRefusal;
+import io.thalweg.broker.security.authorization.Right;
+import io.thalweg.metadata.model.access.Operation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import thalweg.shaded.kafka.common.protocol.Errors;
+
+/** What all requests about groups do: check the right and the name, and ask the coordinator. Thread-safe. */
+final class GroupCalls {
+    /** So many groups of one request are asked for at a time, so that it cannot fill the coordinators' mailboxes. */
+    private static final int AT_ONCE = 128;
+
+    private final KafkaParts parts;
+
+    GroupCalls(KafkaParts parts) {
+        this.parts = parts;
+    }
+
+    /** The group of that name. The right is checked before the name is. */
+    static CompletableFuture<GroupId> group(Caller caller, Operation operation, String name) {
+        try {
+            caller.require(Right.group(operation, name));
+            return CompletableFuture.completedFuture(new GroupId(name));
+        } catch (RejectedException e) {
+            return CompletableFuture.failedFuture(e);
+        } catch (IllegalArgumentException e) {
+            return CompletableFuture.failedFuture(Errors.INVALID_GROUP_ID.exception(e.getMessage()));
+        }
+    }
+
+    /** The answers for the groups of a request, in their order. No answer may fail. */
+    static <G, A> CompletableFuture<List<A>> each(List<G> groups, Function<G, CompletableFuture<A>> answer) {
+        List<A> answers = new ArrayList<>();
+        CompletableFuture<Void> done = CompletableFuture.allOf();
+        for (int from = 0; from < groups.size(); from += AT_ONCE) {
+            List<G> some = groups.subList(from, Math.min(groups.size(), from + AT_ONCE));
+            done = done.thenCompose(before -> {
+                List<CompletableFuture<A>> asked = some.stream().map(answer).toList();
+                return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
+                        .thenRun(() -> asked.forEach(one -> answers.add(one.join())));
+            });
+        }
+        return done.thenApply(all -> answers);
+    }
+
+    /** The coordinator's answer; a refusal fails it with one of Kafka's exceptions. */
+    <T> CompletableFuture<T> ask(BiConsumer<GroupAccess, GroupListener<T>> request) {
+        var future = new CompletableFuture<T>();
+        request.accept(parts.groups(), new GroupListener<>() {
+            @Override
+            public void done(T answer) {
+                future.complete(answer);
+            }
+
+            @Override
+            public void refused(GroupRefusal refusal) {
+                String message = refusal instanceof GroupRefusal.ByGroup rule
+                        ? rule.rejection().message()
+                        : null;
+                future.completeExceptionally(CoordinatorErrors.of(refusal).exception(message));
+            }
+        });
+        return future;
+    }
+
+    CompletableFuture<GroupDescription> describe(Caller caller, String name) {
+        return group(caller, Operation.DESCRIBE, name)
+                .thenCompose(group -> ask((groups, answer) -> groups.describe(group, answer)));
+    }
+}

@@ -1,0 +1,77 @@
+package io.thalweg.broker.kafka.group;
+
+import io.thalweg.broker.group.GroupDescription;
+import io.thalweg.broker.kafka.KafkaCall;
+import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.runtime.group.GroupCoordinators;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.Topic;
+import io.thalweg.metadata.model.access.ResourceType;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import thalweg.shaded.kafka.common.message.ListGroupsRequestData;
+import thalweg.shaded.kafka.common.message.ListGroupsResponseData;
+import thalweg.shaded.kafka.common.message.ListGroupsResponseData.ListedGroup;
+import thalweg.shaded.kafka.common.protocol.Errors;
+
+/** Lists the groups that this broker coordinates; clients ask every broker. Thread-safe. */
+final class ListGroups {
+    private final KafkaParts parts;
+
+    ListGroups(KafkaParts parts) {
+        this.parts = parts;
+    }
+
+    CompletableFuture<ListGroupsResponseData> answer(ListGroupsRequestData request, KafkaCall call) {
+        Predicate<String> visible = call.caller().visible(ResourceType.GROUP);
+        Predicate<String> states = filter(request.statesFilter());
+        Predicate<String> types = filter(request.typesFilter());
+        var listed = new CompletableFuture<Map<Integer, List<GroupDescription>>>();
+        parts.groups().list(listed::complete);
+        return listed.thenApply(shards -> {
+            if (!isComplete(shards.keySet())) {
+                return new ListGroupsResponseData().setErrorCode(Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
+            }
+            return new ListGroupsResponseData()
+                    .setGroups(shards.values().stream()
+                            .flatMap(List::stream)
+                            .filter(group -> visible.test(group.group().value()))
+                            .map(ListGroups::listed)
+                            .filter(group -> states.test(group.groupState()) && types.test(group.groupType()))
+                            .toList());
+        });
+    }
+
+    /** A list that lacks a partition which this broker leads would look whole. */
+    private boolean isComplete(Set<Integer> answered) {
+        ClusterImage image = parts.view().image();
+        Topic topic = image.topic(GroupCoordinators.TOPIC);
+        return topic == null
+                || IntStream.range(0, topic.partitions().size())
+                        .filter(index -> !answered.contains(index))
+                        .mapToObj(index -> image.partition(new PartitionId(topic.id(), index)))
+                        .noneMatch(
+                                partition -> partition != null && parts.self().equals(partition.leader()));
+    }
+
+    private static Predicate<String> filter(List<String> wanted) {
+        Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        wanted.forEach(name -> names.add(name.strip()));
+        return name -> names.isEmpty() || names.contains(name);
+    }
+
+    private static ListedGroup listed(GroupDescription group) {
+        GroupKind kind = GroupKind.of(group);
+        return new ListedGroup()
+                .setGroupId(group.group().value())
+                .setProtocolType(kind.protocolType())
+                .setGroupState(kind.state())
+                .setGroupType(kind.type());
+    }
+}

@@ -1,0 +1,189 @@
+package io.thalweg.broker.kafka.group;
+
+import io.thalweg.broker.group.CommittedOffset;
+import io.thalweg.broker.kafka.KafkaCall;
+import io.thalweg.broker.kafka.KafkaIds;
+import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.rpc.authorization.Caller;
+import io.thalweg.broker.rpc.statistics.RecordEnds;
+import io.thalweg.broker.security.authorization.Right;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.access.Operation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import thalweg.shaded.kafka.common.message.OffsetFetchRequestData;
+import thalweg.shaded.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
+import thalweg.shaded.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
+import thalweg.shaded.kafka.common.message.OffsetFetchResponseData;
+import thalweg.shaded.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
+import thalweg.shaded.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartition;
+import thalweg.shaded.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartitions;
+import thalweg.shaded.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopic;
+import thalweg.shaded.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopics;
+import thalweg.shaded.kafka.common.protocol.Errors;
+
+/**
+ * Tells the positions of groups, whichever kind of client has committed them. Without transactions every position is
+ * stable. Thread-safe.
+ */
+final class OffsetFetch {
+    private static final int FIRST_VERSION_WITH_GROUP_ERROR = 2;
+    private static final int FIRST_BATCHED_VERSION = 8;
+
+    private final KafkaParts parts;
+    private final GroupCalls calls;
+    private final RecordEnds ends;
+
+    OffsetFetch(KafkaParts parts, GroupCalls calls) {
+        this.parts = parts;
+        this.calls = calls;
+        this.ends = new RecordEnds(parts.reports());
+    }
+
+    CompletableFuture<OffsetFetchResponseData> answer(OffsetFetchRequestData request, KafkaCall call) {
+        if (call.version() >= FIRST_BATCHED_VERSION) {
+            Map<String, OffsetFetchRequestGroup> once = new LinkedHashMap<>();
+            request.groups().forEach(group -> once.putIfAbsent(group.groupId(), group));
+            return GroupCalls.each(List.copyOf(once.values()), group -> fetch(group, call.caller()))
+                    .thenApply(groups -> new OffsetFetchResponseData().setGroups(groups));
+        }
+        OffsetFetchRequestGroup asked = batched(request);
+        return fetch(asked, call.caller()).thenApply(group -> {
+            if (group.errorCode() != Errors.NONE.code() && call.version() < FIRST_VERSION_WITH_GROUP_ERROR) {
+                Errors error = Errors.forCode(group.errorCode());
+                named(asked).forEach((name, indexes) -> group.topics().add(without(name, indexes, error)));
+            }
+            return single(group);
+        });
+    }
+
+    private CompletableFuture<OffsetFetchResponseGroup> fetch(OffsetFetchRequestGroup asked, Caller caller) {
+        var response = new OffsetFetchResponseGroup().setGroupId(asked.groupId());
+        return GroupCalls.group(caller, Operation.DESCRIBE, asked.groupId())
+                .thenCompose(group -> calls.<SortedMap<PartitionId, CommittedOffset>>ask(
+                        (groups, answer) -> groups.offsets(group, Set.of(), answer)))
+                .thenCompose(stored -> {
+                    // Read after the answer: the image of a coordinator has every topic that its positions are in.
+                    ClusterImage image = parts.view().image();
+                    return asked.topics() == null
+                            ? tell(visible(stored.keySet(), caller, image), stored, name -> true, image)
+                            : tell(
+                                    named(asked),
+                                    stored,
+                                    name -> caller.admits(Right.topic(Operation.DESCRIBE, name)),
+                                    image);
+                })
+                .thenApply(response::setTopics)
+                .exceptionally(
+                        problem -> response.setErrorCode(GroupErrors.of(problem).code()));
+    }
+
+    private CompletableFuture<List<OffsetFetchResponseTopics>> tell(
+            Map<String, Set<Integer>> wanted,
+            Map<PartitionId, CommittedOffset> stored,
+            Predicate<String> allowed,
+            ClusterImage image) {
+        List<OffsetFetchResponseTopics> topics = new ArrayList<>();
+        Map<PartitionId, OffsetFetchResponsePartitions> ofOwnClients = new HashMap<>();
+        wanted.forEach((name, indexes) -> {
+            var topic = new NamedTopic(image.topic(name), allowed.test(name));
+            OffsetFetchResponseTopics answers = without(name, indexes, topic.allowed() ? Errors.NONE : topic.error());
+            topics.add(answers);
+            for (OffsetFetchResponsePartitions answer : answers.partitions()) {
+                PartitionId partition = topic.allowed() ? topic.partition(answer.partitionIndex()) : null;
+                CommittedOffset position = partition == null ? null : stored.get(partition);
+                if (position != null) {
+                    answer.setCommittedOffset(position.offset())
+                            .setCommittedLeaderEpoch(KafkaIds.leaderEpoch(position.leaderEpoch()))
+                            .setMetadata(position.metadata());
+                    if (!position.fromKafka()) {
+                        ofOwnClients.put(partition, answer);
+                    }
+                }
+            }
+        });
+        return withinRecords(ofOwnClients, image).thenApply(corrected -> topics);
+    }
+
+    /**
+     * Our own consumers read past control records and commit there. Kafka's clients are told an end before those
+     * records, and their tools would show a negative lag, so they get that end as the position.
+     */
+    private CompletableFuture<Void> withinRecords(
+            Map<PartitionId, OffsetFetchResponsePartitions> answers, ClusterImage image) {
+        Map<PartitionId, Long> positions = new HashMap<>();
+        answers.forEach((partition, answer) -> positions.put(partition, answer.committedOffset()));
+        return ends.before(positions, image)
+                .thenAccept(
+                        earlier -> earlier.forEach((partition, end) -> Objects.requireNonNull(answers.get(partition))
+                                .setCommittedOffset(end)
+                                .setCommittedLeaderEpoch(KafkaIds.UNKNOWN)));
+    }
+
+    private static Map<String, Set<Integer>> named(OffsetFetchRequestGroup asked) {
+        Map<String, Set<Integer>> named = new LinkedHashMap<>();
+        Objects.requireNonNullElse(asked.topics(), List.<OffsetFetchRequestTopics>of())
+                .forEach(topic -> named.computeIfAbsent(topic.name(), name -> new LinkedHashSet<>())
+                        .addAll(topic.partitionIndexes()));
+        return named;
+    }
+
+    private static Map<String, Set<Integer>> visible(Set<PartitionId> partitions, Caller caller, ClusterImage image) {
+        Map<String, Set<Integer>> visible = new LinkedHashMap<>();
+        VisibleTopic.of(partitions, caller, image)
+                .forEach(topic -> visible.put(topic.name(), new LinkedHashSet<>(topic.partitions())));
+        return visible;
+    }
+
+    /** The answers for partitions without a position. */
+    private static OffsetFetchResponseTopics without(String name, Set<Integer> indexes, Errors error) {
+        return new OffsetFetchResponseTopics()
+                .setName(name)
+                .setPartitions(indexes.stream()
+                        .map(index -> new OffsetFetchResponsePartitions()
+                                .setPartitionIndex(index)
+                                .setCommittedOffset(KafkaIds.UNKNOWN)
+                                .setErrorCode(error.code()))
+                        .toList());
+    }
+
+    private static OffsetFetchRequestGroup batched(OffsetFetchRequestData request) {
+        return new OffsetFetchRequestGroup()
+                .setGroupId(request.groupId())
+                .setTopics(
+                        request.topics() == null
+                                ? null
+                                : request.topics().stream()
+                                        .map(topic -> new OffsetFetchRequestTopics()
+                                                .setName(topic.name())
+                                                .setPartitionIndexes(topic.partitionIndexes()))
+                                        .toList());
+    }
+
+    private static OffsetFetchResponseData single(OffsetFetchResponseGroup group) {
+        var response = new OffsetFetchResponseData().setErrorCode(group.errorCode());
+        for (OffsetFetchResponseTopics topic : group.topics()) {
+            List<OffsetFetchResponsePartition> partitions = topic.partitions().stream()
+                    .map(partition -> new OffsetFetchResponsePartition()
+                            .setPartitionIndex(partition.partitionIndex())
+                            .setCommittedOffset(partition.committedOffset())
+                            .setCommittedLeaderEpoch(partition.committedLeaderEpoch())
+                            .setMetadata(partition.metadata())
+                            .setErrorCode(partition.errorCode()))
+                    .toList();
+            response.topics()
+                    .add(new OffsetFetchResponseTopic().setName(topic.name()).setPartitions(partitions));
+        }
+        return response;
+    }
+}

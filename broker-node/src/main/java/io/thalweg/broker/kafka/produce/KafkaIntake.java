@@ -1,0 +1,127 @@
+package io.thalweg.broker.kafka.produce;
+
+import com.google.protobuf.ByteString;
+import io.thalweg.broker.record.BatchCheck;
+import io.thalweg.broker.record.BatchProblem;
+import io.thalweg.broker.record.Codec;
+import io.thalweg.broker.record.KafkaBatchValidator;
+import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.replication.action.Acks;
+import io.thalweg.broker.rpc.PartitionLookup;
+import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.broker.rpc.authorization.Caller;
+import io.thalweg.broker.rpc.authorization.TopicCheck;
+import io.thalweg.broker.rpc.produce.BatchIntake;
+import io.thalweg.broker.runtime.access.AppendRequest;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.Topic;
+import io.thalweg.metadata.model.access.Operation;
+import io.thalweg.proto.v1.ErrorReason;
+import java.nio.ByteBuffer;
+import java.util.OptionalLong;
+import thalweg.shaded.kafka.common.message.ProduceRequestData;
+import thalweg.shaded.kafka.common.protocol.Errors;
+
+/** Turns the batches of one Produce request into appends, or says what is wrong with each. For the event loop. */
+final class KafkaIntake {
+
+    private static final int FIRST_VERSION = 3;
+    private static final int FIRST_VERSION_WITH_ZSTD = 7;
+
+    /** A refusal for which Kafka has a more exact error than our reasons lead to. */
+    static final class RefusedException extends Exception {
+        private static final long serialVersionUID = 1;
+
+        private final Errors error;
+        private final ErrorReason reason;
+
+        /** @param reason under which it is counted */
+        RefusedException(Errors error, ErrorReason reason, String message) {
+            super(message, null, false, false);
+            this.error = error;
+            this.reason = reason;
+        }
+
+        Errors error() {
+            return error;
+        }
+
+        ErrorReason reason() {
+            return reason;
+        }
+    }
+
+    private final ClusterImage image;
+    private final ProduceRequestData request;
+    private final short version;
+    private final TopicCheck rights;
+
+    KafkaIntake(ClusterImage image, ProduceRequestData request, short version, Caller caller) {
+        this.image = image;
+        this.request = request;
+        this.version = version;
+        this.rights = new TopicCheck(caller, Operation.WRITE);
+    }
+
+    /** The append has a copy of the batch, so the frame may be given back. */
+    AppendRequest read(String topicName, int index, ByteBuffer bytes) throws RejectedException, RefusedException {
+        Acks acks = acks();
+        requireServed();
+        rights.require(ByteString.EMPTY, topicName);
+        Topic topic = PartitionLookup.topic(image, ByteString.EMPTY, topicName);
+        BatchIntake.requireWritable(topic);
+        PartitionId partition = PartitionLookup.partition(image, topic, index).id();
+        RecordBatch batch = validate(bytes, partition, topic.config().maxMessageBytes());
+        BatchIntake.requireKeys(topic, batch);
+        return new AppendRequest(
+                partition, batch, acks, OptionalLong.empty(), BatchIntake.timeoutMillis(request.timeoutMs()));
+    }
+
+    private Acks acks() throws RefusedException {
+        return switch (request.acks()) {
+            case -1 -> Acks.ALL;
+            case 0 -> Acks.NONE;
+            case 1 -> Acks.LEADER;
+            default -> throw invalid(Errors.INVALID_REQUIRED_ACKS, "acks is 0, 1 or all, not " + request.acks() + ".");
+        };
+    }
+
+    private void requireServed() throws RefusedException {
+        if (version < FIRST_VERSION) {
+            throw invalid(Errors.UNSUPPORTED_VERSION, "Clients older than Kafka 0.11 are not served.");
+        }
+        if (request.transactionalId() != null && !request.transactionalId().isEmpty()) {
+            throw invalid(Errors.UNSUPPORTED_VERSION, "Transactions are not supported; leave transactional.id unset.");
+        }
+        if (image.counters().featureLevel() < FeatureLevel.KAFKA_RECORDS) {
+            throw new RefusedException(
+                    Errors.UNSUPPORTED_FOR_MESSAGE_FORMAT,
+                    ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED,
+                    "Kafka's clients can write from feature level " + FeatureLevel.KAFKA_RECORDS
+                            + " on. Upgrade every broker, then run `thalweg cluster features --finalise "
+                            + FeatureLevel.KAFKA_RECORDS + "`.");
+        }
+    }
+
+    private RecordBatch validate(ByteBuffer bytes, PartitionId partition, int maxBytes) throws RefusedException {
+        BatchCheck check = KafkaBatchValidator.validate(bytes, BatchIntake.seed(partition), maxBytes);
+        if (check instanceof BatchProblem problem) {
+            boolean large = problem.cause() == BatchProblem.Cause.TOO_LARGE;
+            throw new RefusedException(
+                    ProduceErrors.of(problem.cause()),
+                    large ? ErrorReason.ERROR_REASON_RECORD_TOO_LARGE : ErrorReason.ERROR_REASON_CORRUPT_BATCH,
+                    problem.message());
+        }
+        RecordBatch batch = ((BatchCheck.Sound) check).batch();
+        if (batch.codecId() == Codec.ZSTD.id() && version < FIRST_VERSION_WITH_ZSTD) {
+            throw invalid(Errors.UNSUPPORTED_COMPRESSION_TYPE, "zstd needs a client for Kafka 2.1 or later.");
+        }
+        return batch;
+    }
+
+    private static RefusedException invalid(Errors error, String message) {
+        return new RefusedException(error, ErrorReason.ERROR_REASON_INVALID_REQUEST, message);
+    }
+}

@@ -1,0 +1,201 @@
+package io.thalweg.broker.kafka.security;
+
+import io.grpc.MethodDescriptor;
+import io.thalweg.broker.kafka.KafkaCall;
+import io.thalweg.broker.kafka.NativeCalls;
+import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.metadata.codec.access.AccessReader;
+import io.thalweg.metadata.codec.access.AccessWriter;
+import io.thalweg.metadata.model.access.AccessLimits;
+import io.thalweg.metadata.model.access.AccessRule;
+import io.thalweg.metadata.model.access.Permission;
+import io.thalweg.proto.v1.AccessServiceGrpc;
+import io.thalweg.proto.v1.ChangeRulesRequest;
+import io.thalweg.proto.v1.ChangeRulesResponse;
+import io.thalweg.proto.v1.ListRulesRequest;
+import io.thalweg.proto.v1.ListRulesResponse;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import thalweg.shaded.kafka.common.acl.AclBinding;
+import thalweg.shaded.kafka.common.acl.AclBindingFilter;
+import thalweg.shaded.kafka.common.acl.AclPermissionType;
+import thalweg.shaded.kafka.common.message.CreateAclsRequestData;
+import thalweg.shaded.kafka.common.message.CreateAclsResponseData;
+import thalweg.shaded.kafka.common.message.DeleteAclsRequestData;
+import thalweg.shaded.kafka.common.message.DeleteAclsResponseData;
+import thalweg.shaded.kafka.common.message.DeleteAclsResponseData.DeleteAclsFilterResult;
+import thalweg.shaded.kafka.common.message.DescribeAclsRequestData;
+import thalweg.shaded.kafka.common.message.DescribeAclsResponseData;
+import thalweg.shaded.kafka.common.protocol.Errors;
+import thalweg.shaded.kafka.common.protocol.MessageUtil;
+import thalweg.shaded.kafka.common.requests.ApiError;
+import thalweg.shaded.kafka.common.requests.CreateAclsRequest;
+import thalweg.shaded.kafka.common.requests.DeleteAclsRequest;
+import thalweg.shaded.kafka.common.requests.DeleteAclsResponse;
+import thalweg.shaded.kafka.common.requests.DescribeAclsRequest;
+import thalweg.shaded.kafka.common.requests.DescribeAclsResponse;
+
+/** DescribeAcls, CreateAcls and DeleteAcls. The access service lets only super users do any of it. Thread-safe. */
+final class AclRequests {
+
+    private static final AccessCalls.Pages<ListRulesRequest, ListRulesResponse> RULES = new AccessCalls.Pages<>(
+            AccessServiceGrpc.getListRulesMethod(),
+            page -> ListRulesRequest.newBuilder().setPage(page).build(),
+            ListRulesResponse::getNextPage);
+
+    private static final ApiError WITHOUT_ITS_DENIAL = new ApiError(
+            Errors.INVALID_REQUEST, "Not created, because an ACL of the same request that denies was refused.");
+
+    private final NativeCalls calls;
+    private final Executor readers;
+
+    /** @param readers goes through long lists */
+    AclRequests(NativeCalls calls, Executor readers) {
+        this.calls = calls;
+        this.readers = readers;
+    }
+
+    CompletableFuture<DescribeAclsResponseData> describe(DescribeAclsRequestData request, KafkaCall call) {
+        AclBindingFilter filter = DescribeAclsRequest.parse(
+                        MessageUtil.toByteBufferAccessor(request, call.version()), call.version())
+                .filter();
+        return all(call)
+                .thenApply(rules -> new DescribeAclsResponseData()
+                        .setResources(DescribeAclsResponse.aclsResources(
+                                rules.keySet().stream().filter(filter::matches).toList())));
+    }
+
+    CompletableFuture<CreateAclsResponseData> create(CreateAclsRequestData request, KafkaCall call)
+            throws RejectedException {
+        AccessCalls.requireFew(request.creations().size(), AccessLimits.MOST_RULES);
+        Map<Integer, AccessRule> valid = new LinkedHashMap<>();
+        Map<Integer, ApiError> invalid = new HashMap<>();
+        boolean lacksDenial = false;
+        for (int index = 0; index < request.creations().size(); index++) {
+            CreateAclsRequestData.AclCreation creation = request.creations().get(index);
+            try {
+                valid.put(index, AclBindings.rule(CreateAclsRequest.aclBinding(creation)));
+            } catch (IllegalArgumentException e) {
+                invalid.put(index, new ApiError(Errors.INVALID_REQUEST, e.getMessage()));
+                lacksDenial |= creation.permissionType() == AclPermissionType.DENY.code();
+            }
+        }
+        // The others alone would allow more than was meant.
+        Collection<AccessRule> rules = lacksDenial ? List.of() : valid.values();
+        return change(call, AccessServiceGrpc.getAddRulesMethod(), rules, Permission.DENY)
+                .thenApply(outcomes -> {
+                    CreateAclsResponseData answer = new CreateAclsResponseData();
+                    for (int index = 0; index < valid.size() + invalid.size(); index++) {
+                        ApiError outcome = invalid.getOrDefault(
+                                index, outcomes.getOrDefault(valid.get(index), WITHOUT_ITS_DENIAL));
+                        answer.results()
+                                .add(new CreateAclsResponseData.AclCreationResult()
+                                        .setErrorCode(outcome.error().code())
+                                        .setErrorMessage(outcome.message()));
+                    }
+                    return answer;
+                });
+    }
+
+    /** As in Kafka, an ACL is reported for each filter that matches it. */
+    CompletableFuture<DeleteAclsResponseData> delete(DeleteAclsRequestData request, KafkaCall call)
+            throws RejectedException {
+        AccessCalls.requireFew(request.filters().size(), AccessCalls.MOST_ENTRIES);
+        List<AclBindingFilter> filters = DeleteAclsRequest.parse(
+                        MessageUtil.toByteBufferAccessor(request, call.version()), call.version())
+                .filters();
+        return all(call).thenCompose(rules -> {
+            List<List<AccessRule>> matches = matches(filters, rules);
+            return change(
+                            call,
+                            AccessServiceGrpc.getRemoveRulesMethod(),
+                            matches.stream().flatMap(List::stream).toList(),
+                            Permission.ALLOW)
+                    .thenApply(outcomes -> new DeleteAclsResponseData()
+                            .setFilterResults(matches.stream()
+                                    .map(matched -> deleted(matched, outcomes))
+                                    .toList()));
+        });
+    }
+
+    private static List<List<AccessRule>> matches(List<AclBindingFilter> filters, Map<AclBinding, AccessRule> rules) {
+        List<List<AccessRule>> matches = new ArrayList<>();
+        int count = 0;
+        for (AclBindingFilter filter : filters) {
+            List<AccessRule> matched = rules.entrySet().stream()
+                    .filter(rule -> filter.matches(rule.getKey()))
+                    .map(Map.Entry::getValue)
+                    .toList();
+            matches.add(matched);
+            count += matched.size();
+            if (count > AccessLimits.MOST_RULES) {
+                throw Errors.INVALID_REQUEST.exception("The filters match too many ACLs together; send fewer at once.");
+            }
+        }
+        return matches;
+    }
+
+    private static DeleteAclsFilterResult deleted(List<AccessRule> matched, Map<AccessRule, ApiError> outcomes) {
+        return new DeleteAclsFilterResult()
+                .setMatchingAcls(matched.stream()
+                        .map(rule -> DeleteAclsResponse.matchingAcl(
+                                AclBindings.of(rule), Objects.requireNonNull(outcomes.get(rule))))
+                        .toList());
+    }
+
+    private CompletableFuture<Map<AclBinding, AccessRule>> all(KafkaCall call) {
+        return RULES.all(calls, call)
+                .thenApplyAsync(
+                        pages -> {
+                            Map<AclBinding, AccessRule> rules = new LinkedHashMap<>();
+                            pages.stream()
+                                    .flatMap(page -> page.getRulesList().stream())
+                                    .map(AccessReader::rule)
+                                    .forEach(rule -> rules.put(AclBindings.of(rule), rule));
+                            return rules;
+                        },
+                        readers);
+    }
+
+    /**
+     * Changes as many at once as the service takes, and none behind a part that has failed.
+     *
+     * @param first rules with it go before the others, so that no state in between allows more than is meant
+     */
+    private CompletableFuture<Map<AccessRule, ApiError>> change(
+            KafkaCall call,
+            MethodDescriptor<ChangeRulesRequest, ChangeRulesResponse> method,
+            Collection<AccessRule> all,
+            Permission first) {
+        List<AccessRule> rules = all.stream()
+                .distinct()
+                .sorted(Comparator.comparing(rule -> rule.permission() != first))
+                .toList();
+        Map<AccessRule, ApiError> outcomes = new HashMap<>();
+        CompletableFuture<?> done = CompletableFuture.completedFuture(null);
+        for (int from = 0; from < rules.size(); from += AccessLimits.MOST_RULES_AT_ONCE) {
+            List<AccessRule> part = rules.subList(from, Math.min(rules.size(), from + AccessLimits.MOST_RULES_AT_ONCE));
+            done = done.thenCompose(before -> calls.call(
+                            call,
+                            method,
+                            ChangeRulesRequest.newBuilder()
+                                    .addAllRules(part.stream()
+                                            .map(AccessWriter::rule)
+                                            .toList())
+                                    .build()))
+                    .whenComplete((answer, problem) -> {
+                        ApiError outcome = AccessCalls.error(problem);
+                        part.forEach(rule -> outcomes.put(rule, outcome));
+                    });
+        }
+        return done.handle((last, problem) -> outcomes);
+    }
+}

@@ -1,0 +1,102 @@
+package io.thalweg.broker.kafka.security;
+
+import io.thalweg.broker.kafka.KafkaCall;
+import io.thalweg.broker.kafka.NativeCalls;
+import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.proto.v1.AccessServiceGrpc;
+import io.thalweg.proto.v1.ListQuotasRequest;
+import io.thalweg.proto.v1.ListQuotasResponse;
+import io.thalweg.proto.v1.SetQuotaRequest;
+import io.thalweg.proto.v1.UserQuota;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import thalweg.shaded.kafka.common.errors.ApiException;
+import thalweg.shaded.kafka.common.message.AlterClientQuotasRequestData;
+import thalweg.shaded.kafka.common.message.AlterClientQuotasResponseData;
+import thalweg.shaded.kafka.common.message.DescribeClientQuotasRequestData;
+import thalweg.shaded.kafka.common.message.DescribeClientQuotasResponseData;
+import thalweg.shaded.kafka.common.requests.ApiError;
+
+/** DescribeClientQuotas and AlterClientQuotas. The access service lets only super users do either. Thread-safe. */
+final class QuotaRequests {
+
+    private static final AccessCalls.Pages<ListQuotasRequest, ListQuotasResponse> QUOTAS = new AccessCalls.Pages<>(
+            AccessServiceGrpc.getListQuotasMethod(),
+            page -> ListQuotasRequest.newBuilder().setPage(page).build(),
+            ListQuotasResponse::getNextPage);
+
+    private final NativeCalls calls;
+
+    QuotaRequests(NativeCalls calls) {
+        this.calls = calls;
+    }
+
+    CompletableFuture<DescribeClientQuotasResponseData> describe(
+            DescribeClientQuotasRequestData request, KafkaCall call) {
+        Predicate<String> asked = QuotaEntries.filter(request);
+        return all(call)
+                .thenApply(quotas -> new DescribeClientQuotasResponseData()
+                        .setEntries(quotas.values().stream()
+                                .filter(quota -> asked.test(quota.getUser()))
+                                .map(QuotaEntries::of)
+                                .filter(entry -> !entry.values().isEmpty())
+                                .toList()));
+    }
+
+    /** Reads a user's quota and writes it back, so of two changes at the same moment the later one counts. */
+    CompletableFuture<AlterClientQuotasResponseData> alter(AlterClientQuotasRequestData request, KafkaCall call)
+            throws RejectedException {
+        AccessCalls.requireFew(request.entries().size(), AccessCalls.MOST_ENTRIES);
+        return all(call)
+                .thenCompose(quotas -> AccessCalls.oneByOne(
+                        request.entries(),
+                        entry -> set(entry, quotas, request.validateOnly(), call)
+                                .handle((done, problem) -> result(entry, AccessCalls.error(problem)))))
+                .thenApply(results -> new AlterClientQuotasResponseData().setEntries(results));
+    }
+
+    private CompletableFuture<?> set(
+            AlterClientQuotasRequestData.EntryData entry,
+            Map<String, UserQuota> quotas,
+            boolean dryRun,
+            KafkaCall call) {
+        try {
+            String user = QuotaEntries.user(entry);
+            UserQuota quota = QuotaEntries.altered(
+                    quotas.getOrDefault(
+                            user, UserQuota.newBuilder().setUser(user).build()),
+                    entry);
+            return dryRun
+                    ? CompletableFuture.completedFuture(null)
+                    : calls.call(
+                                    call,
+                                    AccessServiceGrpc.getSetQuotaMethod(),
+                                    SetQuotaRequest.newBuilder().setQuota(quota).build())
+                            .thenRun(() -> quotas.put(user, quota));
+        } catch (ApiException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private static AlterClientQuotasResponseData.EntryData result(
+            AlterClientQuotasRequestData.EntryData entry, ApiError outcome) {
+        return new AlterClientQuotasResponseData.EntryData()
+                .setEntity(entry.entity().stream()
+                        .map(part -> new AlterClientQuotasResponseData.EntityData()
+                                .setEntityType(part.entityType())
+                                .setEntityName(part.entityName()))
+                        .toList())
+                .setErrorCode(outcome.error().code())
+                .setErrorMessage(outcome.message());
+    }
+
+    private CompletableFuture<Map<String, UserQuota>> all(KafkaCall call) {
+        return QUOTAS.all(calls, call).thenApply(pages -> {
+            Map<String, UserQuota> quotas = new LinkedHashMap<>();
+            pages.forEach(page -> page.getQuotasList().forEach(quota -> quotas.put(quota.getUser(), quota)));
+            return quotas;
+        });
+    }
+}

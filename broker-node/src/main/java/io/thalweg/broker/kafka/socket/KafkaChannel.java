@@ -1,0 +1,328 @@
+package io.thalweg.broker.kafka.socket;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.timeout.IdleStateEvent;
+import io.thalweg.broker.kafka.KafkaConnection;
+import io.thalweg.broker.kafka.KafkaService;
+import io.thalweg.broker.kafka.KafkaTransport;
+import io.thalweg.broker.rpc.Failure;
+import io.thalweg.proto.v1.ErrorReason;
+import java.io.IOException;
+import java.net.SocketAddress;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Cuts the bytes of one socket into frames for its {@link KafkaConnection}, and sends the answers. While the connection
+ * takes no request the socket is not read, so TCP holds the client back. For the socket's event loop.
+ */
+final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTransport, HeldBytes.Holder {
+
+    private static final Logger LOG = LoggerFactory.getLogger(KafkaChannel.class);
+    /** Length and API key, by which the connection decides whether it takes the request. */
+    private static final int PREFIX_BYTES = Integer.BYTES + Short.BYTES;
+    /** A frame up to this length gets its memory at once; a longer one as its bytes arrive. */
+    private static final int TRUSTED_FRAME_BYTES = 2 << 20;
+    /** A frame up to this length is read even when memory is short. */
+    private static final int SMALL_FRAME_BYTES = 64 << 10;
+
+    private static final long ROOM_LOOK_MILLIS = 20;
+    /** Smaller pieces of an answer are copied together. */
+    private static final int GATHERED_BYTES = 8 << 10;
+
+    private final Channel channel;
+    private final HeldBytes requests;
+    private final HeldBytes answers;
+    private final KafkaConnection connection;
+    /** What was read and not handed on: whole frames, then the beginning of one. */
+    private ByteBuf unread = Unpooled.EMPTY_BUFFER;
+
+    private long unsentBytes;
+    /** Whether the frame that has begun got its room. */
+    private boolean hasRoom;
+
+    private boolean awaitsRoom;
+    private boolean delivering;
+    private boolean ended;
+
+    KafkaChannel(Channel channel, KafkaService service, HeldBytes requests, HeldBytes answers) {
+        this.channel = channel;
+        this.requests = requests;
+        this.answers = answers;
+        this.connection = service.connect(this);
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        ByteBuf bytes = (ByteBuf) message;
+        if (ended) {
+            bytes.release();
+            return;
+        }
+        if (unread.isReadable()) {
+            append(bytes);
+        } else {
+            unread.release();
+            unread = bytes;
+        }
+        resumeReading();
+    }
+
+    /** Copies no more than the frame that has begun lacks, if the connection takes that frame. */
+    private void append(ByteBuf bytes) {
+        try {
+            if (unread.readableBytes() >= PREFIX_BYTES && lacking() > 0 && lacking() < bytes.readableBytes()) {
+                copy(bytes, lacking());
+                deliver();
+            }
+            if (unread.isReadable()) {
+                copy(bytes, bytes.readableBytes());
+            } else if (!ended) {
+                unread.release();
+                unread = bytes.retain();
+            }
+        } finally {
+            bytes.release();
+        }
+    }
+
+    /** Of the first frame, whose length was checked. */
+    private int lacking() {
+        return Integer.BYTES + unread.getInt(unread.readerIndex()) - unread.readableBytes();
+    }
+
+    private void copy(ByteBuf bytes, int length) {
+        if (unread.writableBytes() < length) {
+            int has = unread.readableBytes();
+            int frame = has < PREFIX_BYTES ? 0 : has + lacking();
+            moveTo(Math.max(has + length, Math.min(frame, 2 * has)));
+        }
+        unread.writeBytes(bytes, length);
+    }
+
+    private void moveTo(int capacity) {
+        ByteBuf larger = channel.alloc().directBuffer(capacity).writeBytes(unread);
+        unread.release();
+        unread = larger;
+    }
+
+    /** Takes the memory for the frame that has begun. Without any, the socket is not read for a moment. */
+    private boolean findRoom(int frameBytes) {
+        if (hasRoom) {
+            return true;
+        }
+        if (frameBytes > SMALL_FRAME_BYTES && requests.room() <= 0) {
+            if (!awaitsRoom) {
+                awaitsRoom = true;
+                channel.eventLoop().schedule(this::lookForRoom, ROOM_LOOK_MILLIS, TimeUnit.MILLISECONDS);
+            }
+            return false;
+        }
+        hasRoom = true;
+        // The time that it has waited does not count as stalling.
+        requests.set(this, 0);
+        if (unread.writableBytes() < lacking()) {
+            moveTo(Math.max(unread.readableBytes(), Math.min(frameBytes, TRUSTED_FRAME_BYTES)));
+        }
+        return true;
+    }
+
+    private void lookForRoom() {
+        awaitsRoom = false;
+        resumeReading();
+    }
+
+    @Override
+    public void resumeReading() {
+        if (delivering || ended) {
+            return;
+        }
+        boolean reads = deliver();
+        if (!unread.isReadable()) {
+            unread.release();
+            unread = Unpooled.EMPTY_BUFFER;
+        }
+        requests.set(this, unread.capacity());
+        channel.config().setAutoRead(reads || ended);
+    }
+
+    /** Hands on the whole frames; returns false if the connection does not take the next. */
+    private boolean deliver() {
+        delivering = true;
+        try {
+            while (unread.readableBytes() >= PREFIX_BYTES) {
+                int start = unread.readerIndex();
+                int length = unread.getInt(start);
+                if (length < connection.leastFrameBytes() || length > connection.mostFrameBytes()) {
+                    refuseLength(length);
+                    return false;
+                }
+                if (!connection.takes(unread.getShort(start + Integer.BYTES))) {
+                    return false;
+                }
+                if (lacking() > 0) {
+                    return findRoom(Integer.BYTES + length);
+                }
+                handOn(unread.skipBytes(Integer.BYTES).readRetainedSlice(length));
+            }
+            return true;
+        } finally {
+            delivering = false;
+        }
+    }
+
+    private void handOn(ByteBuf frame) {
+        try {
+            hasRoom = false;
+            requests.set(this, 0);
+            connection.onFrame(frame.nioBuffer());
+        } finally {
+            frame.release();
+        }
+    }
+
+    private void refuseLength(int length) {
+        OtherProtocol other = OtherProtocol.beginningWith(length);
+        if (other != null) {
+            channel.write(Unpooled.wrappedBuffer(other.answer()));
+        }
+        connection.refuse(Failure.invalid(
+                other != null
+                        ? other.explanation()
+                        : "It announced a request of " + length + " bytes; " + connection.mostFrameBytes()
+                                + " are the most. Lower the client's max.request.size."));
+    }
+
+    @Override
+    public void send(List<ByteBuffer> frame, Runnable done) {
+        ByteBuf bytes = gather(frame);
+        int length = bytes.readableBytes();
+        ChannelFuture sent = channel.writeAndFlush(bytes);
+        if (sent.isDone()) {
+            done.run();
+            return;
+        }
+        unsentBytes += length;
+        answers.set(this, unsentBytes);
+        sent.addListener(over -> {
+            unsentBytes -= length;
+            answers.set(this, unsentBytes);
+            done.run();
+        });
+    }
+
+    /** Outside the heap, where the socket needs them; large buffers that are there already are not copied. */
+    private ByteBuf gather(List<ByteBuffer> frame) {
+        List<ByteBuf> parts = new ArrayList<>();
+        int from = 0;
+        try {
+            for (int i = 0; i < frame.size(); i++) {
+                ByteBuffer piece = frame.get(i);
+                if (piece.isDirect() && piece.remaining() >= GATHERED_BYTES) {
+                    parts.add(copyOf(frame.subList(from, i)));
+                    parts.add(Unpooled.wrappedBuffer(piece));
+                    from = i + 1;
+                }
+            }
+            parts.add(copyOf(frame.subList(from, frame.size())));
+        } catch (OutOfMemoryError e) {
+            parts.forEach(ByteBuf::release);
+            throw e;
+        }
+        return parts.size() == 1
+                ? parts.get(0)
+                : channel.alloc().compositeDirectBuffer(parts.size()).addComponents(true, parts);
+    }
+
+    private ByteBuf copyOf(List<ByteBuffer> pieces) {
+        ByteBuf copy = channel.alloc()
+                .directBuffer(pieces.stream().mapToInt(ByteBuffer::remaining).sum());
+        pieces.forEach(copy::writeBytes);
+        return copy;
+    }
+
+    @Override
+    public void holdAnswer(long bytes) {
+        answers.set(this, bytes);
+    }
+
+    @Override
+    public long roomForAnswers() {
+        return answers.room();
+    }
+
+    @Override
+    public SocketAddress remoteAddress() {
+        return channel.remoteAddress();
+    }
+
+    @Override
+    public @Nullable SSLSession tlsSession() {
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        return tls == null ? null : tls.engine().getSession();
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        try {
+            channel.eventLoop().execute(task);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("The broker has stopped, and with it the connection.", e);
+        }
+    }
+
+    @Override
+    public void evict() {
+        execute(() -> connection.refuse(Failure.of(
+                ErrorReason.ERROR_REASON_OVERLOADED,
+                "Memory ran short, and it had been longest in the middle of a request or an answer.")));
+    }
+
+    /** What the socket does not take at once is dropped: a client that does not read must not keep it open. */
+    @Override
+    public void close() {
+        release();
+        channel.flush().close();
+    }
+
+    private void release() {
+        ended = true;
+        unread.release();
+        unread = Unpooled.EMPTY_BUFFER;
+        requests.set(this, 0);
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        release();
+        connection.onClosed();
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof IdleStateEvent && connection.isIdle()) {
+            close();
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        (cause instanceof IOException ? LOG.atDebug() : LOG.atWarn())
+                .setCause(cause)
+                .log("The Kafka connection from {} broke.", channel.remoteAddress());
+        close();
+    }
+}

@@ -1,0 +1,116 @@
+package io.thalweg.broker.kafka.socket;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.timeout.IdleStateHandler;
+import io.thalweg.broker.kafka.KafkaService;
+import io.thalweg.broker.net.ConnectionBound;
+import io.thalweg.broker.net.EventLoops;
+import io.thalweg.broker.net.tls.TlsAcceptor;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The port for Kafka's clients. Bound while the broker starts, open when it serves. Thread-safe. */
+public final class KafkaPort {
+
+    /** What half requests may hold, and again what unsent answers may. */
+    public static final long MOST_HELD_BYTES = 64L << 20;
+
+    private static final long IDLE_MINUTES = 10;
+    private static final int LEAST_READ_BYTES = 512;
+    private static final int FIRST_READ_BYTES = 2 << 10;
+    private static final int MOST_READ_BYTES = 64 << 10;
+
+    private final KafkaService service;
+    private final @Nullable TlsAcceptor tls;
+    private final ConnectionBound connections;
+    private final HeldBytes requests;
+    private final HeldBytes answers;
+    private final Channel listening;
+    private volatile boolean open;
+
+    /**
+     * Binds the port; it closes every connection until it is opened.
+     *
+     * @param tls null for plaintext
+     * @throws IOException when the port cannot be bound
+     */
+    public KafkaPort(
+            InetSocketAddress address,
+            EventLoops loops,
+            ConnectionBound connections,
+            KafkaService service,
+            @Nullable TlsAcceptor tls)
+            throws IOException {
+        this.service = service;
+        this.requests = new HeldBytes(MOST_HELD_BYTES, System::nanoTime);
+        this.answers = new HeldBytes(MOST_HELD_BYTES, System::nanoTime);
+        this.tls = tls;
+        this.connections = connections;
+        ChannelFuture bound = new ServerBootstrap()
+                .group(loops.group())
+                .channel(NioServerSocketChannel.class)
+                .handler(connections)
+                .childOption(ChannelOption.ALLOCATOR, loops.memory())
+                .childOption(ChannelOption.SO_KEEPALIVE, true)
+                .childOption(
+                        ChannelOption.RECVBUF_ALLOCATOR,
+                        new AdaptiveRecvByteBufAllocator(LEAST_READ_BYTES, FIRST_READ_BYTES, MOST_READ_BYTES))
+                .childHandler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel accepted) {
+                        serve(accepted);
+                    }
+                })
+                .bind(address)
+                .awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            throw new IOException("cannot bind " + address, bound.cause());
+        }
+        this.listening = bound.channel();
+    }
+
+    private void serve(Channel accepted) {
+        if (!open) {
+            accepted.close();
+            return;
+        }
+        if (tls != null) {
+            tls.negotiate(accepted);
+        }
+        accepted.pipeline()
+                .addLast(new IdleStateHandler(0, 0, IDLE_MINUTES, TimeUnit.MINUTES))
+                .addLast(new KafkaChannel(accepted, service, requests, answers));
+    }
+
+    /** The port that is bound. */
+    public int port() {
+        return ((InetSocketAddress) listening.localAddress()).getPort();
+    }
+
+    /** What half requests and unsent answers hold together. */
+    public long heldBytes() {
+        return requests.held() + answers.held();
+    }
+
+    /** Lets clients in. */
+    public void open() {
+        open = true;
+    }
+
+    /** Frees the port and ends all connections. Repeatable. */
+    public void close() {
+        open = false;
+        if (listening.isOpen()) {
+            listening.close().awaitUninterruptibly();
+            connections.closeAll();
+        }
+    }
+}

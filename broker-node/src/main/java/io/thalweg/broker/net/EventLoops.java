@@ -1,0 +1,76 @@
+package io.thalweg.broker.net;
+
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.thalweg.broker.net.tls.TlsAcceptor;
+import io.thalweg.stream.Payload;
+import io.thalweg.stream.StreamPort;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Event loops of a broker's gRPC: one instance for its clients, one for the other brokers, whose port and channels
+ * share it, so that many clients do not keep replication and sessions waiting. Few loops with much to do each cost
+ * less than many that are woken for every message. Close it after the ports and channels.
+ */
+public final class EventLoops implements AutoCloseable {
+
+    private static final long CLOSE_SECONDS = 1;
+
+    private final EventLoopGroup group;
+    private final ByteBufAllocator memory;
+    private final ReadBuffers reads;
+
+    /**
+     * @param name what the threads are called
+     * @param onFatal told when the network gets no memory for long
+     */
+    public EventLoops(String name, int threads, Consumer<Throwable> onFatal) {
+        memory = new WatchedAllocator(System::nanoTime, onFatal);
+        reads = new ReadBuffers(memory);
+        group = new MultiThreadIoEventLoopGroup(
+                threads, new DefaultThreadFactory(name, true), NioIoHandler.newFactory());
+    }
+
+    /** As many as partition loops: half as many as processors, at least one. */
+    public static int forProcessors(int processors) {
+        return Math.max(1, processors / 2);
+    }
+
+    public EventLoopGroup group() {
+        return group;
+    }
+
+    /** Where connections get their buffers from. */
+    public ByteBufAllocator memory() {
+        return memory;
+    }
+
+    /** Memory for what goes from the disk to the network. */
+    public Payload.Source payloads() {
+        return reads;
+    }
+
+    /** A listening socket that has no more than so many connections at once, and takes direct streams out of them. */
+    static ServerChannel listening(ConnectionBound bound, StreamPort directStreams, @Nullable TlsAcceptor tls) {
+        Channel channel = new NioServerSocketChannel();
+        channel.pipeline().addLast(bound, directStreams);
+        if (tls != null) {
+            channel.pipeline().addLast(tls);
+        }
+        return (ServerChannel) channel;
+    }
+
+    @Override
+    public void close() {
+        group.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
+        reads.close();
+    }
+}

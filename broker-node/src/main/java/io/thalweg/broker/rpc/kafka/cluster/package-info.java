@@ -1,5 +1,0 @@
-/** What Kafka's clients ask first: versions and metadata. */
-@NullMarked
-package io.thalweg.broker.rpc.kafka.cluster;
-
-import org.jspecify.annotations.NullMarked;

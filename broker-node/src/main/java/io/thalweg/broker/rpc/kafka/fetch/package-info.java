@@ -1,5 +1,0 @@
-/** Reading for Kafka's clients: records and offsets. */
-@NullMarked
-package io.thalweg.broker.rpc.kafka.fetch;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Coordinators, offsets and descriptions of groups, and Kafka's consumer protocol. */
-@NullMarked
-package io.thalweg.broker.rpc.kafka.group;
-
-import org.jspecify.annotations.NullMarked;

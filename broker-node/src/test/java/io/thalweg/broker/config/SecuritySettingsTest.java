@@ -1,0 +1,79 @@
+package io.thalweg.broker.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.thalweg.broker.security.authentication.CertificatePart;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class SecuritySettingsTest {
+
+    private static final String BROKER = "cluster.id=00112233-4455-6677-8899-aabbccddeeff broker.id=1 data.dir=/data"
+            + " metadata.voters=1@b1:7401:7402 listener.client.advertised=b1:7400 ";
+
+    private static ServerSettings read(String assignments) throws SettingsException {
+        String all = BROKER
+                + assignments
+                        .replace("+tls", "tls.certificate=/c tls.key=/k tls.authorities=/a")
+                        .replace("+oidc", "oidc.issuer=https://i oidc.audience=thalweg")
+                        .replace(
+                                "+local",
+                                "listener.client.bind=127.0.0.1:1 listener.peer.bind=[::1]:2 listener.raft.bind=localhost:3");
+        return ServerSettings.load(
+                null, Map.of("THALWEG_PROFILE", "p", "THALWEG_TOKEN_FILE", "/t"), List.of(all.split(" ", -1)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            tls.certificate=/c                                 | tls.certificate is set without tls.key
+            tls.mode=required                                  | tls.mode is set without tls.certificate
+            http.tls=true                                      | http.tls is set without tls.certificate
+            tls.certificate=/c tls.key=/k                      | tls.authorities is needed
+            +tls peer.tls.key=/p                               | without peer.tls.certificate
+            +tls tls.mode=off                                  | tls.mode = off
+            admin.secret.file=/s                               | without TLS
+            +local listener.peer.bind=*:2 admin.secret.file=/s | without TLS
+            +oidc                                              | without oidc.keys
+            +oidc oidc.keys=http://i/keys                      | The value of oidc.keys
+            +oidc oidc.keys=https://me:hidden@i/keys           | The value of oidc.keys
+            +oidc oidc.keys=/keys oidc.keys.token.file=/t      | oidc.keys is a file
+            +tls tls.key=-----BEGINhidden                      | The value of tls.key
+            insecure=yes                                       | insecure = yes
+            """)
+    void shouldRefuse(String assignments, String message) {
+        assertThatThrownBy(() -> read(assignments))
+                .isInstanceOf(SettingsException.class)
+                .hasMessageContaining(message)
+                .hasMessageNotContaining("hidden");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            http.tls=false                               | true
+            +tls                                         | true
+            +tls tls.mode=preferred admin.secret.file=/s | true
+            +local listener.client.bind=127.example:1    | true
+            +tls admin.secret.file=/s                    | false
+            insecure=true                                | false
+            +local admin.secret.file=/s                  | false
+            """)
+    void shouldKnowWhetherTheBrokerIsExposed(String assignments, boolean exposed) throws SettingsException {
+        assertThat(read(assignments).isExposed()).isEqualTo(exposed);
+    }
+
+    @Test
+    void shouldTakeForPeersWhatIsNotSetForThem() throws SettingsException {
+        TlsSettings tls = Objects.requireNonNull(read("+tls peer.tls.certificate=/pc peer.tls.key=/pk tls.user=uri")
+                .security()
+                .tls());
+
+        assertThat(tls.peer()).isEqualTo(new TlsPaths("peer.tls", Path.of("/pc"), Path.of("/pk"), Path.of("/a")));
+        assertThat(tls.user()).isEqualTo(CertificatePart.URI);
+    }
+}

@@ -1,0 +1,101 @@
+package io.thalweg.broker.kafka.fetch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.broker.record.BatchBuilder;
+import io.thalweg.broker.record.BatchSeed;
+import io.thalweg.broker.record.Codec;
+import io.thalweg.broker.record.ControlRecords;
+import io.thalweg.broker.record.KafkaLibrary;
+import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.runtime.access.CommittedBatches;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.junit.jupiter.api.Test;
+
+final class KafkaBatchesTest {
+
+    private static final BatchSeed SEED = new BatchSeed(1, 2, 3);
+
+    @Test
+    void shouldPassKafkaRecordsOnConvertOthersAndLeaveControlBatchesOut() {
+        RecordBatch control = ControlRecords.epochStart(SEED, new ControlRecords.EpochStart(1, 1), 0);
+        control.stamp(13, 12, 0);
+        RecordBatch own =
+                new BatchBuilder(SEED).add(new byte[1], new byte[1], 5).build();
+        own.stamp(14, 12, 0);
+        RecordBatch kafka = stored(Codec.LZ4, 10);
+        KafkaBatches batches = new KafkaBatches(11, 1 << 20, true);
+
+        batches.add(read(15, kafka, control, own));
+
+        assertThat(offsets(batches)).containsExactly(10L, 11L, 12L, 14L);
+        assertThat(batches.buffers().pieces().get(1).array())
+                .isSameAs(kafka.recordBytes().array());
+        assertThat(batches.nextOffset()).isEqualTo(15);
+    }
+
+    @Test
+    void shouldExceedItsBoundOnlyByTheFirstBatch() {
+        KafkaBatches batches = new KafkaBatches(0, 1, true);
+
+        batches.add(read(6, stored(Codec.NONE, 0), stored(Codec.NONE, 3)));
+
+        assertThat(offsets(batches)).containsExactly(0L, 1L, 2L);
+        assertThat(batches.nextOffset()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldUnpackZstdForAClientThatCannot() {
+        KafkaBatches batches = new KafkaBatches(0, 1 << 20, false);
+
+        batches.add(read(3, stored(Codec.ZSTD, 0)));
+
+        assertThat(offsets(batches)).containsExactly(0L, 1L, 2L);
+        assertThat(MemoryRecords.readableRecords(bytes(batches)).batches()).noneMatch(batch -> batch.isCompressed());
+    }
+
+    @Test
+    void shouldSendNoBatchWithoutANewRecord() {
+        KafkaBatches batches = new KafkaBatches(1, 1 << 20, true);
+
+        batches.add(read(3, KafkaLibrary.only(stored(Codec.NONE, 0), SEED, 0L)));
+
+        assertThat(batches.isEmpty()).isTrue();
+        assertThat(batches.nextOffset()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldMoveTheClientOverOffsetsWithoutRecords() {
+        KafkaBatches batches = new KafkaBatches(1, 1 << 20, true);
+
+        batches.skipTo(40);
+
+        assertThat(offsets(batches)).isEmpty();
+        assertThat(MemoryRecords.readableRecords(bytes(batches)).batches())
+                .singleElement()
+                .satisfies(batch -> assertThat(batch.nextOffset()).isEqualTo(40));
+    }
+
+    private static RecordBatch stored(Codec codec, long offset) {
+        return KafkaLibrary.stored(KafkaLibrary.sent(codec, KafkaLibrary.records(3, 100)), SEED, offset);
+    }
+
+    private static CommittedBatches read(long nextOffset, RecordBatch... batches) {
+        return new CommittedBatches(Stream.of(batches).map(RecordBatch::bytes).toList(), nextOffset, nextOffset, 0, 12);
+    }
+
+    private static ByteBuffer bytes(KafkaBatches batches) {
+        ByteBuffer bytes = ByteBuffer.allocate(batches.buffers().sizeInBytes());
+        batches.buffers().pieces().forEach(piece -> bytes.put(piece.duplicate()));
+        return bytes.flip();
+    }
+
+    private static List<Long> offsets(KafkaBatches batches) {
+        return KafkaLibrary.read(bytes(batches)).stream()
+                .map(KafkaLibrary.Placed::offset)
+                .toList();
+    }
+}

@@ -1,0 +1,118 @@
+package io.thalweg.broker.kafka.produce;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.thalweg.broker.record.Codec;
+import io.thalweg.broker.record.KafkaLibrary;
+import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.broker.rpc.authorization.ScriptedAccess;
+import io.thalweg.broker.runtime.access.AppendRequest;
+import io.thalweg.broker.security.authorization.Right;
+import io.thalweg.metadata.apply.Applied;
+import io.thalweg.metadata.apply.CommandApply;
+import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.BrokerEpoch;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.BrokerRegistration;
+import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.RestartKind;
+import io.thalweg.metadata.model.TopicId;
+import io.thalweg.metadata.model.access.AccessMode;
+import io.thalweg.metadata.model.access.Operation;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import thalweg.shaded.kafka.common.message.ProduceRequestData;
+import thalweg.shaded.kafka.common.protocol.Errors;
+
+final class KafkaIntakeTest {
+
+    private static final BrokerId BROKER = new BrokerId(1);
+
+    private final ByteBuffer frame = KafkaLibrary.sent(Codec.NONE, KafkaLibrary.threeRecords());
+
+    @Test
+    void shouldKeepNothingOfTheFrame() throws Exception {
+        AppendRequest append = read(new ScriptedAccess(finalised()), "orders", 3);
+
+        frame.put(0, new byte[frame.limit()]);
+
+        assertThat(KafkaLibrary.walked(append.batch())).isEqualTo(KafkaLibrary.placed(0, KafkaLibrary.threeRecords()));
+    }
+
+    @Test
+    void shouldRefuseWhileAFollowerMayNotKnowKafkaRecords() {
+        assertThatThrownBy(() -> read(new ScriptedAccess(clusterOfLevel(1)), "orders", 11))
+                .isInstanceOf(KafkaIntake.RefusedException.class)
+                .hasMessageContaining("thalweg cluster features --finalise 2");
+    }
+
+    @Test
+    void shouldRefuseVersionsBeforeRecordBatches() {
+        assertThatThrownBy(() -> read(new ScriptedAccess(finalised()), "orders", 2))
+                .hasMessageContaining("older than Kafka 0.11");
+    }
+
+    @Test
+    void shouldRefuseTheBrokersOwnTopics() {
+        assertRefused(new ScriptedAccess(finalised()), "__coordinator", Errors.INVALID_TOPIC_EXCEPTION);
+    }
+
+    @Test
+    void shouldNeedTheRightToWriteAndNotTellWhichTopicsExist() throws Exception {
+        ScriptedAccess access = new ScriptedAccess(finalised());
+        access.change(edit -> edit.mode(AccessMode.ENFORCE));
+
+        assertRefused(access, "orders", Errors.TOPIC_AUTHORIZATION_FAILED);
+        assertRefused(access, "missing", Errors.TOPIC_AUTHORIZATION_FAILED);
+
+        access.change(edit -> edit.put(ScriptedAccess.allow("alice", Right.topic(Operation.WRITE, "orders"))));
+        assertThat(read(access, "orders", 11).batch().recordCount()).isEqualTo(3);
+    }
+
+    private void assertRefused(ScriptedAccess access, String topic, Errors error) {
+        assertThatThrownBy(() -> read(access, topic, 11))
+                .isInstanceOfSatisfying(
+                        RejectedException.class,
+                        e -> assertThat(ProduceErrors.of(e.failure())).isEqualTo(error));
+    }
+
+    private AppendRequest read(ScriptedAccess access, String topic, int version) throws Exception {
+        ProduceRequestData request = new ProduceRequestData().setAcks((short) -1);
+        return new KafkaIntake(access.view.image(), request, (short) version, access.caller("alice"))
+                .read(topic, 0, frame);
+    }
+
+    private static ClusterImage finalised() {
+        return clusterOfLevel(FeatureLevel.KAFKA_RECORDS);
+    }
+
+    private static ClusterImage clusterOfLevel(int featureLevel) {
+        UUID id = new UUID(1, 1);
+        var registration = new BrokerRegistration(
+                BROKER, id, id, new TreeMap<>(), "", RestartKind.LOSSY, BrokerEpoch.NONE, 0, List.of(), featureLevel);
+        ClusterImage image = applied(ClusterImage.empty(id), new Command.RegisterBroker(registration));
+        image = applied(
+                image,
+                new Command.ActivateBroker(
+                        Objects.requireNonNull(image.broker(BROKER)).identity()));
+        return applied(applied(image, topic(1, "orders", false)), topic(2, "__coordinator", true));
+    }
+
+    private static Command topic(int id, String name, boolean internal) {
+        Map<String, String> config = Map.of("min.insync.replicas", "1");
+        return new Command.CreateTopic(new TopicId(new UUID(7, id)), name, internal, config, List.of(List.of(BROKER)));
+    }
+
+    private static ClusterImage applied(ClusterImage image, Command command) {
+        Applied applied = CommandApply.apply(image, command, image.index() + 1);
+        assertThat(applied.reply().accepted()).as("%s", applied.reply()).isTrue();
+        return applied.image();
+    }
+}
