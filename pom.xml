@@ -19,12 +19,19 @@
     </license>
   </licenses>
 
+  <!-- Each top-level directory depends only on those before it; LayoutTest checks that. -->
   <modules>
     <module>proto</module>
     <module>proto/kafka</module>
+    <module>proto/test-support/architecture-rules</module>
+    <module>proto/test-support/fuzzing</module>
+    <module>proto/transport</module>
     <module>cluster-metadata</module>
-    <module>client-sdk</module>
     <module>broker-node</module>
+    <module>client-sdk</module>
+    <module>deploy/tests/benchmarks/core</module>
+    <module>deploy/tests/system</module>
+    <module>deploy/tests/kafka-compatibility</module>
   </modules>
 
   <!-- Every version of the project is in this file; the modules name none. -->
@@ -866,6 +873,15 @@
   </build>
 
   <profiles>
+    <!-- The modules that need another system's client or JMH: deploy/benchmark/run.sh. -->
+    <profile>
+      <id>benchmark</id>
+      <modules>
+        <module>deploy/tests/benchmarks/kafka</module>
+        <module>deploy/tests/benchmarks/nats</module>
+        <module>deploy/tests/benchmarks/jmh</module>
+      </modules>
+    </profile>
     <!-- The gate, and the tests that take too long for it: see docs/testing.md. -->
     <profile>
       <id>long</id>

@@ -13,12 +13,9 @@
   <artifactId>thalweg-client-sdk</artifactId>
   <packaging>pom</packaging>
   <name>Thalweg :: client sdk</name>
-  <description>What a user of Thalweg depends on: library, serializers, command line, test kit; and what tests and measures the whole.</description>
+  <description>What a user of Thalweg depends on: library, serializers, command line, test kit.</description>
 
   <modules>
-    <module>test-support/architecture-rules</module>
-    <module>test-support/fuzzing</module>
-    <module>streams</module>
     <module>client</module>
     <module>serde-json</module>
     <module>serde-jackson2</module>
@@ -30,9 +27,6 @@
     <module>spring-boot-starter</module>
     <module>spring-boot-examples/boot-3</module>
     <module>spring-boot-examples/boot-4</module>
-    <module>benchmarks/core</module>
-    <module>system-tests</module>
-    <module>kafka-compatibility</module>
   </modules>
 
   <properties>
@@ -216,16 +210,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- What needs a rival's client or JMH: deploy/benchmark/run.sh. -->
-    <profile>
-      <id>benchmark</id>
-      <modules>
-        <module>benchmarks/kafka</module>
-        <module>benchmarks/nats</module>
-        <module>benchmarks/jmh</module>
-      </modules>
-    </profile>
-  </profiles>
 </project>

@@ -6,10 +6,10 @@
 set -euo pipefail
 
 home=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
-tests=$home/client-sdk/system-tests/target
+tests=$home/deploy/tests/system/target
 
 echo "building"
-(cd "$home" && mvn -B -ntp -q -DskipTests -Dstyle.color=never -pl client-sdk/system-tests -am package \
+(cd "$home" && mvn -B -ntp -q -DskipTests -Dstyle.color=never -pl deploy/tests/system -am package \
   dependency:build-classpath -Dmdep.includeScope=test -Dmdep.outputFile=target/test.classpath)
 
 java=${THALWEG_JAVA_HOME:-${JAVA_HOME:-}}

@@ -28,7 +28,7 @@ case "$*" in
   *) fail "usage: outside.sh [--installed]" ;;
 esac
 
-cp -R "$home/client-sdk/test-support/outside-application" "$work/shop"
+cp -R "$home/deploy/tests/outside-application" "$work/shop"
 maven "$work/shop" test dependency:build-classpath -Dmdep.outputFile="$work/classpath"
 echo "an application with Netty 4.1 and protobuf 3 passes its tests"
 

@@ -24,7 +24,7 @@ build_if_needed() {
   jar=$(find "$lib" -name 'thalweg-cli-*.jar' 2>/dev/null | head -n 1 || true)
   if [ -n "$jar" ]; then
     newer=$(find "$home/proto/src" "$home/cluster-metadata/src/main" "$home/broker-node/src/main" \
-      "$home"/client-sdk/{streams,client,cli}/src/main "$home/pom.xml" -newer "$jar" -type f -print -quit)
+      "$home"/{proto/transport,client-sdk/client,client-sdk/cli}/src/main "$home/pom.xml" -newer "$jar" -type f -print -quit)
     [ -n "$newer" ] || return 0
   fi
   say "building"

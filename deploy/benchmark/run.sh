@@ -14,14 +14,14 @@
 set -euo pipefail
 
 home=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-modules=$home/client-sdk
+modules=$home/deploy/tests
 kafka=$(sed -n 's/.*<kafka.version>\(.*\)<\/kafka.version>.*/\1/p' "$home/pom.xml")
 maven=(mvn -B -ntp -Dstyle.color=never -Dorg.slf4j.simpleLogger.defaultLogLevel=warn)
 
 if [ "${BENCHMARK_BUILD:-yes}" != no ]; then
   echo "building"
   (cd "$home" && "${maven[@]}" -DskipTests -Pbenchmark \
-    -pl client-sdk/cli,client-sdk/benchmarks/core,client-sdk/benchmarks/kafka,client-sdk/benchmarks/nats,client-sdk/benchmarks/jmh -am package)
+    -pl client-sdk/cli,deploy/tests/benchmarks/core,deploy/tests/benchmarks/kafka,deploy/tests/benchmarks/nats,deploy/tests/benchmarks/jmh -am package)
 fi
 
 java=${THALWEG_JAVA_HOME:-${JAVA_HOME:-}}

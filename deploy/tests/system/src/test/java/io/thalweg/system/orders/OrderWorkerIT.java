@@ -1,0 +1,190 @@
+package io.thalweg.system.orders;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.admin.Admin;
+import io.thalweg.client.api.admin.group.GroupDescription;
+import io.thalweg.system.chaos.cluster.BrokerSet;
+import io.thalweg.system.chaos.cluster.Patience;
+import io.thalweg.system.chaos.network.Command;
+import io.thalweg.system.chaos.network.NetworkKind;
+import io.thalweg.system.orders.OrderLedger.Tally;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Two processes of the order worker and three brokers, with one fault after the other while orders come. Prints a row
+ * for each. {@code -Dorders.rate} is orders per second, {@code -Dorders.seconds} their time before and after a fault.
+ */
+@Tag("long")
+final class OrderWorkerIT {
+    private static final Path HOME = Path.of("../../..").toAbsolutePath().normalize();
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final int RATE = Integer.getInteger("orders.rate", 300);
+    private static final int SECONDS = Integer.getInteger("orders.seconds", 3);
+    private static final int TICK_MILLIS = 100;
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path folder;
+
+    private final ArrayDeque<Process> workers = new ArrayDeque<>();
+
+    @AfterEach
+    void killWorkers() {
+        workers.forEach(worker -> worker.destroyForcibly().onExit().join());
+    }
+
+    @Test
+    void shouldLoseAndReorderNothingInPlainJavaAndInSpringBoot() {
+        Path jar = HOME.resolve("client-sdk/spring-boot-examples/boot-4/target/order-worker.jar");
+        assertThat(jar).as("`mvn package -DskipTests` builds it").exists();
+        try (BrokerSet brokers = BrokerSet.of(HOME, folder, "6s", BrokerSet.SIZE, NetworkKind.LOOPBACK)) {
+            heal(brokers);
+            try (ThalwegClient client = ThalwegClient.builder()
+                    .bootstrap(brokers.bootstrap())
+                    .connectTimeout(PATIENCE)
+                    .connect()) {
+                OrderLedger ledger = new OrderLedger(client);
+                List<String> plain = List.of(
+                        "-cp", System.getProperty("java.class.path"), OrderWorker.class.getName(), brokers.bootstrap());
+                List<String> boot = List.of("-jar", jar.toString(), "--thalweg.bootstrap=" + brokers.bootstrap());
+
+                SoftAssertions.assertSoftly(checks -> {
+                    new Faults("plain Java", plain, brokers, client.admin(), ledger).run(checks);
+                    new Faults("Spring Boot", boot, brokers, client.admin(), ledger).run(checks);
+                });
+            }
+        }
+    }
+
+    private static void heal(BrokerSet brokers) {
+        brokers.heal();
+        Patience.await("the start of the brokers", PATIENCE, brokers::areReady);
+    }
+
+    /** What a fault has killed stays away until the others have finished all orders. */
+    private final class Faults {
+        private final String worker;
+        private final List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx256m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1"));
+        private final BrokerSet brokers;
+        private final Admin admin;
+        private final OrderLedger ledger;
+
+        Faults(String worker, List<String> arguments, BrokerSet brokers, Admin admin, OrderLedger ledger) {
+            this.worker = worker;
+            this.command.addAll(arguments);
+            this.brokers = brokers;
+            this.admin = admin;
+            this.ledger = ledger;
+        }
+
+        void run(SoftAssertions checks) {
+            List<Tally> harmless = List.of(
+                    during(
+                            "broker killed",
+                            () -> brokers.broker(group().coordinator() % BrokerSet.SIZE + 1)
+                                    .kill()),
+                    during(
+                            "coordinator killed",
+                            () -> brokers.broker(group().coordinator()).kill()),
+                    during("instance stopped (SIGTERM)", () -> end(Process::destroy)));
+            during("instance frozen", this::freeze);
+            during("instance killed", () -> end(Process::destroyForcibly));
+            end(Process::destroy);
+            checks.assertThat(harmless).as(worker).allMatch(tally -> tally.doubled() == 0);
+        }
+
+        private Tally during(String fault, Runnable action) {
+            heal(brokers);
+            startWorkers();
+            sendOrders();
+            action.run();
+            sendOrders();
+            Tally tally = ledger.tally(fault);
+            System.out.println(worker + ": " + tally);
+            assertThat(tally)
+                    .as("logs are in %s", folder)
+                    .matches(found -> found.lost() == 0 && found.outOfOrder() == 0);
+            assertThat(workers).allMatch(Process::isAlive);
+            return tally;
+        }
+
+        /** Returns while the last ones are under way. */
+        private void sendOrders() {
+            for (int tick = 0; tick < SECONDS * 1_000 / TICK_MILLIS; tick++) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS));
+                ledger.send(Math.max(1, RATE * TICK_MILLIS / 1_000));
+            }
+        }
+
+        private void end(Consumer<Process> signal) {
+            signal.accept(workers.element());
+            Patience.await(
+                    "the worker's end", PATIENCE, () -> !workers.element().isAlive());
+            workers.remove();
+        }
+
+        /** It thaws when the other has worked on its partitions for a while. */
+        private void freeze() {
+            String process = Long.toString(workers.element().pid());
+            Command.require("kill", "-STOP", process);
+            awaitMembers(1);
+            sendOrders();
+            Command.require("kill", "-CONT", process);
+            awaitMembers(2);
+        }
+
+        private void startWorkers() {
+            try {
+                while (workers.size() < 2) {
+                    workers.add(new ProcessBuilder(command)
+                            .redirectErrorStream(true)
+                            .redirectOutput(Files.createTempFile(folder, "worker-", ".log")
+                                    .toFile())
+                            .start());
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            awaitMembers(2);
+        }
+
+        private void awaitMembers(int count) {
+            Patience.await(
+                    count + " members with equal shares; logs are in " + folder,
+                    PATIENCE,
+                    () -> admin.describeGroup("billing")
+                            .thenApply(group -> group.members().stream()
+                                    .map(member -> member.owned().size())
+                                    .toList()
+                                    .equals(Collections.nCopies(count, OrderLedger.PARTITIONS / count)))
+                            .exceptionally(notYet -> false)
+                            .join());
+        }
+
+        private GroupDescription group() {
+            return admin.describeGroup("billing").join();
+        }
+    }
+}
