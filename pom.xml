@@ -29,6 +29,7 @@
     <module>cluster-metadata</module>
     <module>broker-node</module>
     <module>client-sdk</module>
+    <module>deploy/package</module>
     <module>deploy/tests/benchmarks/core</module>
     <module>deploy/tests/system</module>
     <module>deploy/tests/kafka-compatibility</module>
@@ -124,7 +125,7 @@
     <jackson.version>3.3.1</jackson.version>
     <jackson2.version>2.23.1</jackson2.version>
     <japicmp.version>0.27.0</japicmp.version>
-    <!-- A goal of Jib on the command line runs in every module; only the one with the launcher makes an image. -->
+    <!-- A goal of Jib on the command line runs in every module; only deploy/package makes an image. -->
     <jib.skip>true</jib.skip>
     <!-- Only for fuzzing by hand, profile fuzz. -->
     <jazzer.version>0.30.0</jazzer.version>

@@ -15,18 +15,10 @@
   <description>The thalweg command and the runnable distribution.</description>
 
   <properties>
-    <!-- This module is the one that makes an image. -->
-    <jib.skip>false</jib.skip>
     <!-- The machine that builds, for the bundler of the web console; see the profiles. -->
     <esbuild.os>linux</esbuild.os>
     <esbuild.arch>x64</esbuild.arch>
     <console.packages>${project.build.directory}/console/META-INF/resources</console.packages>
-    <!-- True leaves out the tar.gz, the Debian package and the image. -->
-    <packages.skip>false</packages.skip>
-    <deb.compression>none</deb.compression>
-    <!-- Debian requires the field, and the project has no address. Whoever hands the package out names their own. -->
-    <deb.maintainer>Local build &lt;nobody@unmaintained.invalid&gt;</deb.maintainer>
-    <checkout>${project.basedir}/../..</checkout>
   </properties>
 
   <dependencies>
@@ -104,11 +96,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>tools.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-yaml</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
       <scope>test</scope>
@@ -126,51 +113,6 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-model-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-model-apps</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-model-policy</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-model-networking</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-model-gatewayapi</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>openshift-model-monitoring</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>certmanager-model</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -264,130 +206,6 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-assembly-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>distribution-tar</id>
-            <phase>package</phase>
-            <goals>
-              <goal>single</goal>
-            </goals>
-            <configuration>
-              <skipAssembly>${packages.skip}</skipAssembly>
-              <descriptors>
-                <descriptor>src/assembly/distribution.xml</descriptor>
-              </descriptors>
-              <finalName>thalweg-${project.version}</finalName>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
-              <tarLongFileMode>posix</tarLongFileMode>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <!-- The Debian package, without Debian's tools. Not compressed: the jars are. -->
-        <groupId>org.vafer</groupId>
-        <artifactId>jdeb</artifactId>
-        <executions>
-          <execution>
-            <id>distribution-deb</id>
-            <phase>package</phase>
-            <goals>
-              <goal>jdeb</goal>
-            </goals>
-            <configuration>
-              <skip>${packages.skip}</skip>
-              <deb>${project.build.directory}/thalweg_[[version]]_all.deb</deb>
-              <controlDir>${checkout}/deploy/package/debian</controlDir>
-              <compression>${deb.compression}</compression>
-              <changesEnabled>false</changesEnabled>
-              <attach>false</attach>
-              <dataSet>
-                <data>
-                  <type>directory</type>
-                  <src>${project.build.directory}/thalweg/lib</src>
-                  <mapper>
-                    <type>perm</type>
-                    <prefix>/usr/share/thalweg/lib</prefix>
-                  </mapper>
-                </data>
-                <data>
-                  <type>directory</type>
-                  <src>${checkout}/deploy/bin</src>
-                  <mapper>
-                    <type>perm</type>
-                    <prefix>/usr/share/thalweg/bin</prefix>
-                    <filemode>755</filemode>
-                  </mapper>
-                </data>
-                <data>
-                  <type>directory</type>
-                  <src>${checkout}/deploy</src>
-                  <includes>local/**,monitoring/**</includes>
-                  <mapper>
-                    <type>perm</type>
-                    <prefix>/usr/share/thalweg/deploy</prefix>
-                  </mapper>
-                </data>
-                <data>
-                  <type>directory</type>
-                  <src>${checkout}</src>
-                  <includes>*.md,docs/**</includes>
-                  <mapper>
-                    <type>perm</type>
-                    <prefix>/usr/share/doc/thalweg</prefix>
-                  </mapper>
-                </data>
-                <data>
-                  <type>file</type>
-                  <src>${checkout}/deploy/package/copyright</src>
-                  <dst>/usr/share/doc/thalweg/copyright</dst>
-                </data>
-                <data>
-                  <type>file</type>
-                  <src>${project.build.directory}/changelog.gz</src>
-                  <dst>/usr/share/doc/thalweg/changelog.gz</dst>
-                  <missingSrc>ignore</missingSrc>
-                </data>
-                <data>
-                  <type>file</type>
-                  <src>${checkout}/deploy/package/thalweg.service</src>
-                  <dst>/lib/systemd/system/thalweg.service</dst>
-                </data>
-                <data>
-                  <type>file</type>
-                  <src>${checkout}/deploy/package/server.properties</src>
-                  <dst>/etc/thalweg/server.properties</dst>
-                  <conffile>true</conffile>
-                </data>
-                <data>
-                  <type>file</type>
-                  <src>${checkout}/deploy/package/thalweg.default</src>
-                  <dst>/etc/default/thalweg</dst>
-                  <conffile>true</conffile>
-                </data>
-                <data>
-                  <type>template</type>
-                  <paths><path>var/cache/thalweg</path></paths>
-                </data>
-                <data>
-                  <type>link</type>
-                  <linkName>/usr/bin/thalweg</linkName>
-                  <linkTarget>../share/thalweg/bin/thalweg</linkTarget>
-                </data>
-                <data>
-                  <type>link</type>
-                  <linkName>/usr/share/thalweg/classes.jsa</linkName>
-                  <linkTarget>/var/cache/thalweg/classes.jsa</linkTarget>
-                </data>
-              </dataSet>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <!-- The archive of loaded classes, which halves the start of a broker; the launcher uses it if it is there. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
@@ -414,60 +232,6 @@
             </configuration>
           </execution>
           <execution>
-            <id>distribution-tar-gz</id>
-            <phase>package</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${packages.skip}</skip>
-              <executable>${java.home}/bin/java</executable>
-              <arguments>
-                <argument>-cp</argument>
-                <argument>${project.build.outputDirectory}</argument>
-                <argument>io.thalweg.cli.StoredGzip</argument>
-                <argument>${project.build.directory}/thalweg-${project.version}.tar</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <id>distribution-deb-changelog</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${packages.skip}</skip>
-              <executable>bash</executable>
-              <arguments>
-                <argument>${checkout}/deploy/package/changelog.sh</argument>
-                <argument>${project.version}</argument>
-                <argument>${project.build.outputTimestamp}</argument>
-                <argument>${deb.maintainer}</argument>
-                <argument>${project.build.directory}/changelog.gz</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <id>distribution-image</id>
-            <phase>package</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${packages.skip}</skip>
-              <executable>bash</executable>
-              <arguments>
-                <argument>${checkout}/deploy/package/image.sh</argument>
-                <argument>${java.home}</argument>
-                <argument>${project.build.directory}/thalweg/lib</argument>
-                <argument>${project.version}</argument>
-                <argument>${project.build.outputTimestamp}</argument>
-                <argument>${project.build.directory}/thalweg-${project.version}-image.tar</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
             <!-- The page of the web console. -->
             <id>console-bundle</id>
             <phase>process-resources</phase>
@@ -486,68 +250,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <!-- The image on a base from a registry: mvn -pl client-sdk/cli -am -DskipTests package jib:buildTar -->
-        <groupId>com.google.cloud.tools</groupId>
-        <artifactId>jib-maven-plugin</artifactId>
-        <configuration>
-          <from>
-            <image>${image.base}</image>
-          </from>
-          <to>
-            <image>thalweg/thalweg:${project.version}</image>
-          </to>
-          <container>
-            <mainClass>io.thalweg.cli.Main</mainClass>
-            <entrypoint>/opt/thalweg/deploy/bin/thalweg</entrypoint>
-            <user>10001:10001</user>
-            <workingDirectory>/opt/thalweg</workingDirectory>
-            <environment>
-              <THALWEG_CLASSPATH>/app/resources:/app/classes:/app/libs/*</THALWEG_CLASSPATH>
-            </environment>
-            <labels>
-              <org.opencontainers.image.title>Thalweg</org.opencontainers.image.title>
-              <org.opencontainers.image.version>${project.version}</org.opencontainers.image.version>
-              <org.opencontainers.image.licenses>Apache-2.0</org.opencontainers.image.licenses>
-            </labels>
-            <ports>
-              <port>7400-7402</port>
-              <port>7480</port>
-            </ports>
-            <volumes>
-              <volume>/var/lib/thalweg</volume>
-            </volumes>
-            <creationTime>${project.build.outputTimestamp}</creationTime>
-            <filesModificationTime>${project.build.outputTimestamp}</filesModificationTime>
-          </container>
-          <extraDirectories>
-            <paths>
-              <path>
-                <from>${checkout}/deploy/bin</from>
-                <into>/opt/thalweg/deploy/bin</into>
-              </path>
-              <path>
-                <from>${checkout}/deploy/local</from>
-                <into>/opt/thalweg/deploy/local</into>
-              </path>
-              <path>
-                <from>${checkout}/deploy/package/image</from>
-                <into>/usr/local/bin</into>
-              </path>
-            </paths>
-            <permissions>
-              <permission>
-                <file>/opt/thalweg/deploy/bin/thalweg</file>
-                <mode>755</mode>
-              </permission>
-              <permission>
-                <file>/usr/local/bin/thalweg</file>
-                <mode>755</mode>
-              </permission>
-            </permissions>
-          </extraDirectories>
-        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# A step of `mvn package`: makes a container image without a registry or an engine, in the format of `docker save`.
-# Its base is the Java, the C library and a few programs of this machine. The rest is as in Jib's image (client-sdk/cli/pom.xml).
+# A step of `mvn -Pdist package`: makes a container image without a registry or an engine, in the format of `docker save`.
+# Its base is the Java, the C library and a few programs of this machine. The rest is as in Jib's image (see pom.xml).
 #   image.sh JAVA_HOME JARS VERSION TIME FILE
 set -euo pipefail
 umask 022

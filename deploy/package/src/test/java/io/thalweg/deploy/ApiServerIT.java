@@ -1,0 +1,165 @@
+package io.thalweg.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.thalweg.broker.net.FreePorts;
+import io.thalweg.broker.net.certificate.CertificateRequest;
+import io.thalweg.broker.net.certificate.LocalAuthority;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code deploy/kubernetes/check.sh} against a control plane of its own on loopback, which has no nodes. */
+@Tag("long")
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
+final class ApiServerIT {
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path folder;
+
+    private final List<Integer> ports = FreePorts.find(3);
+    private final List<Process> servers = new ArrayList<>();
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        for (Process server : servers) {
+            server.destroyForcibly().waitFor();
+        }
+    }
+
+    @BeforeEach
+    void startControlPlane() throws Exception {
+        for (String program : List.of("etcd", "kube-apiserver", "kube-controller-manager", "kubectl")) {
+            assumeTrue(Program.isInstalled(program), program + " is not installed");
+        }
+        writeCredentials(ports.get(0));
+        String etcd = "http://127.0.0.1:" + ports.get(1);
+        start(
+                "etcd",
+                "--unsafe-no-fsync",
+                "--listen-client-urls=" + etcd,
+                "--advertise-client-urls=" + etcd,
+                "--listen-peer-urls=http://127.0.0.1:" + ports.get(2));
+        start(
+                "kube-apiserver",
+                "--etcd-servers=" + etcd,
+                "--bind-address=127.0.0.1",
+                "--advertise-address=127.0.0.1",
+                "--endpoint-reconciler-type=none",
+                "--secure-port=" + ports.get(0),
+                "--tls-cert-file=tls.crt",
+                "--tls-private-key-file=tls.key",
+                "--authorization-mode=RBAC",
+                "--token-auth-file=tokens.csv",
+                "--service-cluster-ip-range=198.19.0.0/24",
+                "--service-account-issuer=https://127.0.0.1",
+                "--service-account-key-file=tls.crt",
+                "--service-account-signing-key-file=tls.key");
+        await().pollInterval(Duration.ofSeconds(2))
+                .atMost(Duration.ofMinutes(5))
+                .failFast(
+                        "a server has ended, see " + folder,
+                        () -> !servers.stream().allMatch(Process::isAlive))
+                .until(() ->
+                        Program.run(command("kubectl", "get", "--raw=/readyz")).exitCode() == 0);
+        start(
+                "kube-controller-manager",
+                "--kubeconfig=kubeconfig",
+                "--secure-port=0",
+                "--leader-elect=false",
+                "--controllers=garbagecollector");
+    }
+
+    @Test
+    void shouldBeAcceptedByKubernetes() throws Exception {
+        Program check = Program.run(command(Overlays.DEPLOY + "/kubernetes/check.sh", "--context", "test"));
+
+        assertThat(check.succeeded()).contains("ok: overlay production", "ok: a larger size");
+    }
+
+    @Test
+    void shouldLookTheZoneUpWithTheRightOfThePage() throws Exception {
+        Files.writeString(folder.resolve("node.yaml"), "apiVersion: v1\nkind: Node\nmetadata: {name: n1}\n");
+        shell("kubectl create -f node.yaml && kubectl label node n1 topology.kubernetes.io/zone=eu-1a")
+                .succeeded();
+        shell("kubectl create namespace thalweg && kubectl -n thalweg create serviceaccount thalweg")
+                .succeeded();
+        shell("kubectl -n thalweg create token thalweg > token").succeeded();
+        Path overlay = new Overlays(folder)
+                .write("mine", "resources: [../production]\ncomponents: [../../components/zone-lookup]");
+        Container init = new RenderedOverlay(overlay)
+                .set()
+                .getSpec()
+                .getTemplate()
+                .getSpec()
+                .getInitContainers()
+                .get(0);
+        String lookUp = "'" + Overlays.DEPLOY + "/bin/thalweg' "
+                + String.join(" ", init.getArgs())
+                        .replace("$(NODE_NAME)", "n1")
+                        .replace(init.getVolumeMounts().get(0).getMountPath(), ".")
+                        .replace(init.getVolumeMounts().get(1).getMountPath(), ".")
+                        .replaceAll("https://\\S+", "https://127.0.0.1:" + ports.get(0));
+        assertThat(shell(lookUp).err()).contains("may not read node n1");
+
+        for (String line : Files.readAllLines(Overlays.DEPLOY.resolveSibling("docs/operations/kubernetes.md"))) {
+            if (line.startsWith("kubectl create clusterrole")) {
+                shell(line).succeeded();
+            }
+        }
+
+        await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> shell(lookUp).succeeded());
+        assertThat(folder.resolve("zone")).hasContent("eu-1a");
+    }
+
+    private Program shell(String line) throws Exception {
+        return Program.run(command("bash", "-c", line));
+    }
+
+    private void writeCredentials(int port) throws IOException {
+        LocalAuthority authority = LocalAuthority.create("test");
+        authority
+                .issue(CertificateRequest.broker(List.of("127.0.0.1")))
+                .write(folder.resolve("tls.crt"), folder.resolve("tls.key"));
+        Files.writeString(folder.resolve("ca.crt"), authority.certificatePem());
+        UUID token = UUID.randomUUID();
+        Files.writeString(folder.resolve("tokens.csv"), token + ",test,1,system:masters\n");
+        Files.writeString(folder.resolve("kubeconfig"), """
+                apiVersion: v1
+                kind: Config
+                current-context: test
+                contexts: [{name: test, context: {cluster: test, user: test}}]
+                clusters: [{name: test, cluster: {server: "https://127.0.0.1:%d", certificate-authority: ca.crt}}]
+                users: [{name: test, user: {token: "%s"}}]
+                """.formatted(port, token));
+    }
+
+    private void start(String... words) throws IOException {
+        servers.add(command(words)
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve(words[0] + ".log").toFile())
+                .start());
+    }
+
+    private ProcessBuilder command(String... words) {
+        ProcessBuilder builder = new ProcessBuilder(words).directory(folder.toFile());
+        builder.environment().put("KUBECONFIG", folder.resolve("kubeconfig").toString());
+        builder.environment().put("KUBECACHEDIR", folder.resolve("cache").toString());
+        return builder;
+    }
+}

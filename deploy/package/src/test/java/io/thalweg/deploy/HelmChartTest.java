@@ -1,0 +1,171 @@
+package io.thalweg.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.thalweg.broker.config.ServerSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The chart renders what kustomize renders, so all that is tested of the one holds for the other. */
+final class HelmChartTest {
+    private static final Path CHART = Overlays.DEPLOY.resolve("helm/thalweg");
+
+    @TempDir
+    private Path folder;
+
+    @BeforeAll
+    static void requirePrograms() {
+        assumeTrue(Kustomize.isInstalled() && Program.isInstalled("helm"), "kubectl or helm is not installed");
+    }
+
+    @Test
+    void shouldRenderTheBaseByDefault() throws Exception {
+        assertThat(render("thalweg")).containsExactlyInAnyOrderElementsOf(Kustomize.render(KubernetesManifests.FOLDER));
+    }
+
+    @Test
+    void shouldRenderOneBrokerAsItsOverlay() throws Exception {
+        assertThat(render("thalweg", "-f", CHART + "/values-one-broker.yaml"))
+                .containsExactlyInAnyOrderElementsOf(
+                        Kustomize.render(Overlays.DEPLOY.resolve("kubernetes/overlays/one-broker")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"tls-routes,service-accounts,serviceAccounts.enabled", "load-balancers,zone-lookup,zoneLookup"})
+    void shouldRenderAllComponentsAsKustomizeDoes(String type, String component, String value) throws Exception {
+        String page = "kubernetes/external-access.md";
+        Overlays overlays = new Overlays(folder);
+        overlays.write("external", Overlays.onPage(page, "components/" + type));
+        Path all = overlays.write("all", """
+                namespace: streaming
+                namePrefix: billing-
+                resources: [../external]
+                components: [../../components/%s]
+                transformers: [../../components/cert-manager/dns-names]
+                """.formatted(component));
+
+        List<JsonNode> chart = render(
+                "billing",
+                "--namespace=streaming",
+                "-f",
+                CHART + "/values-production.yaml",
+                "-f",
+                values(Overlays.onPage(page, "type: " + type)),
+                "--set=" + value + "=true");
+
+        Schemas.check(chart);
+        assertThat(comparable(chart)).containsExactlyInAnyOrderElementsOf(comparable(Kustomize.render(all)));
+    }
+
+    @Test
+    void shouldPassValuesToBrokerAndPod() throws Exception {
+        List<JsonNode> objects = render("thalweg", "-f", values("""
+                clusterId: 5b8f1c2e-3a4d-4e5f-8a9b-0c1d2e3f4a5b
+                replicas: 6
+                voters: 5
+                image: {repository: registry.example.com/t, tag: "1.2", pullSecrets: [pull]}
+                settings: {replication.bulk.bytes.per.second: 50000000, http.tls: true}
+                storage: {className: fast}
+                nodeSelector: {disk: ssd}
+                tolerations: [{key: brokers, operator: Exists}]
+                priorityClassName: high
+                podLabels: {team: a, app.kubernetes.io/name: other}
+                podAnnotations: {prometheus.io/scrape: "false"}
+                extraEnv: [{name: THALWEG_BROKER_RACK, value: r}]
+                extraVolumes: [{name: more, emptyDir: {}}]
+                extraVolumeMounts: [{name: more, mountPath: /more}]
+                certManager: {enabled: true}
+                monitoring: {podMonitor: true, alerts: true, labels: {release: p}}
+                external: {type: load-balancers, domain: a.test, sourceRanges: [10.0.0.0/8], serviceAnnotations: {a: b}}
+                """));
+        RenderedOverlay release = new RenderedOverlay(folder, objects);
+        ServerSettings settings = release.settings(6);
+        PodTemplateSpec pod = release.set().getSpec().getTemplate();
+
+        Schemas.check(objects);
+        assertThat(settings.node().clusterId()).hasToString("5b8f1c2e-3a4d-4e5f-8a9b-0c1d2e3f4a5b");
+        assertThat(settings.node().rack()).isEqualTo("r");
+        assertThat(settings.quorum().voters()).hasSize(5);
+        assertThat(settings.bulkBytesPerSecond()).isEqualTo(50_000_000);
+        assertThat(release.container().getImage()).isEqualTo("registry.example.com/t:1.2");
+        assertThat(release.container().getLivenessProbe().getHttpGet().getScheme())
+                .isEqualTo("HTTPS");
+        assertThat(release.volumeOf(Path.of("/more/file")).getEmptyDir()).isNotNull();
+        assertThat(pod.getSpec().getNodeSelector()).containsEntry("disk", "ssd");
+        assertThat(pod.getMetadata().getAnnotations()).containsEntry("prometheus.io/scrape", "false");
+        assertThat(pod.getMetadata().getLabels())
+                .containsEntry("team", "a")
+                .containsAllEntriesOf(release.set().getSpec().getSelector().getMatchLabels());
+        assertThat(release.object("Service", "thalweg-broker-6")
+                        .at("/spec/loadBalancerSourceRanges/0")
+                        .stringValue())
+                .isEqualTo("10.0.0.0/8");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            replicaCount=5 | replicaCount
+            clusterId=null | clusterId
+            replicas=1 | less than voters
+            settings.data\\.dir=/tmp | remove it from settings
+            external.type=load-balancers | set certManager.enabled
+            external.type=load-balancers,certManager.enabled=true | external.domain is needed
+            """)
+    void shouldRefuseValuesThatCannotWork(String values, String words) {
+        assertThatThrownBy(() -> render("thalweg", "--set", values)).hasMessageContaining(words);
+    }
+
+    private String values(String text) throws IOException {
+        return Files.writeString(folder.resolve("values.yaml"), text).toString();
+    }
+
+    private static List<JsonNode> render(String release, String... options) throws Exception {
+        String[] command = Stream.concat(Stream.of("helm", "template", release, CHART.toString()), Stream.of(options))
+                .toArray(String[]::new);
+        return new StrictYaml().trees(Program.run(command).succeeded());
+    }
+
+    /** Helm adds the namespace when it installs, and patches order lists in their own way. */
+    private static List<JsonNode> comparable(List<JsonNode> objects) throws IOException {
+        for (JsonNode object : objects) {
+            object.withObject("/metadata").remove("namespace");
+            if (object.get("kind").stringValue().equals("StatefulSet")) {
+                StatefulSet set = new StrictYaml().model(object, StatefulSet.class);
+                ObjectNode pod = object.withObject("/spec/template/spec");
+                ObjectNode container = (ObjectNode) pod.at("/containers/0");
+                KubernetesManifests.environment(
+                                set,
+                                set.getSpec()
+                                        .getTemplate()
+                                        .getSpec()
+                                        .getContainers()
+                                        .get(0),
+                                1)
+                        .forEach(container.putObject("env")::put);
+                keyByName(pod, "volumes");
+                keyByName(container, "volumeMounts");
+            }
+        }
+        return objects;
+    }
+
+    private static void keyByName(ObjectNode parent, String list) {
+        JsonNode entries = parent.get(list);
+        ObjectNode byName = parent.putObject(list);
+        entries.forEach(entry -> byName.set(entry.get("name").stringValue(), entry));
+    }
+}

@@ -1,0 +1,157 @@
+package io.thalweg.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.File;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** What {@code mvn -Pdist package} leaves, unpacked far from the checkout. */
+@Timeout(600)
+final class PackagesIT {
+    private static final String IMAGE = "\"$(ls -t \"$TARGET\"/thalweg-*-image.tar | head -n 1)\"";
+
+    @TempDir
+    private static Path folder;
+
+    @BeforeAll
+    static void unpack() throws Exception {
+        assumeTrue(Boolean.getBoolean("packages.built"), "needs the packages that -Pdist builds");
+        assumeTrue(isInstalled("tar") && isInstalled("gzip"), "tar and gzip are installed");
+        bash(
+                "mkdir 'some where' bin; tar -xzf \"$(ls -t \"$TARGET\"/thalweg-*.tar.gz | head -n 1)\" -C 'some where' --strip-components 1");
+        bash("ln -s '../some where/bin/thalweg' bin/thalweg");
+    }
+
+    @Test
+    void shouldTellVersionAndCommit() throws Exception {
+        Path commitFile = Path.of("../../client-sdk/cli/target/classes/io/thalweg/cli/commit");
+        String commit = Files.exists(commitFile) ? Files.readString(commitFile).strip() : "";
+
+        assertThat(bash("thalweg --version"))
+                .containsPattern("^thalweg \\d+\\.\\d+\\.\\d+")
+                .contains(commit);
+    }
+
+    @Test
+    void shouldRunALocalClusterInTheHomeOfTheUser() throws Exception {
+        String said = bash("""
+                trap 'thalweg local down' EXIT
+                thalweg local up --brokers 1 --base-port 0
+                thalweg server --check --config ~/.local/state/thalweg/local/broker-1/broker.properties
+                """);
+
+        assertThat(said).contains("broker 1 serves", "which is running", "problems: 0");
+    }
+
+    @Test
+    @Tag("long")
+    void shouldUseTheClassArchiveThatIsMadeWhereItIsInstalled() throws Exception {
+        // Java 17 archives no classes of jars that have a space in their path.
+        bash("cp -R 'some where' moved");
+        String source = "THALWEG_JAVA_OPTS=-Xlog:class+load moved/bin/thalweg --version | grep ' io.thalweg.cli.Main '";
+        assertThat(bash(source)).doesNotContain("shared objects file");
+
+        bash("moved/bin/thalweg archive-classes");
+
+        assertThat(bash(source)).contains("shared objects file");
+    }
+
+    @Test
+    void shouldHaveADebianPackageWhoseUnitAsksForSettingsAndIsNotRestarted() throws Exception {
+        assumeTrue(isInstalled("dpkg-deb"), "dpkg is installed");
+        bash("dpkg-deb --raw-extract \"$(ls -t \"$TARGET\"/thalweg_*.deb | head -n 1)\" root");
+        Properties unit = new Properties();
+        unit.load(new StringReader(Files.readString(folder.resolve("root/lib/systemd/system/thalweg.service"))));
+
+        String said = bash((" " + unit.getProperty("ExecStart")).replace(" /", " root/") + " || echo exit $?");
+
+        assertThat(said).contains("cluster.id", "exit 2");
+        assertThat(unit).containsEntry("RestartPreventExitStatus", "2 4").containsEntry("LimitNOFILE", "100000");
+        assertThat(Files.readAllLines(folder.resolve("root/DEBIAN/conffiles")))
+                .contains("/etc/thalweg/server.properties", "/etc/default/thalweg");
+    }
+
+    @Test
+    void shouldHaveTheImageThatTheManifestsNameAndThatJibWouldMake() throws Exception {
+        JsonNode config = inImage("config.json").get("config");
+        String version = config.at("/Labels/org.opencontainers.image.version").stringValue();
+
+        assertThat(inImage("manifest.json").at("/0/RepoTags/0").stringValue()).isEqualTo("thalweg/thalweg:" + version);
+        assertThat(Files.readString(Path.of("../../deploy/kubernetes/base/kustomization.yaml")))
+                .contains("newTag: " + version + "\n");
+        assertThat(Files.readString(Path.of("pom.xml")))
+                .contains("<user>" + config.get("User").stringValue() + "<")
+                .contains("<entrypoint>" + config.at("/Entrypoint/0").stringValue() + "<");
+    }
+
+    @Test
+    @Tag("long")
+    void shouldRunABrokerWithNothingButTheFilesOfTheImage() throws Exception {
+        JsonNode config = inImage("config.json").get("config");
+        String isolated = "unshare --net --pid --fork --mount-proc";
+        assumeTrue(bash(isolated + " ip link set lo up || echo no").isEmpty(), "needs root and ip");
+        for (JsonNode layer : inImage("manifest.json").at("/0/Layers")) {
+            bash("mkdir -p image; tar -xOf " + IMAGE + " " + layer.stringValue() + " | tar -x -C image");
+        }
+        Files.writeString(folder.resolve("image/etc/hosts"), "127.0.0.1 localhost " + bash("uname -n"));
+        Files.createSymbolicLink(folder.resolve("image/dev/fd"), Path.of("/proc/self/fd"));
+        Files.writeString(folder.resolve("image/try"), """
+                thalweg local up --brokers 1 --dir /var/lib/thalweg/cluster
+                thalweg topic create orders
+                for codec in lz4 snappy zstd; do echo "by $codec" | thalweg produce orders --compression $codec; done
+                thalweg consume orders --until-end --format '→ %v%n'
+                """);
+        String environment =
+                config.get("Env").valueStream().map(JsonNode::toString).collect(Collectors.joining(" "));
+
+        String said = bash("""
+                %s=image/proc bash -ec '
+                  ip link set lo up
+                  for device in null random urandom; do touch image/dev/$device; mount --bind {,image}/dev/$device; done
+                  mount --rbind image image
+                  chroot --userspec=%s image env -i %s bash -e /try'
+                """.formatted(isolated, config.get("User").stringValue(), environment));
+
+        assertThat(said).contains("→ by lz4", "→ by snappy", "→ by zstd");
+    }
+
+    private static JsonNode inImage(String file) throws Exception {
+        assumeTrue(bash("ls " + IMAGE + " >/dev/null || true").isEmpty(), "this machine can make an image");
+        return JsonMapper.shared().readTree(bash("tar -xOf " + IMAGE + " " + file));
+    }
+
+    private static boolean isInstalled(String program) throws Exception {
+        return !bash("command -v " + program + " || true").isEmpty();
+    }
+
+    /** Runs lines that must succeed, for a user whose home is the folder. */
+    private static String bash(String lines) throws Exception {
+        ProcessBuilder builder = new ProcessBuilder("bash", "-ec", lines)
+                .directory(folder.toFile())
+                .redirectErrorStream(true);
+        Map<String, String> environment = builder.environment();
+        environment.keySet().removeIf(name -> name.startsWith("THALWEG_") || name.startsWith("XDG_"));
+        environment.put("HOME", folder.toString());
+        environment.put("JAVA_HOME", System.getProperty("java.home"));
+        environment.put("TARGET", Path.of("target").toAbsolutePath().toString());
+        environment.put("PATH", folder.resolve("bin") + File.pathSeparator + System.getenv("PATH"));
+        Process process = builder.start();
+        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(said).isZero();
+        return said;
+    }
+}
