@@ -23,6 +23,7 @@
   <modules>
     <module>proto</module>
     <module>proto/kafka</module>
+    <module>proto/test-support/harness</module>
     <module>proto/test-support/architecture-rules</module>
     <module>proto/test-support/fuzzing</module>
     <module>proto/transport</module>
@@ -50,7 +51,7 @@
         classfile   complains about annotations missing from the class path of libraries
     -->
     <thalweg.lint>-Xlint:all,-processing,-serial,-classfile</thalweg.lint>
-    <thalweg.errorprone.checks>-XepDisableWarningsInGeneratedCode ${thalweg.errorprone.choice} ${thalweg.errorprone.unused} ${thalweg.nullaway}</thalweg.errorprone.checks>
+    <thalweg.errorprone.checks>-XepDisableWarningsInGeneratedCode ${thalweg.errorprone.choice} ${thalweg.nullaway}</thalweg.errorprone.checks>
     <!--
       Every Error Prone warning is an error as well, but for:
         StringSplitter           its fix needs Guava
@@ -60,29 +61,6 @@
         AddressSelection         a host name that means several addresses is for the resolver of gRPC to handle
     -->
     <thalweg.errorprone.choice>-Xep:StringSplitter:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:AddressSelection:OFF</thalweg.errorprone.choice>
-    <!-- Checks for libraries that we do not call, such as Mockito, Truth and Joda. They take a tenth of the compiler's time. -->
-    <thalweg.errorprone.unused>
-      -Xep:ASTHelpersSuggestions:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:ChainedAssertionLosesContext:OFF
-      -Xep:CheckNotNullMultipleTimes:OFF -Xep:DirectInvocationOnMock:OFF -Xep:DoNotMock:OFF -Xep:DoNotMockAutoValue:OFF
-      -Xep:ExpensiveLenientFormatString:OFF -Xep:FloatingPointAssertionWithinEpsilon:OFF
-      -Xep:FloggerArgumentToString:OFF -Xep:InjectScopeAnnotationOnInterfaceOrAbstractClass:OFF -Xep:InlineMeInliner:OFF
-      -Xep:JUnit3TestNotRun:OFF -Xep:JUnit4TestsNotRunWithinEnclosed:OFF -Xep:JodaDateTimeConstants:OFF
-      -Xep:JodaPlusMinusLong:OFF -Xep:JodaToSelf:OFF -Xep:JodaWithDurationAddedLong:OFF
-      -Xep:LenientFormatStringValidation:OFF -Xep:LiteByteStringUtf8:OFF -Xep:LiteEnumValueOf:OFF
-      -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MisformattedTestData:OFF -Xep:MissingTestCall:OFF
-      -Xep:MockNotUsedInProduction:OFF -Xep:MockitoUsage:OFF -Xep:MultimapKeys:OFF
-      -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:ProtoTruthMixedDescriptors:OFF
-      -Xep:RectIntersectReturnValueIgnored:OFF -Xep:RuleNotRun:OFF -Xep:RxReturnValueIgnored:OFF
-      -Xep:ShouldHaveEvenArgs:OFF -Xep:TreeToString:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthIncompatibleType:OFF
-      -Xep:TypeEquals:OFF -Xep:UnnecessaryQualifier:OFF
-    </thalweg.errorprone.unused>
-    <!-- Tests get every check that is an error by default, and of the warnings those that hide a wrong or a dead test. -->
-    <thalweg.errorprone.tests>
-      -XepDisableAllWarnings -Xep:AssertionFailureIgnored -Xep:CatchAndPrintStackTrace -Xep:DefaultCharset -Xep:EmptyCatch
-      -Xep:EqualsIncompatibleType -Xep:IntLongMath -Xep:MissingFail -Xep:MissingOverride -Xep:ModifiedButNotUsed
-      -Xep:ReferenceEquality -Xep:StreamResourceLeak -Xep:UnusedMethod -Xep:UnusedNestedClass -Xep:UnusedVariable
-      -Xep:WaitNotInLoop
-    </thalweg.errorprone.tests>
     <thalweg.nullaway>-Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.thalweg -XepOpt:NullAway:UnannotatedSubPackages=io.thalweg.proto -XepOpt:NullAway:HandleTestAssertionLibraries=true</thalweg.nullaway>
 
     <!-- Options of the virtual machine that runs the tests. Most end before the optimizing compiler would pay. -->
@@ -98,10 +76,13 @@
     <!-- By itself, -DskipTests leaves out only the unit tests. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
-    <!-- Tests with this tag run only in the profiles long and chaos. -->
-    <excludedGroups>long</excludedGroups>
+    <!-- JUnit tag expressions that select *Test and *IT classes. The profiles below widen them: see docs/testing.md. -->
+    <thalweg.test.unit>!slow &amp; !release</thalweg.test.unit>
+    <thalweg.test.integration>smoke</thalweg.test.integration>
     <!-- Multiplies the number of the simulator's seeds. -->
-    <thalweg.simulation.scale>1</thalweg.simulation.scale>
+    <thalweg.simulation.scale>0.1</thalweg.simulation.scale>
+    <!-- True shows each test class with its time. -->
+    <thalweg.test.progress>false</thalweg.test.progress>
 
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -152,6 +133,8 @@
     <nimbus.version>10.10</nimbus.version>
     <nullaway.version>0.14.3</nullaway.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
+    <!-- The one that JUnit brings. -->
+    <opentest4j.version>1.3.0</opentest4j.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
@@ -178,6 +161,11 @@
   <dependencyManagement>
     <dependencies>
       <!-- Modules of this build -->
+      <dependency>
+        <groupId>io.thalweg</groupId>
+        <artifactId>thalweg-test-harness</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <dependency>
         <groupId>io.thalweg</groupId>
         <artifactId>thalweg-architecture-rules</artifactId>
@@ -518,6 +506,11 @@
         <scope>import</scope>
       </dependency>
       <dependency>
+        <groupId>org.opentest4j</groupId>
+        <artifactId>opentest4j</artifactId>
+        <version>${opentest4j.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
         <version>${assertj.version}</version>
@@ -626,6 +619,8 @@
           <executions>
             <execution>
               <id>declared-is-used</id>
+              <!-- The profile lint binds it. -->
+              <phase>none</phase>
               <goals>
                 <goal>analyze-only</goal>
               </goals>
@@ -639,6 +634,7 @@
                 </ignoredUsedUndeclaredDependencies>
                 <ignoredUnusedDeclaredDependencies>
                   <!-- The same test tools in every module, so that a first test needs no change of a pom. -->
+                  <dependency>io.thalweg:thalweg-test-harness:*:*</dependency>
                   <dependency>org.junit.jupiter:junit-jupiter-api:*:*</dependency>
                   <dependency>org.junit.jupiter:junit-jupiter-params:*:*</dependency>
                   <dependency>org.assertj:assertj-core:*:*</dependency>
@@ -688,39 +684,10 @@
             <failOnWarning>true</failOnWarning>
             <compilerArgs>
               <arg>${thalweg.lint}</arg>
-              <arg>-XDcompilePolicy=simple</arg>
               <!-- Otherwise each place that joins strings makes classes when it first runs, often in the middle of a failover. -->
               <arg>-XDstringConcat=inline</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne ${thalweg.errorprone.checks}</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
-          <executions>
-            <execution>
-              <id>default-testCompile</id>
-              <configuration>
-                <compilerArgs>
-                  <arg>${thalweg.lint}</arg>
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>-XDstringConcat=inline</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne ${thalweg.errorprone.checks} ${thalweg.errorprone.tests}</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
 
         <!-- Unit tests keep little alive, so the simplest collector is the cheapest. -->
@@ -733,6 +700,10 @@
             <reuseForks>true</reuseForks>
             <enableAssertions>true</enableAssertions>
             <argLine>${thalweg.test.jvm} -XX:+UseSerialGC</argLine>
+            <groups>${thalweg.test.unit}</groups>
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
+            <enableOutErrElements>false</enableOutErrElements>
+            <printSummary>${thalweg.test.progress}</printSummary>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -746,6 +717,10 @@
             <reuseForks>true</reuseForks>
             <enableAssertions>true</enableAssertions>
             <argLine>${thalweg.test.jvm} -XX:+UseParallelGC</argLine>
+            <groups>${thalweg.test.integration}</groups>
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
+            <enableOutErrElements>false</enableOutErrElements>
+            <printSummary>${thalweg.test.progress}</printSummary>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
           <executions>
@@ -835,20 +810,10 @@
               <removeUnusedImports/>
             </java>
           </configuration>
-          <executions>
-            <execution>
-              <id>format</id>
-              <phase>verify</phase>
-              <goals>
-                <goal>check</goal>
-              </goals>
-            </execution>
-          </executions>
         </plugin>
       </plugins>
     </pluginManagement>
 
-    <!-- The gate: each of these runs in a plain `mvn verify`. -->
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -857,18 +822,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-checkstyle-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
       </plugin>
     </plugins>
   </build>
@@ -883,19 +836,159 @@
         <module>deploy/tests/benchmarks/jmh</module>
       </modules>
     </profile>
-    <!-- The gate, and the tests that take too long for it: see docs/testing.md. -->
+    <!-- Error Prone, NullAway, format, file size and declared dependencies, for sources and tests alike. -->
     <profile>
-      <id>long</id>
+      <id>lint</id>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-Xplugin:ErrorProne ${thalweg.errorprone.checks}</arg>
+                </compilerArgs>
+                <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${errorprone.version}</version>
+                  </path>
+                  <path>
+                    <groupId>com.uber.nullaway</groupId>
+                    <artifactId>nullaway</artifactId>
+                    <version>${nullaway.version}</version>
+                  </path>
+                </annotationProcessorPaths>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+        <plugins>
+          <plugin>
+            <!-- Error Prone checks only what is compiled, and the compiler skips classes that an earlier build left. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>compile-again</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>classes/**/*.class</include>
+                        <include>test-classes/**/*.class</include>
+                      </includes>
+                      <excludes>
+                        <exclude>classes/io/thalweg/proto/**</exclude>
+                      </excludes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-checkstyle-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>declared-is-used</id>
+                <phase>verify</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Archive, Debian package and image: see deploy/package/pom.xml. -->
+    <profile>
+      <id>dist</id>
+    </profile>
+    <!-- Every test that does not carry @ReleaseOnly. -->
+    <profile>
+      <id>full</id>
       <properties>
-        <excludedGroups/>
+        <thalweg.test.unit>!release</thalweg.test.unit>
+        <thalweg.test.integration>!release</thalweg.test.integration>
         <thalweg.simulation.scale>4</thalweg.simulation.scale>
+        <thalweg.test.progress>true</thalweg.test.progress>
+      </properties>
+    </profile>
+    <!-- The tests of the profile full that a plain `mvn verify` leaves out. .ci/run runs one after the other. -->
+    <profile>
+      <id>remaining</id>
+      <properties>
+        <thalweg.test.unit>(slow | simulator) &amp; !release</thalweg.test.unit>
+        <thalweg.test.integration>!smoke &amp; !release</thalweg.test.integration>
+        <thalweg.simulation.scale>4</thalweg.simulation.scale>
+        <thalweg.test.progress>true</thalweg.test.progress>
+      </properties>
+    </profile>
+    <!-- Only the tests that carry @ReleaseOnly. -->
+    <profile>
+      <id>release</id>
+      <properties>
+        <thalweg.test.unit>release</thalweg.test.unit>
+        <thalweg.test.integration>release</thalweg.test.integration>
+        <thalweg.test.progress>true</thalweg.test.progress>
+      </properties>
+    </profile>
+    <!-- A test that is named on the command line runs whatever its tags. -->
+    <profile>
+      <id>named-unit-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <thalweg.test.unit>any() | none()</thalweg.test.unit>
+      </properties>
+    </profile>
+    <profile>
+      <id>named-integration-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <thalweg.test.integration>any() | none()</thalweg.test.integration>
       </properties>
     </profile>
     <!-- Only broker processes under faults, for long: see docs/testing.md. -->
     <profile>
       <id>chaos</id>
       <properties>
-        <excludedGroups/>
+        <thalweg.test.integration>any() | none()</thalweg.test.integration>
+        <thalweg.test.progress>true</thalweg.test.progress>
         <chaos.seconds>600</chaos.seconds>
         <chaos.runs>1</chaos.runs>
         <damage.kinds>99</damage.kinds>
@@ -931,36 +1024,7 @@
         </pluginManagement>
       </build>
     </profile>
-    <!-- Only whether Thalweg has become slower, with the profile benchmark: see docs/testing.md. -->
-    <profile>
-      <id>regression</id>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <skipTests>true</skipTests>
-              </configuration>
-            </plugin>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-failsafe-plugin</artifactId>
-              <configuration>
-                <includes>
-                  <include>**/RegressionIT.java</include>
-                </includes>
-                <systemPropertyVariables>
-                  <benchmark.regression>true</benchmark.regression>
-                </systemPropertyVariables>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
-    <!-- A fuzz test runs the coverage-guided fuzzer instead of the gate's inputs: see docs/testing.md. -->
+    <!-- A fuzz test runs the coverage-guided fuzzer instead of its fixed inputs: see docs/testing.md. -->
     <profile>
       <id>fuzz</id>
       <activation>
@@ -988,7 +1052,7 @@
         <thalweg.test.jvm.pages>-XX:+UseTransparentHugePages -Xlog:pagesize=off</thalweg.test.jvm.pages>
       </properties>
     </profile>
-    <!-- Chosen by the JDK that runs Maven. The same gate, but for what only the newer compiler asks. -->
+    <!-- Chosen by the JDK that runs Maven. The same checks, except for what only the newer compiler reports. -->
     <profile>
       <id>jdk-24-and-later</id>
       <activation>

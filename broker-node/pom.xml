@@ -159,6 +159,11 @@
     </dependency>
     <dependency>
       <groupId>io.thalweg</groupId>
+      <artifactId>thalweg-test-harness</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.thalweg</groupId>
       <artifactId>thalweg-architecture-rules</artifactId>
       <scope>test</scope>
     </dependency>
@@ -223,7 +228,7 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludedGroups>simulator,${excludedGroups}</excludedGroups>
+              <groups>(${thalweg.test.unit}) &amp; !simulator</groups>
             </configuration>
           </execution>
           <execution>
@@ -233,7 +238,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <groups>simulator</groups>
+              <groups>(${thalweg.test.unit}) &amp; simulator</groups>
               <includes>
                 <include>**/simulation/*Test.java</include>
               </includes>

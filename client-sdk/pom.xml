@@ -119,7 +119,7 @@
       </plugins>
     </pluginManagement>
 
-    <!-- Sources and Javadoc are made in the phase install, so the gate does not wait for them. -->
+    <!-- Sources and Javadoc are made in the phase install, so `mvn verify` does not wait for them. -->
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -188,26 +188,36 @@
           </java>
         </configuration>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-checkstyle-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>size-and-shape-of-examples</id>
-            <inherited>false</inherited>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-            <configuration>
-              <sourceDirectories>
-                <sourceDirectory>${project.basedir}/spring-boot-examples/boot-3/src</sourceDirectory>
-                <sourceDirectory>${project.basedir}/spring-boot-examples/boot-4/src</sourceDirectory>
-              </sourceDirectories>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>lint</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-checkstyle-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>size-and-shape-of-examples</id>
+                <inherited>false</inherited>
+                <phase>verify</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+                <configuration>
+                  <sourceDirectories>
+                    <sourceDirectory>${project.basedir}/spring-boot-examples/boot-3/src</sourceDirectory>
+                    <sourceDirectory>${project.basedir}/spring-boot-examples/boot-4/src</sourceDirectory>
+                  </sourceDirectories>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -99,6 +99,11 @@
     </dependency>
     <dependency>
       <groupId>io.thalweg</groupId>
+      <artifactId>thalweg-test-harness</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.thalweg</groupId>
       <artifactId>thalweg-architecture-rules</artifactId>
       <scope>test</scope>
     </dependency>

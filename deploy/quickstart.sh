@@ -28,7 +28,7 @@ build_if_needed() {
     [ -n "$newer" ] || return 0
   fi
   say "building"
-  (cd "$home" && mvn -B -ntp -Dmaven.test.skip=true -Dpackages.skip=true -Dstyle.color=never \
+  (cd "$home" && mvn -B -ntp -Dmaven.test.skip=true -Dthalweg.shade.skip=true -Dstyle.color=never \
     -Dorg.slf4j.simpleLogger.defaultLogLevel=error -pl client-sdk/cli -am package)
 }
 

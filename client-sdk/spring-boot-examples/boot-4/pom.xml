@@ -22,6 +22,7 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <argLine>-Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- By itself, -DskipTests leaves out only the unit tests. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>

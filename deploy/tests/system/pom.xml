@@ -94,6 +94,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.thalweg</groupId>
+      <artifactId>thalweg-test-harness</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
       <scope>test</scope>
@@ -112,6 +117,20 @@
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
+    </dependency>
+    <!-- OrderWorkerIT starts the jar of this application, so that must be built first. -->
+    <dependency>
+      <groupId>io.thalweg</groupId>
+      <artifactId>thalweg-example-boot-4</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 
@@ -135,26 +154,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- OrderWorkerIT starts the jar of this application, so that must be built first. -->
-    <profile>
-      <id>long</id>
-      <dependencies>
-        <dependency>
-          <groupId>io.thalweg</groupId>
-          <artifactId>thalweg-example-boot-4</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>runtime</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

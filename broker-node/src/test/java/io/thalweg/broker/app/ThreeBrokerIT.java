@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.rpc.ErrorInfo;
 import io.grpc.StatusRuntimeException;
+import io.thalweg.harness.Smoke;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.proto.v1.DescribeClusterRequest;
 import io.thalweg.proto.v1.DescribeClusterResponse;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three brokers, all voters: what is acknowledged survives the loss of any of them. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Smoke
 class ThreeBrokerIT {
 
     private static final Duration LONGEST = Duration.ofMinutes(1);

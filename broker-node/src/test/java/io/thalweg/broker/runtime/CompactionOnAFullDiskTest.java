@@ -10,14 +10,14 @@ import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.runtime.partition.HostedName;
 import io.thalweg.broker.runtime.testing.Appends;
 import io.thalweg.broker.runtime.testing.ReplicatedPartition;
+import io.thalweg.harness.Slow;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The parts of a cleaning must not fill the disk of a follower. */
-@Tag("long")
+@Slow
 final class CompactionOnAFullDiskTest {
 
     private static final int MEBIBYTES = 40;

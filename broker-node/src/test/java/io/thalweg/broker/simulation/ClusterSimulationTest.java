@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("simulator")
 final class ClusterSimulationTest {
     /** They include a seed for each rule of {@link RuleMutationTest}. */
-    private static final int SEEDS = 1_100 * Simulation.SCALE;
+    private static final int SEEDS = 1_100;
 
     @Test
     void shouldKeepEveryInvariantUnderFaults() {
@@ -31,7 +31,7 @@ final class ClusterSimulationTest {
             return;
         }
         long first = Long.getLong("thalweg.simulation.first", 1);
-        int seeds = Integer.getInteger("thalweg.simulation.seeds", SEEDS);
+        int seeds = Integer.getInteger("thalweg.simulation.seeds", Simulation.scaled(SEEDS));
         RareEvents rare = RareEvents.ofSeeds(first, seeds, seed -> {
             Simulation.Result result = Simulation.run(seed, ReplicationRules.ALL, false);
             check(result);

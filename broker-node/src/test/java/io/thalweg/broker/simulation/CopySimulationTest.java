@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 @Tag("simulator")
 final class CopySimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("thalweg.copying.seeds", 25 * Simulation.SCALE);
+    private static final int SEEDS = Integer.getInteger("thalweg.copying.seeds", Math.max(25, Simulation.scaled(25)));
 
     @Test
     void shouldKeepEveryInvariant() {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("simulator")
 final class ReassignmentSimulationTest {
-    private static final int SEEDS = 200 * Simulation.SCALE;
+    private static final int SEEDS = 200;
 
     @Test
     void shouldEndEveryReassignmentAndKeepEveryInvariant() {
@@ -28,7 +28,7 @@ final class ReassignmentSimulationTest {
             return;
         }
         long first = Long.getLong("thalweg.moving.first", 1);
-        int seeds = Integer.getInteger("thalweg.moving.seeds", SEEDS);
+        int seeds = Integer.getInteger("thalweg.moving.seeds", Simulation.scaled(SEEDS));
         RareEvents rare = RareEvents.ofSeeds(first, seeds, seed -> {
             Simulation.Result result = Simulation.runMoving(seed, ReplicationRules.ALL, false);
             check(result);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 @Tag("simulator")
 final class RecoverySimulationTest {
     /** They include a seed for each rule of {@link RuleMutationTest}. */
-    private static final int SEEDS = 900 * Simulation.SCALE;
+    private static final int SEEDS = 900;
 
     @Test
     void shouldLoseNothingButWhatARecoveryDeclaresLostAndKeepThatInQuarantine() {
@@ -29,7 +29,7 @@ final class RecoverySimulationTest {
             return;
         }
         long first = Long.getLong("thalweg.recovering.first", 1);
-        int seeds = Integer.getInteger("thalweg.recovering.seeds", SEEDS);
+        int seeds = Integer.getInteger("thalweg.recovering.seeds", Simulation.scaled(SEEDS));
         RareEvents rare = RareEvents.ofSeeds(first, seeds, seed -> {
             Simulation.Result result = Simulation.runRecovering(seed, ReplicationRules.ALL, false);
             check(result);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.replication.ReplicationRules;
 import io.thalweg.broker.replication.ReplicationRules.Rule;
+import io.thalweg.harness.Slow;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,9 +12,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Shows that the simulation would notice: with a rule switched off, some seed breaks the invariant it protects. The
- * ranges lie within the seeds of the gate, and begin shortly before the one that finds the fault.
+ * ranges lie within the seeds that CI runs, and begin shortly before the one that finds the fault.
  */
 @Tag("simulator")
+@Slow
 final class RuleMutationTest {
     @ParameterizedTest
     @CsvSource({

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** One run: a cluster, its clients and its faults, all from one seed; then healing; then everything must be well. */
 final class Simulation {
-    /** Multiplies the number of seeds that each test runs. */
-    static final int SCALE = Integer.getInteger("thalweg.simulation.scale", 1);
+    /** Multiplies the number of seeds that each test runs: a fraction in {@code mvn verify}, above 1 in CI. */
+    private static final double SCALE = Double.parseDouble(System.getProperty("thalweg.simulation.scale", "1"));
 
     private static final long HEAL_MILLIS = 20_000;
     private static final long READ_MILLIS = 20;
@@ -55,6 +55,11 @@ final class Simulation {
         this.operator = new SimOperator(this);
         this.rescuer = new SimRescuer(this);
         clock.note("%s", plan);
+    }
+
+    /** Returns how many seeds to run, given the number that covers all rare events of a test. */
+    static int scaled(int seeds) {
+        return (int) Math.round(seeds * SCALE);
     }
 
     /** Runs a seed to its end; what went wrong is in the result. */

@@ -20,12 +20,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Mirror, backup and restore as processes that are killed, and brokers too. {@code -Dcopy.seed=N} repeats choices. */
-@Tag("long")
 final class CopyCrashIT {
 
     private static final int KILLS = Integer.getInteger("copy.kills", 6);

@@ -10,12 +10,10 @@ import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.serde.Serdes;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code thalweg dead-letter} over TLS, as a user who gets the documented rights one after the other. */
-@Tag("long")
 final class DeadLetterRightsIT {
     @TempDir
     private Path folder;

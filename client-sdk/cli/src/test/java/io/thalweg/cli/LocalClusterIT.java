@@ -8,6 +8,7 @@ import io.thalweg.broker.app.BrokerNode;
 import io.thalweg.broker.app.StartRefusal;
 import io.thalweg.broker.config.ServerSettings;
 import io.thalweg.broker.net.FreePorts;
+import io.thalweg.harness.Smoke;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -32,6 +33,7 @@ import tools.jackson.databind.JsonNode;
 /** Three real brokers behind the launcher, used through the command line. The tests that stop brokers come last. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Smoke
 final class LocalClusterIT extends ClusterCommands {
     /** Above the ports that other tests take when they are free, and below those of outgoing connections. */
     private static final int FIRST_PORT = 31_000;

@@ -16,14 +16,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** A secured cluster of broker processes grows and shrinks through the command line, while a producer writes. */
-@Tag("long")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 final class RebalanceIT {
     private static final int PARTITIONS = Integer.getInteger("rebalance.partitions", 60);

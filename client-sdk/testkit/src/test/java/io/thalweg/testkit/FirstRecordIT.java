@@ -6,9 +6,9 @@ import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.serde.Serdes;
+import io.thalweg.harness.ReleaseOnly;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * How long a test waits for its first record. Run alone, the first figure is that of a cold JVM. The bound is asserted
  * with {@code -Dtestkit.timing=true}, which needs an idle machine.
  */
-@Tag("long")
+@ReleaseOnly("measures start-up time, which needs an idle machine")
 final class FirstRecordIT {
     @ParameterizedTest
     @ValueSource(ints = {1, 1, 3})

@@ -20,7 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -68,7 +67,6 @@ final class NodeClientIT {
     }
 
     @Test
-    @Tag("long")
     void shouldRelayJavasRecordsOnceAndInOrderWhileTheCoordinatorIsKilled() throws Exception {
         try (ThalwegCluster cluster =
                 ThalwegCluster.builder().brokers(3).secure().start()) {

@@ -11,6 +11,7 @@ import io.thalweg.client.api.producer.ProducerBuilder;
 import io.thalweg.client.api.serde.Deserializer;
 import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.client.api.serde.Serializer;
+import io.thalweg.harness.Smoke;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.RepeatedTest;
 
 /** The contract of the fakes on a real broker, and the JUnit extension that runs it. */
 @ThalwegTest(topics = "orders")
+@Smoke
 final class RealClientIT extends ClientContract {
     private ThalwegClient client;
 

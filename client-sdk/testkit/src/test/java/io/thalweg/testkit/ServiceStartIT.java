@@ -12,20 +12,20 @@ import io.thalweg.client.api.observe.ClientState;
 import io.thalweg.client.api.security.Credentials;
 import io.thalweg.client.api.security.Tls;
 import io.thalweg.client.api.serde.Serdes;
+import io.thalweg.harness.ReleaseOnly;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Services that start under bad conditions, against a secured cluster. */
-@Tag("long")
+@ReleaseOnly("measures start-up time, which needs an idle machine")
 @Timeout(300)
 final class ServiceStartIT {
     private static final String PASSWORD = "a password of the test";

@@ -29,7 +29,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -128,7 +127,6 @@ final class StatisticsIT {
 
     /** Prints how long a call takes. */
     @Test
-    @Tag("long")
     @Timeout(600)
     void shouldTellTheLagOfAThousandGroupsInTenThousandPartitions() {
         for (int topic = 0; topic < 100; topic++) {

@@ -4,12 +4,12 @@ import static io.thalweg.metadata.app.MetadataCluster.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.thalweg.harness.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,7 +57,7 @@ final class MovedVotersTest {
         moveOneAndRestart(restarts);
     }
 
-    @Tag("long")
+    @Slow
     @ParameterizedTest
     @MethodSource("otherOrders")
     void shouldReachAVoterThatMovedAloneInOtherOrdersOfRestarts(List<Integer> restarts) throws IOException {

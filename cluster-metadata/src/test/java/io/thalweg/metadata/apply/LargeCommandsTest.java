@@ -3,6 +3,7 @@ package io.thalweg.metadata.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.thalweg.harness.Slow;
 import io.thalweg.metadata.apply.LargeCommands.Large;
 import io.thalweg.metadata.codec.ImageCodec;
 import io.thalweg.metadata.codec.MalformedImageException;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -101,7 +101,7 @@ final class LargeCommandsTest {
     }
 
     @Test
-    @Tag("long")
+    @Slow
     void shouldKeepIndexesAndDigestAsIfTheImageWereBuiltAnew() throws MalformedImageException {
         for (Large large : new LargeCommands(10).all()) {
             Applied applied = large.apply();

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.thalweg.broker.net.FreePorts;
 import io.thalweg.broker.net.certificate.CertificateRequest;
 import io.thalweg.broker.net.certificate.LocalAuthority;
+import io.thalweg.harness.ReleaseOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,14 +19,13 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code deploy/kubernetes/check.sh} against a control plane of its own on loopback, which has no nodes. */
-@Tag("long")
+@ReleaseOnly("runs kube-apiserver and etcd, which are outside programs")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 final class ApiServerIT {
 

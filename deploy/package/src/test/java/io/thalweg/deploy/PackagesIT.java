@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,7 +57,6 @@ final class PackagesIT {
     }
 
     @Test
-    @Tag("long")
     void shouldUseTheClassArchiveThatIsMadeWhereItIsInstalled() throws Exception {
         // Java 17 archives no classes of jars that have a space in their path.
         bash("cp -R 'some where' moved");
@@ -99,7 +97,6 @@ final class PackagesIT {
     }
 
     @Test
-    @Tag("long")
     void shouldRunABrokerWithNothingButTheFilesOfTheImage() throws Exception {
         JsonNode config = inImage("config.json").get("config");
         String isolated = "unshare --net --pid --fork --mount-proc";

@@ -16,12 +16,10 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka's own clients on a topic that is compacted again and again, with every codec, while brokers come and go. */
-@Tag("long")
 final class KafkaCompactionIT {
 
     private static final TopicPartition TABLE = new TopicPartition("table", 0);

@@ -62,7 +62,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -365,7 +364,6 @@ class KafkaGroupsIT {
     /** Last, because coordinators move back for a while after it. */
     @Test
     @Order(Integer.MAX_VALUE)
-    @Tag("long")
     void shouldKeepMembersAndPositionsWhenTheCoordinatorDies() throws Exception {
         int coordinator = coordinator();
         try (var first = consumer("consumer");

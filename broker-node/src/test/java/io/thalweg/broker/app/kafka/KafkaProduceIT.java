@@ -46,7 +46,6 @@ import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -120,7 +119,6 @@ final class KafkaProduceIT {
 
     /** A refusal would reorder their records, as they send without idempotence. */
     @Test
-    @Tag("long")
     void shouldHoldBackProducersThatFloodOnePartitionInsteadOfRefusing() throws Exception {
         Log log = new Log("flooded", Map.of());
         byte[] frame = RawKafka.frame(log.request(-1, sent(Codec.NONE, records(1, 900_000))), NEWEST, 0);

@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** The steps of {@code docs/operations/kubernetes}, under load: no send fails, and no record is lost or doubled. */
-@Tag("long")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 final class PodLifecycleIT {
     private static final String RELEASED = "ca4d684";

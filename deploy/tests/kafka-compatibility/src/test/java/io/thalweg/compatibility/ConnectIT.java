@@ -6,6 +6,7 @@ import io.thalweg.compatibility.rig.Cluster;
 import io.thalweg.compatibility.rig.ConnectWorker;
 import io.thalweg.compatibility.rig.Scratch;
 import io.thalweg.compatibility.rig.SharedCluster;
+import io.thalweg.harness.ReleaseOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,12 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Kafka Connect in distributed mode, which keeps its settings, positions and states in compacted topics. */
-@Tag("long")
+@ReleaseOnly("runs Kafka Connect, an outside program")
 @ExtendWith(SharedCluster.class)
 final class ConnectIT {
     private final Cluster cluster;

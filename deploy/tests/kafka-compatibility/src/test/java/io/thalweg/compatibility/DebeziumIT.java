@@ -9,17 +9,17 @@ import io.thalweg.compatibility.rig.ConnectWorker;
 import io.thalweg.compatibility.rig.Jars;
 import io.thalweg.compatibility.rig.Postgres;
 import io.thalweg.compatibility.rig.SharedCluster;
+import io.thalweg.harness.ReleaseOnly;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Debezium follows a table of PostgreSQL. Skipped where that is not installed. */
-@Tag("long")
+@ReleaseOnly("runs Debezium and PostgreSQL, which are outside programs")
 @ExtendWith(SharedCluster.class)
 final class DebeziumIT {
     private static final String TOPIC = "shop.public.orders";

@@ -9,7 +9,6 @@ import io.thalweg.compatibility.rig.Program;
 import io.thalweg.compatibility.rig.SharedCluster;
 import java.io.File;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,14 +37,12 @@ final class JavaClientsIT {
         RoundTrip.check(cluster, "java-oldest", RoundTrip.EVERY_CODEC, () -> client(oldest));
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("oldVersions")
     void shouldServeOldClients(String version) {
         RoundTrip.check(cluster, "java-" + version, RoundTrip.EVERY_CODEC, () -> client(version));
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
     void shouldServeTheNewestClient(String protocol) {
@@ -56,7 +53,6 @@ final class JavaClientsIT {
                 () -> client(NEWEST, "-Dkafka.group.protocol=" + protocol));
     }
 
-    @Tag("long")
     @Test
     void shouldTellAClientFromBeforeRecordBatchesThatItIsTooOld() {
         cluster.createTopic("too-old", 1);
@@ -69,7 +65,6 @@ final class JavaClientsIT {
         assertThat(cluster.read("too-old")).isEmpty();
     }
 
-    @Tag("long")
     @Test
     void shouldTellATransactionalProducerAtOnceThatThereAreNoTransactions() {
         String said = client(NEWEST)

@@ -8,15 +8,15 @@ import io.thalweg.compatibility.rig.Program;
 import io.thalweg.compatibility.rig.Running;
 import io.thalweg.compatibility.rig.Scratch;
 import io.thalweg.compatibility.rig.SharedCluster;
+import io.thalweg.harness.ReleaseOnly;
 import java.io.File;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Kafka's own smoke test of Streams, at least once: tables, a count and two joins, checked by its driver. */
-@Tag("long")
+@ReleaseOnly("runs Kafka Streams, an outside program")
 @ExtendWith(SharedCluster.class)
 final class KafkaStreamsIT {
     private static final Pattern RESTORED = Pattern.compile("Finished restoring changelog .* total number of [1-9]");

@@ -13,17 +13,17 @@ import io.thalweg.compatibility.rig.Running;
 import io.thalweg.compatibility.rig.Scratch;
 import io.thalweg.compatibility.rig.SharedCluster;
 import io.thalweg.compatibility.rig.Tool;
+import io.thalweg.harness.ReleaseOnly;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The steps of docs/kafka.md from a real Kafka to Thalweg, with the settings that the page prints. */
-@Tag("long")
+@ReleaseOnly("runs Kafka and MirrorMaker 2, which are outside programs")
 @ExtendWith(SharedCluster.class)
 final class MoveIT {
     private static final Pattern MIRROR_SETTINGS = Pattern.compile("(?s)(clusters = .*?)```");

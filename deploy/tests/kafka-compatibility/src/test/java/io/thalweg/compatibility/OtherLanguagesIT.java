@@ -6,16 +6,16 @@ import io.thalweg.compatibility.rig.Cluster;
 import io.thalweg.compatibility.rig.Program;
 import io.thalweg.compatibility.rig.Scratch;
 import io.thalweg.compatibility.rig.SharedCluster;
+import io.thalweg.harness.ReleaseOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Two clients for Python and two for Node.js. Each is skipped where it cannot run. */
-@Tag("long")
+@ReleaseOnly("runs outside clients for Python and Node.js")
 @ExtendWith(SharedCluster.class)
 final class OtherLanguagesIT {
     /** The one that sees Debian's packages. */

@@ -22,11 +22,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kafka's tools and kcat against a cluster with TLS and rules. */
-@Tag("long")
 final class SecuredIT {
     private static final String PASSWORD = "correct-horse-battery";
 

@@ -11,7 +11,6 @@ import io.thalweg.compatibility.rig.Tool;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -43,7 +42,6 @@ final class ToolsIT {
         assertThat(Tool.rows(group)).contains("first events 0 " + last + " " + (last + 1) + " 1 - - -");
     }
 
-    @Tag("long")
     @Test
     void shouldCreateGrowDescribeAndDeleteATopic() {
         Tool.TOPICS
@@ -60,7 +58,6 @@ final class ToolsIT {
         assertThat(Tool.TOPICS.on(cluster, "--list").run().lines()).doesNotContain("grown");
     }
 
-    @Tag("long")
     @Test
     void shouldChangeTheSettingsOfATopicAndNameOneThatItLacks() {
         cluster.createTopic("tuned", 1);
@@ -83,7 +80,6 @@ final class ToolsIT {
                 .contains("InvalidConfigurationException", "remote.storage.enable");
     }
 
-    @Tag("long")
     @Test
     void shouldTellOffsetsAndDeleteRecords() {
         List<Long> offsets = filled("trimmed");
@@ -107,7 +103,6 @@ final class ToolsIT {
                 .containsExactly("4", "5", "6", "7", "8", "9");
     }
 
-    @Tag("long")
     @Test
     void shouldListResetAndDeleteAGroup() {
         List<Long> offsets = filled("replayed");
@@ -126,7 +121,6 @@ final class ToolsIT {
     }
 
     /** A new leader takes an offset for itself; Kafka's clients must not see that as a record that never comes. */
-    @Tag("long")
     @Test
     void shouldShowNoLagAfterARollingRestart() {
         long end = filled("quiet").get(9) + 1;
@@ -142,7 +136,6 @@ final class ToolsIT {
                 .contains("quiet quiet 0 " + end + " " + end + " 0 - - -");
     }
 
-    @Tag("long")
     @Test
     void shouldAdvertiseNoTransactions() {
         assertThat(Tool.BROKER_API_VERSIONS.on(cluster, "").run())

@@ -29,13 +29,11 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What Kafka's admin client may do as a user with few rights. */
-@Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class KafkaAdminRightsIT {
 

@@ -20,13 +20,11 @@ import javax.net.ssl.SSLSocket;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What takes time on the Kafka port: new certificates, and credentials that run out. */
-@Tag("long")
 @Timeout(180)
 final class KafkaRenewalsIT {
 

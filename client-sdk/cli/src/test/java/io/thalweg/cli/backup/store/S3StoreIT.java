@@ -15,12 +15,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Against {@code rclone serve s3}, which checks signatures. Skipped without rclone on the path. */
-@Tag("long")
 final class S3StoreIT implements ObjectStoreContract {
 
     private static @Nullable Process server;

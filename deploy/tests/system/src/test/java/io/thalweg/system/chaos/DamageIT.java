@@ -27,14 +27,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * One wrong byte on one of three brokers while it is down, in every kind of file, while applications go on.
  * {@code -Ddamage.kinds} says how many kinds or which, {@code -Dchaos.seed} draws them.
  */
-@Tag("long")
 final class DamageIT {
     private static final Path HOME = Path.of("../../..").toAbsolutePath().normalize();
     private static final Topic TOPIC = new Topic("damaged", 2);

@@ -24,14 +24,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A fourth broker votes, takes replicas, loses its vote, is emptied while another broker is killed, goes, and comes
  * back as a new one, while applications go on. {@code -Ddecommission.rounds} makes it longer.
  */
-@Tag("long")
 final class DecommissionIT {
     private static final Topic TOPIC = new Topic("log", 3);
     private static final int LEAVING = 4;

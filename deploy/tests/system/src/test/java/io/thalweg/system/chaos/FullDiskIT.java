@@ -29,11 +29,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One of three brokers on a small file system that fills up while producers go on. */
-@Tag("long")
 final class FullDiskIT {
     private static final Path HOME = Path.of("../../..").toAbsolutePath().normalize();
     private static final Topic TOPIC = new Topic("filling", 3);

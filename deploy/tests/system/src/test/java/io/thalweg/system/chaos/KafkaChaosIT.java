@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -18,7 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Thalweg's client. It takes {@code chaos.seed}, {@code chaos.seconds} and {@code chaos.faults}; with neither of the
  * last two, it kills, pauses, cuts and moves once.
  */
-@Tag("long")
 final class KafkaChaosIT {
     private static final int MOST_SHOWN = 20;
 

@@ -26,12 +26,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletionException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All brokers lose power at once, and with it what they had not forced to their disks. */
-@Tag("long")
 final class PowerLossIT {
     private static final Path HOME = Path.of("../../..").toAbsolutePath().normalize();
     private static final Topic TOPIC = new Topic("log", 1);

@@ -19,14 +19,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Cuts by the TCP proxy, also where the other tests cut by namespaces. Each lasts until the cluster has found another
  * leader, which it does only if the cut really cuts.
  */
-@Tag("long")
 final class ProxyIT {
     private static final Duration LIMIT = Duration.ofSeconds(40);
     private static final int WRITES = 100;

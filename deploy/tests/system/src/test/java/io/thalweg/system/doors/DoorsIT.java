@@ -18,7 +18,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -30,7 +29,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Tries every door of one secured cluster. Each group has users and topics of its own, and can run alone. The brokers'
  * logs stay in the printed folder if a test fails.
  */
-@Tag("long")
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
 final class DoorsIT {
     private static final Map<Listener, Integer> STALLED =

@@ -29,7 +29,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
  * goes from plaintext to TLS and back, in 18 restarts. The gate has time for four: it begins when one broker is still
  * {@code optional} and two are {@code preferred}, and ends in {@code enforce}.
  */
-@Tag("long")
 final class TlsMigrationIT {
     private static final boolean WHOLE_WAY = Boolean.getBoolean("doors.back");
     private static final String OFF = "off";

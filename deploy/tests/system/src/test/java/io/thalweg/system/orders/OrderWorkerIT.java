@@ -24,7 +24,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Two processes of the order worker and three brokers, with one fault after the other while orders come. Prints a row
  * for each. {@code -Dorders.rate} is orders per second, {@code -Dorders.seconds} their time before and after a fault.
  */
-@Tag("long")
 final class OrderWorkerIT {
     private static final Path HOME = Path.of("../../..").toAbsolutePath().normalize();
     private static final Duration PATIENCE = Duration.ofMinutes(3);
