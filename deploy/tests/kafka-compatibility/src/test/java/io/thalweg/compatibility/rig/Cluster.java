@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
@@ -68,6 +69,11 @@ public final class Cluster implements AutoCloseable {
                         .filter(broker -> broker.state() == BrokerState.ACTIVE)
                         .count()
                 == BrokerSet.SIZE;
+    }
+
+    /** Returns whether a process is one of the running brokers. */
+    boolean isBroker(long pid) {
+        return brokers.all().stream().anyMatch(broker -> broker.process().equals(OptionalLong.of(pid)));
     }
 
     /** For Kafka's clients. */

@@ -1,5 +1,6 @@
 package io.thalweg.compatibility.rig;
 
+import io.thalweg.harness.ChildProcessCheck;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
@@ -16,6 +17,7 @@ public final class SharedCluster implements ParameterResolver {
         Cluster cluster = context.getRoot()
                 .getStore(ExtensionContext.Namespace.GLOBAL)
                 .computeIfAbsent(Cluster.class, type -> Cluster.open(), Cluster.class);
+        ChildProcessCheck.exempt(context, cluster::isBroker);
         // A test that failed may have left a broker dead.
         cluster.heal();
         return cluster;
