@@ -40,6 +40,7 @@ final class VoterLifecycle implements VoterHost, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(VoterLifecycle.class);
     private static final long RETRY_MILLIS = 100;
     private static final int LOG_EVERY = 50;
+    private static final long CLOSE_TIMEOUT_SECONDS = 10;
     /** The metadata leader gives up a new voter much earlier, and says so unless it has died. */
     private static final long LONGEST_JOIN_MINUTES = 10;
 
@@ -321,8 +322,16 @@ final class VoterLifecycle implements VoterHost, AutoCloseable {
         T run() throws IOException;
     }
 
+    /** Waits for a start or a leave in progress, which writes to the data directory and may bind the Raft port. */
     @Override
     public void close() {
         thread.shutdownNow();
+        try {
+            if (!thread.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                LOG.warn("The voter is still starting or leaving after {} s", CLOSE_TIMEOUT_SECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

@@ -160,7 +160,9 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
             run(server);
         } catch (IOException | RuntimeException e) {
             leaving = true;
-            ServerEnd.close(server);
+            if (ServerEnd.close(server)) {
+                ServerEnd.awaitPortReleased(settings.voterBind());
+            }
             throw e;
         }
         LOG.info(
@@ -173,6 +175,10 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
         RunningVoter running = new RunningVoter(server, settings, places, outlook.ports(), listener, fatal, nanoTime);
         state = running;
         running.startWatching();
+        if (closing.get()) {
+            // A close during the start found no server to stop.
+            stop(running, false);
+        }
     }
 
     /** Votes no more, now and after a restart. The Raft folder is moved out of the way. */
@@ -285,14 +291,14 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
     /** Hands the leadership to another voter if this one leads, then stops. Blocks for a few seconds at most. */
     @Override
     public void close() {
-        if (state instanceof RunningVoter running && closing.compareAndSet(false, true)) {
+        if (closing.compareAndSet(false, true) && state instanceof RunningVoter running) {
             stop(running, true);
         }
     }
 
     /** Stops without handing the leadership over, as a crash would; for tests of failover. */
     public void closeAbruptly() {
-        if (state instanceof RunningVoter running && closing.compareAndSet(false, true)) {
+        if (closing.compareAndSet(false, true) && state instanceof RunningVoter running) {
             stop(running, false);
         }
     }
@@ -304,7 +310,11 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
             running.handOverIfLeading();
         }
         state = VoterState.IDLE;
-        return running.closeServer();
+        boolean closed = running.closeServer();
+        if (closed) {
+            ServerEnd.awaitPortReleased(settings.voterBind());
+        }
+        return closed;
     }
 
     /** Turns what the state machine says into what this process needs to know. */

@@ -1,14 +1,18 @@
 package io.thalweg.metadata.consensus;
 
+import io.thalweg.metadata.model.Endpoint;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -24,6 +28,9 @@ final class ServerEnd {
     static final Duration LONGEST_CLOSE = Duration.ofSeconds(8);
 
     static final long TRANSFER_TIMEOUT_MILLIS = 1_500;
+
+    private static final int MAX_PORT_CHECKS = 1_000;
+    private static final long PORT_CHECK_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerEnd.class);
 
@@ -60,12 +67,13 @@ final class ServerEnd {
 
     /**
      * Closes the server. Ratis waits for its own threads without a bound, so it does that on a thread of its own;
-     * whatever it acknowledged is on the disk, so a process may end without it.
+     * whatever it acknowledged is on the disk, so a process may end without it. An interrupt does not end the wait,
+     * because the caller may reuse or delete the directory next.
      *
      * @return whether it closed within {@link #LONGEST_CLOSE}
      */
     static boolean close(RaftServer server) {
-        CountDownLatch closed = new CountDownLatch(1);
+        CompletableFuture<Boolean> closed = new CompletableFuture<>();
         Thread closer = new Thread(
                 () -> {
                     try {
@@ -73,25 +81,56 @@ final class ServerEnd {
                     } catch (IOException | RuntimeException e) {
                         LOG.warn("The Raft server did not close cleanly", e);
                     } finally {
-                        closed.countDown();
+                        closed.complete(true);
                     }
                 },
                 "metadata-close");
         closer.setDaemon(true);
         closer.start();
-        try {
-            if (closed.await(LONGEST_CLOSE.toMillis(), TimeUnit.MILLISECONDS)) {
-                return true;
-            }
-            LOG.warn(
-                    "The Raft server did not close within {} s, and is left as it is. It waits at {}",
-                    LONGEST_CLOSE.toSeconds(),
-                    Arrays.stream(closer.getStackTrace())
-                            .map(StackTraceElement::toString)
-                            .collect(Collectors.joining(" < ")));
-        } catch (InterruptedException e) {
+        if (closed.completeOnTimeout(false, LONGEST_CLOSE.toMillis(), TimeUnit.MILLISECONDS)
+                .join()) {
+            return true;
+        }
+        LOG.warn(
+                "The Raft server did not close within {} s, and is left as it is. It waits at {}",
+                LONGEST_CLOSE.toSeconds(),
+                Arrays.stream(closer.getStackTrace())
+                        .map(StackTraceElement::toString)
+                        .collect(Collectors.joining(" < ")));
+        return false;
+    }
+
+    /**
+     * Waits about two seconds at most until the port of a closed server can be bound again. NIO closes a listening
+     * socket at the next pass of its selector, which can be after gRPC reports that the server has terminated.
+     */
+    static void awaitPortReleased(Endpoint bind) {
+        InetSocketAddress address = bind.host().equals("*")
+                ? new InetSocketAddress(bind.port())
+                : new InetSocketAddress(bind.host(), bind.port());
+        boolean interrupted = false;
+        boolean released = canBind(address);
+        for (int check = 1; !released && check < MAX_PORT_CHECKS; check++) {
+            interrupted |= Thread.interrupted();
+            LockSupport.parkNanos(PORT_CHECK_INTERVAL_NANOS);
+            released = canBind(address);
+        }
+        if (interrupted) {
             Thread.currentThread().interrupt();
         }
-        return false;
+        if (!released) {
+            LOG.warn("The Raft port {} is still in use after the server has closed", bind);
+        }
+    }
+
+    /** The probe does not listen, so other voters never mistake it for a running server. */
+    private static boolean canBind(InetSocketAddress address) {
+        try (Socket probe = new Socket()) {
+            probe.setReuseAddress(true);
+            probe.bind(address);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
     }
 }

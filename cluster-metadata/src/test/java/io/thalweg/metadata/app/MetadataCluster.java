@@ -7,6 +7,7 @@ import io.grpc.BindableService;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
+import io.thalweg.harness.Ports;
 import io.thalweg.metadata.Concurrently;
 import io.thalweg.metadata.FreePorts;
 import io.thalweg.metadata.model.Endpoint;
@@ -70,8 +71,13 @@ final class MetadataCluster implements AutoCloseable {
 
     static MetadataCluster started(Path directory, int count, MetadataSettings.Timing timing) throws IOException {
         MetadataCluster cluster = new MetadataCluster(directory, count, count, timing);
-        cluster.startFirst();
-        return cluster;
+        try {
+            cluster.startFirst();
+            return cluster;
+        } catch (IOException | RuntimeException | AssertionError e) {
+            cluster.close();
+            throw e;
+        }
     }
 
     /** Starts the first voters and waits until each has an entry: Ratis may not count the vote of an empty log. */
@@ -206,13 +212,13 @@ final class MetadataCluster implements AutoCloseable {
         }
     }
 
-    /** Frees the port for the next life of the voter. NIO closes a socket only at its selector's next pass. */
+    /** Frees the port for the next life of the voter. */
     private static void awaitClosed(Server peers) {
         int port = peers.getPort();
         peers.shutdownNow();
         try {
             assertThat(peers.awaitTermination(20, TimeUnit.SECONDS)).isTrue();
-            await().atMost(LIMIT).pollInterval(1, TimeUnit.MILLISECONDS).until(() -> FreePorts.isFree(port));
+            Ports.awaitFree(port);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

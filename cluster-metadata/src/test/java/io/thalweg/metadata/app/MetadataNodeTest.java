@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import io.thalweg.metadata.FreePorts;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.proto.v1.Barrier;
 import io.thalweg.proto.v1.Command;
@@ -15,6 +16,7 @@ import io.thalweg.proto.v1.PartitionAssignment;
 import io.thalweg.proto.v1.ProposeRequest;
 import io.thalweg.proto.v1.ProposeResponse;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +35,21 @@ final class MetadataNodeTest {
 
     @TempDir
     private Path directory;
+
+    @Test
+    void shouldLeaveNoRaftServerBehindWhenKilledWhileStarting() throws IOException {
+        try (MetadataCluster cluster = new MetadataCluster(directory, 1, 1, MetadataCluster.PATIENT)) {
+            MetadataNode node = cluster.start(1);
+            await().atMost(LIMIT)
+                    .pollInterval(1, TimeUnit.MILLISECONDS)
+                    .until(() -> Files.exists(directory.resolve("voter-1")));
+
+            node.kill();
+
+            assertThat(node.running()).as("the start has ended").isDone();
+            assertThat(FreePorts.isFree(cluster.raftPort(1))).isTrue();
+        }
+    }
 
     @Test
     void shouldRegisterActivateAndFeedABroker() throws IOException {

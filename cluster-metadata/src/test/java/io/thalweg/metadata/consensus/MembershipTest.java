@@ -183,7 +183,8 @@ final class MembershipTest {
         public void close() {
             stopped.set(true);
             try {
-                thread.join(10_000);
+                thread.join(RaftVoters.LIMIT.toMillis());
+                assertThat(thread.isAlive()).as("the load is still running").isFalse();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

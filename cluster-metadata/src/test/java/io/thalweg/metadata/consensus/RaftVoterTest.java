@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import io.thalweg.metadata.Concurrently;
+import io.thalweg.metadata.FreePorts;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.quorum.ProposalOutcome;
 import io.thalweg.metadata.rpc.TcpPortProbe;
@@ -46,7 +47,7 @@ final class RaftVoterTest {
     }
 
     @Test
-    void shouldEndWhenTheRaftServerHangs() throws IOException {
+    void shouldEndWhenTheRaftServerHangs() throws IOException, InterruptedException {
         CountDownLatch hangs = new CountDownLatch(1);
         CountDownLatch never = new CountDownLatch(1);
         try (RaftVoters voters = RaftVoters.started(directory, 1)) {
@@ -63,6 +64,42 @@ final class RaftVoterTest {
                     .succeedsWithin(ServerEnd.LONGEST_CLOSE.multipliedBy(3));
         } finally {
             never.countDown();
+            awaitAbandonedClose();
+        }
+    }
+
+    /** The released server finishes its close in the background, and writes a snapshot while it does. */
+    private static void awaitAbandonedClose() throws InterruptedException {
+        for (Thread thread : Thread.getAllStackTraces().keySet()) {
+            if (thread.getName().equals("metadata-close")) {
+                thread.join(RaftVoters.LIMIT.toMillis());
+                assertThat(thread.isAlive())
+                        .as("the Raft server is still closing")
+                        .isFalse();
+            }
+        }
+    }
+
+    @Test
+    void shouldReleaseItsPortBeforeCloseReturns() throws IOException {
+        try (RaftVoters voters = RaftVoters.started(directory, 1)) {
+            voters.kill(1);
+
+            assertThat(FreePorts.isFree(voters.settings(1).voterBind().port())).isTrue();
+        }
+    }
+
+    @Test
+    void shouldStopAServerWhoseStartEndsAfterTheClose() throws IOException {
+        try (RaftVoters voters = RaftVoters.started(directory, 1)) {
+            voters.apply(TICK);
+            voters.stop(1);
+            RaftVoter voter = voters.create(1);
+
+            voter.close();
+            voter.resume();
+
+            assertThat(FreePorts.isFree(voters.settings(1).voterBind().port())).isTrue();
         }
     }
 

@@ -72,24 +72,32 @@ final class RaftVoters implements AutoCloseable {
 
     static RaftVoters started(Path directory, int count) throws IOException {
         RaftVoters voters = new RaftVoters(directory, count, ConsensusSettings.Snapshots.DEFAULT);
-        voters.startAll();
-        return voters;
+        return voters.startOrClose();
     }
 
     /** Voters that without a hint wait for {@link #PATIENCE} before they replace their leader. */
     static RaftVoters patient(Path directory, int places, int first) throws IOException {
         RaftVoters voters = new RaftVoters(directory, places, first, ConsensusSettings.Snapshots.DEFAULT);
         voters.timing = new ConsensusSettings.Timing(PATIENCE, PATIENCE.plusSeconds(1), PATIENCE);
-        voters.startAll();
-        return voters;
+        return voters.startOrClose();
     }
 
     /** Voters that dial each other by IPv6 addresses. */
     static RaftVoters onIpv6(Path directory, int count) throws IOException {
         RaftVoters voters = new RaftVoters(directory, count, ConsensusSettings.Snapshots.DEFAULT);
         voters.voters.replaceAll(voter -> new Voter(voter.id(), "::1", voter.peerPort(), voter.raftPort()));
-        voters.startAll();
-        return voters;
+        return voters.startOrClose();
+    }
+
+    /** The caller cannot close voters that it never received. */
+    private RaftVoters startOrClose() throws IOException {
+        try {
+            startAll();
+            return this;
+        } catch (IOException | RuntimeException | AssertionError e) {
+            close();
+            throw e;
+        }
     }
 
     private static List<Voter> voters(int count) throws IOException {
