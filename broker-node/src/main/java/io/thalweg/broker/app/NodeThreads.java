@@ -26,6 +26,7 @@ final class NodeThreads {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeThreads.class);
     private static final int IDLE_SECONDS = 30;
+    private static final int TERMINATION_TIMEOUT_SECONDS = 2;
 
     private final int broker;
     private final Assembly assembly;
@@ -60,7 +61,7 @@ final class NodeThreads {
                     }
                 };
         pool.allowCoreThreadTimeOut(true);
-        return assembly.add(name + " threads", pool, pool::shutdownNow);
+        return assembly.add(name + " threads", pool, () -> terminate(name, pool));
     }
 
     /** One thread that also keeps time. */
@@ -76,7 +77,17 @@ final class NodeThreads {
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         timer.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
         return assembly.add(
-                name + " thread", Executors.unconfigurableScheduledExecutorService(timer), timer::shutdownNow);
+                name + " thread",
+                Executors.unconfigurableScheduledExecutorService(timer),
+                () -> terminate(name, timer));
+    }
+
+    /** Waits for running tasks, because they may use the store or the data directory, which are released next. */
+    private static void terminate(String name, ExecutorService executor) throws InterruptedException {
+        executor.shutdownNow();
+        if (!executor.awaitTermination(TERMINATION_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+            LOG.warn("A {} thread is still running {} s after its shutdown", name, TERMINATION_TIMEOUT_SECONDS);
+        }
     }
 
     /** A scheduled executor keeps what a task throws to itself; nobody would ever hear of the bug. */

@@ -14,6 +14,8 @@ import io.thalweg.stream.StreamPort;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Event loops of a broker's gRPC: one instance for its clients, one for the other brokers, whose port and channels
@@ -22,7 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventLoops implements AutoCloseable {
 
+    private static final Logger LOG = LoggerFactory.getLogger(EventLoops.class);
     private static final long CLOSE_SECONDS = 1;
+    private static final long TERMINATION_TIMEOUT_SECONDS = 5;
 
     private final EventLoopGroup group;
     private final ByteBufAllocator memory;
@@ -68,9 +72,16 @@ public final class EventLoops implements AutoCloseable {
         return (ServerChannel) channel;
     }
 
+    /**
+     * Waits for the threads to end. Only then are their ports free: NIO closes a socket at the next pass of its
+     * selector, after the channel has reported that it is closed.
+     */
     @Override
     public void close() {
-        group.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
+        if (!group.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
+                .awaitUninterruptibly(TERMINATION_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+            LOG.warn("A network thread is still running {} s after its shutdown", TERMINATION_TIMEOUT_SECONDS);
+        }
         reads.close();
     }
 }

@@ -32,12 +32,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The data plane of one broker: hosts its replicas on partition loops, from the first image that holds its registration
  * until {@link #close}. Thread-safe, but images come from one thread at a time.
  */
 public final class BrokerRuntime implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BrokerRuntime.class);
+    private static final long TERMINATION_TIMEOUT_SECONDS = 10;
     private static final int HOT_READER_THREADS = 2;
     /** How long a bulk lane that was held back waits before it tries again. */
     private static final int THROTTLE_MILLIS = 10;
@@ -190,12 +195,18 @@ public final class BrokerRuntime implements AutoCloseable {
             loops.stop();
             hotReaders.shutdown();
             bulkReader.shutdown();
-            hotReaders.awaitTermination(10, TimeUnit.SECONDS);
-            bulkReader.awaitTermination(10, TimeUnit.SECONDS);
-            housekeeping.awaitTermination(10, TimeUnit.SECONDS);
-            cleanerThread.awaitTermination(10, TimeUnit.SECONDS);
+            awaitTermination("reader", hotReaders);
+            awaitTermination("bulk reader", bulkReader);
+            awaitTermination("retention", housekeeping);
+            awaitTermination("cleaner", cleanerThread);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void awaitTermination(String name, ExecutorService executor) throws InterruptedException {
+        if (!executor.awaitTermination(TERMINATION_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+            LOG.warn("A {} thread is still running {} s after its shutdown", name, TERMINATION_TIMEOUT_SECONDS);
         }
     }
 

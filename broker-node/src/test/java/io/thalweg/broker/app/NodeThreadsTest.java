@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.thalweg.broker.log.StorageFault;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -14,7 +15,23 @@ import org.junit.jupiter.api.Test;
 
 final class NodeThreadsTest {
     private final List<Throwable> fatal = new CopyOnWriteArrayList<>();
-    private final NodeThreads threads = new NodeThreads(1, new Assembly(), fatal::add);
+    private final Assembly assembly = new Assembly();
+    private final NodeThreads threads = new NodeThreads(1, assembly, fatal::add);
+
+    @Test
+    void shouldWaitForRunningTasksWhenTheBrokerStops() throws InterruptedException {
+        List<ExecutorService> executors = List.of(threads.pool("test", 1), threads.timer("test"));
+        CountDownLatch running = new CountDownLatch(executors.size());
+        executors.forEach(executor -> executor.submit(() -> {
+            running.countDown();
+            return new CountDownLatch(1).await(1, TimeUnit.MINUTES);
+        }));
+        running.await();
+
+        assembly.close();
+
+        assertThat(executors).allMatch(ExecutorService::isTerminated);
+    }
 
     @Test
     void shouldOutliveARequestThatFails() {

@@ -39,6 +39,7 @@ public final class HttpEndpoints implements AutoCloseable {
     private static final int MOST_HEADER_BYTES = 16 << 10;
     private static final int MOST_CHUNK_BYTES = 8 << 10;
     private static final long CLOSE_SECONDS = 1;
+    private static final long TERMINATION_TIMEOUT_SECONDS = 5;
 
     /** Left to itself, the kernel takes megabytes for each client that does not read. */
     private static final int SEND_BUFFER_BYTES = 256 << 10;
@@ -161,6 +162,8 @@ public final class HttpEndpoints implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        loop.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
+        // The port is free only when the loop has ended: NIO closes a socket at the next pass of its selector.
+        loop.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
+                .awaitUninterruptibly(TERMINATION_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 }
