@@ -63,8 +63,18 @@ public final class TestCluster implements AutoCloseable {
 
     public static TestCluster start(Path folder, int brokers) {
         TestCluster cluster = new TestCluster(folder, brokers);
-        cluster.startAllAgain();
+        cluster.startOrClose();
         return cluster;
+    }
+
+    /** Starts all brokers, and kills them if one fails: the caller cannot close a cluster that it never received. */
+    public void startOrClose() {
+        try {
+            startAllAgain();
+        } catch (RuntimeException | AssertionError e) {
+            close();
+            throw e;
+        }
     }
 
     Map<String, String> settings(int id) {

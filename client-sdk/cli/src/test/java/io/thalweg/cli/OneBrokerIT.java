@@ -109,7 +109,7 @@ final class OneBrokerIT extends ClusterCommands {
             assertThat(consume.waitFor(2, TimeUnit.MINUTES)).isTrue();
             assertThat(consume.exitValue()).isZero();
         } finally {
-            consume.destroyForcibly();
+            consume.destroyForcibly().onExit().join();
         }
     }
 

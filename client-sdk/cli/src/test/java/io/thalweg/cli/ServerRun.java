@@ -27,7 +27,7 @@ record ServerRun(int exitCode, String output) {
                     .as("the server refused: %s", String.join(" ", args))
                     .isTrue();
         } finally {
-            process.destroyForcibly();
+            process.destroyForcibly().onExit().join();
         }
         return new ServerRun(process.exitValue(), Files.readString(output, StandardCharsets.UTF_8));
     }

@@ -84,6 +84,7 @@ final class KeyedLoad implements AutoCloseable {
 
     @Override
     public void close() {
+        finishing = true;
         thread.shutdownNow();
     }
 }

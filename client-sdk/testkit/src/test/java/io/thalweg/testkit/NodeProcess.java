@@ -50,7 +50,7 @@ final class NodeProcess implements AutoCloseable {
     @Override
     public void close() throws IOException {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly();
+        process.destroyForcibly().onExit().join();
         Files.delete(log);
     }
 }

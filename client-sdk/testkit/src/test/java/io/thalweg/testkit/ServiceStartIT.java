@@ -109,7 +109,7 @@ final class ServiceStartIT {
             System.out.print(Files.readString(output));
         } finally {
             service.descendants().forEach(ProcessHandle::destroyForcibly);
-            service.destroyForcibly();
+            service.destroyForcibly().onExit().join();
         }
     }
 

@@ -42,7 +42,7 @@ public final class KafkaCluster implements AutoCloseable {
             settings.put("listener.kafka.bind", "127.0.0.1:" + cluster.port(id));
             cluster.brokers.set(id, settings);
         }
-        cluster.brokers.startAllAgain();
+        cluster.brokers.startOrClose();
         return cluster;
     }
 

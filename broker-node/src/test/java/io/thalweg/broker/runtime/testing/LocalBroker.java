@@ -21,6 +21,7 @@ import io.thalweg.broker.runtime.RuntimeSettings;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.link.CommittedApplierFactory;
 import io.thalweg.broker.runtime.loop.LoopClock;
+import io.thalweg.harness.Ports;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.model.BrokerEpoch;
@@ -257,6 +258,7 @@ public final class LocalBroker implements AutoCloseable {
 
     /** Ends {@link #cutOff}: same process, same epoch. */
     public void heal() {
+        Ports.awaitFree(port);
         server = listen(port);
         connect();
         metadata.apply(new Command.ActivateBroker(identity()));

@@ -57,7 +57,7 @@ class RocksDbCrashIT {
             process.destroyForcibly();
             assertThat(process.waitFor(20, TimeUnit.SECONDS)).isTrue();
         } finally {
-            process.destroyForcibly();
+            process.destroyForcibly().onExit().join();
         }
         return last;
     }

@@ -5,6 +5,7 @@ import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.StatusProto;
 import io.grpc.stub.StreamObserver;
+import io.thalweg.harness.Ports;
 import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.MemberCommand;
 import io.thalweg.proto.v1.ProduceRequest;
@@ -179,6 +180,7 @@ public final class FakeBroker {
     }
 
     public void restart() throws IOException {
+        Ports.awaitFree(port);
         server = open(port);
     }
 

@@ -68,7 +68,7 @@ final class SocketOwnersTest {
             assertThat(owner(arrival, Map.of(SELF, 3 - broker, other.pid(), broker)))
                     .isEqualTo(broker);
         } finally {
-            other.destroyForcibly();
+            other.destroyForcibly().onExit().join();
         }
     }
 
