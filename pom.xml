@@ -26,6 +26,7 @@
     <module>proto/test-support/harness</module>
     <module>proto/test-support/architecture-rules</module>
     <module>proto/test-support/fuzzing</module>
+    <module>proto/codec</module>
     <module>proto/transport</module>
     <module>cluster-metadata</module>
     <module>broker-node</module>
@@ -212,6 +213,11 @@
         <artifactId>thalweg-client</artifactId>
         <version>${project.version}</version>
         <classifier>boringssl</classifier>
+      </dependency>
+      <dependency>
+        <groupId>io.thalweg</groupId>
+        <artifactId>thalweg-codec</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.thalweg</groupId>

@@ -64,6 +64,10 @@
                 <shadedPattern>io.thalweg.shaded.proto.</shadedPattern>
               </relocation>
               <relocation>
+                <pattern>io.thalweg.codec.</pattern>
+                <shadedPattern>io.thalweg.shaded.codec.</shadedPattern>
+              </relocation>
+              <relocation>
                 <pattern>io.thalweg.stream.</pattern>
                 <shadedPattern>io.thalweg.shaded.stream.</shadedPattern>
               </relocation>

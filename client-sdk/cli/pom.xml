@@ -27,6 +27,12 @@
       <artifactId>thalweg-client</artifactId>
       <classifier>unshaded</classifier>
     </dependency>
+    <!-- Only tests name its classes, but the distribution needs it. -->
+    <dependency>
+      <groupId>io.thalweg</groupId>
+      <artifactId>thalweg-codec</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>io.thalweg</groupId>
       <artifactId>thalweg-streams</artifactId>

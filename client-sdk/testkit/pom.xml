@@ -195,6 +195,7 @@
           <classpathDependencyExcludes>
             <exclude>io.thalweg:thalweg-broker-node</exclude>
             <exclude>io.thalweg:thalweg-cluster-metadata</exclude>
+            <exclude>io.thalweg:thalweg-codec</exclude>
             <exclude>io.thalweg:thalweg-proto</exclude>
             <exclude>io.thalweg:thalweg-streams</exclude>
             <exclude>io.grpc:*</exclude>

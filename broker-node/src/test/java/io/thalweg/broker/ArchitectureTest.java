@@ -10,6 +10,8 @@ final class ArchitectureTest implements ArchitectureRules {
 
     private static final String PROTO = "io.thalweg.proto..";
     private static final String STREAM = "io.thalweg.stream..";
+    private static final String COMPRESSION = "io.thalweg.codec.compression";
+    private static final String HASH = "io.thalweg.codec.hash";
     private static final String MODEL = "io.thalweg.metadata.model..";
     private static final String COMMAND = "io.thalweg.metadata.command..";
     private static final String IMAGE = "io.thalweg.metadata.image..";
@@ -21,12 +23,12 @@ final class ArchitectureTest implements ArchitectureRules {
     @Override
     public ImportTable imports() {
         return ImportTable.of("io.thalweg.broker")
-                .row("record")
+                .row("record", COMPRESSION)
                 .row("log", "record")
                 .row("producer", "record")
                 .row("replication", "record", "producer", MODEL)
                 .row("group", MODEL)
-                .row("security", MODEL, IMAGE)
+                .row("security", HASH, MODEL, IMAGE)
                 .row("compaction", "record", "log", MODEL)
                 .row("runtime", ABOVE, MODEL, COMMAND, IMAGE)
                 .shell("storage", "record", "log")
@@ -35,7 +37,7 @@ final class ArchitectureTest implements ArchitectureRules {
                 .shell("metrics", "log", "security", "runtime", MODEL, IMAGE)
                 .shell("config", "security", MODEL)
                 .shell("net", "config", "rpc", "membership", "metrics", MODEL, PROTO, STREAM)
-                .shell("kafka", ABOVE, "rpc", "net", MODEL, IMAGE, PLANNING, CODEC, PROTO, STREAM)
+                .shell("kafka", ABOVE, "rpc", "net", COMPRESSION, MODEL, IMAGE, PLANNING, CODEC, PROTO, STREAM)
                 .shell("check", "config", "net", "storage", MODEL)
                 .shell("quarantine", "record", "log", "storage")
                 .row("app", ALL, MODEL, COMMAND, IMAGE, APPLY, PLANNING, CODEC, METADATA_NODE, PROTO, STREAM);

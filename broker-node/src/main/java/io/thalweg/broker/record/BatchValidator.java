@@ -1,5 +1,6 @@
 package io.thalweg.broker.record;
 
+import io.thalweg.codec.compression.Codec;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 

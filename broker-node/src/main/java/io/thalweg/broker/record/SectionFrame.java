@@ -1,5 +1,6 @@
 package io.thalweg.broker.record;
 
+import io.thalweg.codec.compression.Codec;
 import java.nio.ByteBuffer;
 import net.jpountz.xxhash.XXHash32;
 import net.jpountz.xxhash.XXHashFactory;
@@ -80,7 +81,7 @@ final class SectionFrame {
                 return CUT_OFF;
             }
             SectionFrame block = new SectionFrame(bytes.slice(at - length, length));
-            if (!block.snappyLength() || block.content > Codec.SNAPPY_MOST_GROWTH * length) {
+            if (!block.snappyLength() || block.content > Codec.MAX_SNAPPY_EXPANSION * length) {
                 return "it has a block that is no snappy";
             }
             add(block.content);
@@ -135,7 +136,7 @@ final class SectionFrame {
 
     /** The first element cannot copy from what is before it, and the first byte of a record set is no zero. */
     private @Nullable String snappyElements(int packed) {
-        if (content > Codec.SNAPPY_MOST_GROWTH * packed) {
+        if (content > Codec.MAX_SNAPPY_EXPANSION * packed) {
             return packed + " bytes cannot hold " + content;
         }
         int tag = at < end ? u8(at) : 0;

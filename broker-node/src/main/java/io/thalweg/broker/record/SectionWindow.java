@@ -1,5 +1,6 @@
 package io.thalweg.broker.record;
 
+import io.thalweg.codec.compression.Codec;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,7 +41,7 @@ final class SectionWindow implements AutoCloseable {
         boolean framed =
                 codec == Codec.SNAPPY && batch.hasKafkaRecords() && SnappyBlocks.isFramed(section, section.position());
         if (codec == Codec.NONE || (codec == Codec.SNAPPY && !framed)) {
-            return new SectionWindow(codec, null, codec.decompress(section, maxBytes), maxBytes);
+            return new SectionWindow(codec, null, Sections.decompress(codec, section, maxBytes), maxBytes);
         }
         try {
             InputStream source = framed ? new SnappyBlocks(section, maxBytes) : codec.decompressor(stream(section));

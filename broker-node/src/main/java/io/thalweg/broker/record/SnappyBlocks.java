@@ -1,5 +1,6 @@
 package io.thalweg.broker.record;
 
+import io.thalweg.codec.compression.Codec;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -73,7 +74,7 @@ final class SnappyBlocks extends InputStream {
             if (length < 1 || length > section.remaining()) {
                 throw new MalformedBatchException("a snappy block is cut off");
             }
-            block = Codec.SNAPPY.decompress(section.slice(section.position(), length), maxBytes);
+            block = Sections.decompress(Codec.SNAPPY, section.slice(section.position(), length), maxBytes);
             section.position(section.position() + length);
         }
         return block.hasRemaining();

@@ -1,6 +1,6 @@
 /**
  * The batch: its bytes, checksum, compression and positions, as docs/design/batch-format.md specifies them. Pure; every
- * package of the broker may import it, it imports none.
+ * package of the broker may import it, it imports only the shared codecs.
  */
 @NullMarked
 package io.thalweg.broker.record;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.BatchSeed;
-import io.thalweg.broker.record.Codec;
 import io.thalweg.broker.record.ControlRecords;
 import io.thalweg.broker.record.KafkaLibrary;
 import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.codec.compression.Codec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

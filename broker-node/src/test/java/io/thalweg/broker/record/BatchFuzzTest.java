@@ -2,6 +2,7 @@ package io.thalweg.broker.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.codec.compression.Codec;
 import io.thalweg.fuzzing.Allocation;
 import io.thalweg.fuzzing.FuzzRules;
 import io.thalweg.fuzzing.HexFiles;

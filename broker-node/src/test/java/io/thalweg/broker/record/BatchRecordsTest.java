@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.thalweg.codec.compression.Codec;
 import io.thalweg.proto.v1.Record;
 import io.thalweg.proto.v1.RecordSet;
 import java.nio.ByteBuffer;
@@ -81,15 +82,16 @@ class BatchRecordsTest {
         byte[] zeros = new byte[1 << 20];
         ByteBuffer compressed = ByteBuffer.wrap(codec.compress(zeros));
 
-        assertThat(codec.decompress(compressed, zeros.length).remaining()).isEqualTo(zeros.length);
-        assertThatThrownBy(() -> codec.decompress(compressed, zeros.length - 1))
+        assertThat(Sections.decompress(codec, compressed, zeros.length).remaining())
+                .isEqualTo(zeros.length);
+        assertThatThrownBy(() -> Sections.decompress(codec, compressed, zeros.length - 1))
                 .isInstanceOf(MalformedBatchException.class);
     }
 
     @ParameterizedTest
     @EnumSource(value = Codec.class, names = "NONE", mode = EnumSource.Mode.EXCLUDE)
     void shouldRefuseBytesOfAnotherCodec(Codec codec) {
-        assertThatThrownBy(() -> codec.decompress(utf8("certainly not compressed"), 1 << 20))
+        assertThatThrownBy(() -> Sections.decompress(codec, utf8("certainly not compressed"), 1 << 20))
                 .isInstanceOf(MalformedBatchException.class);
     }
 

@@ -5,6 +5,7 @@ import static io.thalweg.broker.record.BatchFixtures.TIME;
 import static io.thalweg.broker.record.BatchFixtures.threeRecords;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.codec.compression.Codec;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package io.thalweg.broker.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.thalweg.codec.compression.Codec;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;

@@ -16,6 +16,7 @@ import static io.thalweg.broker.record.KafkaLibrary.withSection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.record.BatchProblem.Cause;
+import io.thalweg.codec.compression.Codec;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;

@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.broker.record.KafkaLibrary.Placed;
+import io.thalweg.codec.compression.Codec;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

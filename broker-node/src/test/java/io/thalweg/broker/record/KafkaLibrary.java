@@ -2,6 +2,7 @@ package io.thalweg.broker.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.codec.compression.Codec;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -4,6 +4,7 @@ import static io.thalweg.broker.record.BatchFixtures.SEED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.record.KafkaLibrary.Placed;
+import io.thalweg.codec.compression.Codec;
 import io.thalweg.fuzzing.Allocation;
 import io.thalweg.fuzzing.FuzzRules;
 import java.nio.ByteBuffer;

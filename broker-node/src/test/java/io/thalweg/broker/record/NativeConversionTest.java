@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.broker.record.KafkaLibrary.Placed;
+import io.thalweg.codec.compression.Codec;
 import io.thalweg.fuzzing.Allocation;
 import io.thalweg.proto.v1.RecordSet;
 import java.nio.ByteBuffer;

@@ -2,6 +2,7 @@ package io.thalweg.broker.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.codec.compression.Codec;
 import io.thalweg.fuzzing.Allocation;
 import io.thalweg.fuzzing.FuzzRules;
 import java.nio.ByteBuffer;
@@ -77,7 +78,7 @@ final class RecordsFuzzTest implements FuzzRules {
         byte[] section = Arrays.copyOfRange(input, 2, input.length);
         if ((input[0] & 8) != 0) {
             byte[] packed = codec.compress(section);
-            assertThat(bytes(codec.decompress(ByteBuffer.wrap(packed), section.length)))
+            assertThat(bytes(Sections.decompress(codec, ByteBuffer.wrap(packed), section.length)))
                     .isEqualTo(section);
             section = packed;
         }
@@ -89,7 +90,7 @@ final class RecordsFuzzTest implements FuzzRules {
         try {
             ByteBuffer found = Allocation.within(
                     buffers(codec) + 4L * MOST_SECTION + 4L * section.length,
-                    () -> codec.decompress(ByteBuffer.wrap(section), MOST_SECTION));
+                    () -> Sections.decompress(codec, ByteBuffer.wrap(section), MOST_SECTION));
             assertThat(found.remaining()).isLessThanOrEqualTo(MOST_SECTION);
         } catch (MalformedBatchException e) {
             assertThat(e).hasMessageStartingWith("record section");
@@ -116,7 +117,7 @@ final class RecordsFuzzTest implements FuzzRules {
     /** Bytes of the section when decompressed, up to the bound of every reader. */
     private static long unpackedBytes(Codec codec, byte[] section) {
         try {
-            return codec.decompress(ByteBuffer.wrap(section), BatchRecords.MAX_SECTION_BYTES)
+            return Sections.decompress(codec, ByteBuffer.wrap(section), BatchRecords.MAX_SECTION_BYTES)
                     .remaining();
         } catch (MalformedBatchException e) {
             return BatchRecords.MAX_SECTION_BYTES;

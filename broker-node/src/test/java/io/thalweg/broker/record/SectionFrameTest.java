@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.luben.zstd.Zstd;
 import io.thalweg.broker.record.BatchCheck.Sound;
+import io.thalweg.codec.compression.Codec;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -54,7 +55,7 @@ final class SectionFrameTest {
 
     private static void assertReadable(Codec codec, byte[] section) {
         assertThat(problem(codec, section, 1)).isNull();
-        assertThat(codec.decompress(ByteBuffer.wrap(section), 1 << 20).remaining())
+        assertThat(Sections.decompress(codec, ByteBuffer.wrap(section), 1 << 20).remaining())
                 .isEqualTo(2_006);
     }
 

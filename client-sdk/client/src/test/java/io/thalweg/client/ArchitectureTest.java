@@ -10,18 +10,20 @@ import io.thalweg.architecture.ImportTable;
 final class ArchitectureTest implements ArchitectureRules {
 
     private static final String PROTO = "io.thalweg.proto..";
+    private static final String COMPRESSION = "io.thalweg.codec.compression";
+    private static final String HASH = "io.thalweg.codec.hash";
 
     @Override
     public ImportTable imports() {
         return ImportTable.of("io.thalweg.client")
                 .row("api")
-                .row("internal.batching", "api")
+                .row("internal.batching", "api", COMPRESSION)
                 .row("internal.routing", "api")
                 .row("internal.retry", "api")
                 .row("internal.scheduling", "api")
-                .row("internal.credential", "api")
-                .row("internal.runtime", ABOVE)
-                .shell("internal.rpc", ABOVE, PROTO, "io.thalweg.stream..")
+                .row("internal.credential", "api", HASH)
+                .row("internal.runtime", ABOVE, COMPRESSION, HASH)
+                .shell("internal.rpc", ABOVE, HASH, PROTO, "io.thalweg.stream..")
                 .row("metrics", "api")
                 .row("tracing", "api")
                 .row("testing", "api", "internal.batching", "internal.runtime")

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What is in the jars that applications get. That they work is shown by the other tests here, which run on them. */
 final class ShadedJarsIT {
     private static final String SHADED = "io/thalweg/shaded/";
-    private static final Pattern OWN_CLASS = Pattern.compile("io/thalweg/(?!shaded/(?!stream/)).*\\.class");
+    private static final Pattern OWN_CLASS = Pattern.compile("io/thalweg/(?!shaded/(?!stream/|codec/)).*\\.class");
     private static final Pattern SHADED_TYPE = Pattern.compile(SHADED + "(?!com/google/errorprone)[\\w/$-]+");
     private static final Pattern LIBRARY = Pattern.compile(SHADED + "((?:com/google|com|io|org)/\\w+)/");
 

@@ -2,13 +2,13 @@ package io.thalweg.broker.kafka.fetch;
 
 import io.thalweg.broker.kafka.KafkaIds;
 import io.thalweg.broker.kafka.RecordBuffers;
-import io.thalweg.broker.record.Codec;
 import io.thalweg.broker.record.KafkaConversion;
 import io.thalweg.broker.record.KafkaHeader;
 import io.thalweg.broker.record.MalformedBatchException;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
 import io.thalweg.broker.runtime.access.CommittedBatches;
+import io.thalweg.codec.compression.Codec;
 import java.nio.ByteBuffer;
 import thalweg.shaded.kafka.common.record.TimestampType;
 import thalweg.shaded.kafka.common.record.internal.DefaultRecordBatch;

@@ -1,5 +1,6 @@
 package io.thalweg.broker.security.authentication;
 
+import io.thalweg.codec.hash.HashFunction;
 import io.thalweg.metadata.model.access.SecretBytes;
 import io.thalweg.metadata.model.access.UserNames;
 import java.util.regex.Pattern;

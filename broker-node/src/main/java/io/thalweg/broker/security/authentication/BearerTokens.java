@@ -1,5 +1,6 @@
 package io.thalweg.broker.security.authentication;
 
+import io.thalweg.codec.hash.HashFunction;
 import io.thalweg.metadata.model.access.ApiToken;
 import io.thalweg.metadata.model.access.SecretBytes;
 import java.util.Objects;

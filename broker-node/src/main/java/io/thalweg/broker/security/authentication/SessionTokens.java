@@ -1,5 +1,6 @@
 package io.thalweg.broker.security.authentication;
 
+import io.thalweg.codec.hash.HashFunction;
 import io.thalweg.metadata.model.access.SecretBytes;
 import io.thalweg.metadata.model.access.User;
 import java.nio.charset.StandardCharsets;
@@ -44,7 +45,7 @@ public final class SessionTokens {
     public String issue(User user, long nowMillis) {
         String signed = PREFIX + process + "." + (nowMillis + LIFETIME_MILLIS) + "." + user.sessionEpoch() + "."
                 + encode(user.name().getBytes(StandardCharsets.UTF_8));
-        return signed + "." + encode(HashFunction.SHA_256.hmac(key, signed));
+        return signed + "." + encode(HashFunction.SHA_256.hmac(key.toByteArray(), signed));
     }
 
     Credential read(String token) {
@@ -55,7 +56,7 @@ public final class SessionTokens {
         if (!parts.group(1).equals(process)) {
             return (access, nowMillis) -> FOREIGN;
         }
-        String expected = encode(HashFunction.SHA_256.hmac(key, token.substring(0, parts.end(4))));
+        String expected = encode(HashFunction.SHA_256.hmac(key.toByteArray(), token.substring(0, parts.end(4))));
         if (!MessageDigest.isEqual(
                 expected.getBytes(StandardCharsets.US_ASCII), parts.group(5).getBytes(StandardCharsets.US_ASCII))) {
             return Credential.invalid(CredentialKind.PASSWORD, "a session token with a wrong signature");

@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.broker.app.RawClient;
-import io.thalweg.broker.record.Codec;
 import io.thalweg.broker.record.KafkaLibrary;
 import io.thalweg.broker.record.KafkaLibrary.Placed;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
+import io.thalweg.codec.compression.Codec;
 import io.thalweg.proto.v1.FetchResponse;
 import io.thalweg.proto.v1.FetchServiceGrpc;
 import io.thalweg.proto.v1.ListOffsetsRequest;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.BatchSeed;
-import io.thalweg.broker.record.Codec;
 import io.thalweg.broker.record.ControlRecords;
 import io.thalweg.broker.record.KafkaLibrary;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.runtime.access.CommittedBatches;
+import io.thalweg.codec.compression.Codec;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Stream;

@@ -3,12 +3,12 @@ package io.thalweg.broker.kafka.produce;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.thalweg.broker.record.Codec;
 import io.thalweg.broker.record.KafkaLibrary;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.authorization.ScriptedAccess;
 import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.broker.security.authorization.Right;
+import io.thalweg.codec.compression.Codec;
 import io.thalweg.metadata.apply.Applied;
 import io.thalweg.metadata.apply.CommandApply;
 import io.thalweg.metadata.command.Command;

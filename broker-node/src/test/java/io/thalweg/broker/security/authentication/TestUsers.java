@@ -1,5 +1,6 @@
 package io.thalweg.broker.security.authentication;
 
+import io.thalweg.codec.hash.HashFunction;
 import io.thalweg.metadata.image.AccessImage;
 import io.thalweg.metadata.model.access.AccessMode;
 import io.thalweg.metadata.model.access.ApiToken;

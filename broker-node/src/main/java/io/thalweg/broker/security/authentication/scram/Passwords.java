@@ -2,8 +2,8 @@ package io.thalweg.broker.security.authentication.scram;
 
 import io.thalweg.broker.security.authentication.Credential;
 import io.thalweg.broker.security.authentication.CredentialKind;
-import io.thalweg.broker.security.authentication.HashFunction;
 import io.thalweg.broker.security.authentication.Principal;
+import io.thalweg.codec.hash.HashFunction;
 import io.thalweg.metadata.image.AccessImage;
 import io.thalweg.metadata.model.access.ScramMechanism;
 import io.thalweg.metadata.model.access.ScramVerifier;
@@ -39,13 +39,13 @@ public final class Passwords {
     /** The verifier of a password that a client has salted already, as {@code Hi} of RFC 5802 does. */
     public static ScramVerifier verifier(
             ScramMechanism mechanism, SecretBytes salt, int iterations, SecretBytes saltedPassword) {
-        HashFunction function = HashFunction.of(mechanism);
+        HashFunction function = ScramServer.hashFunction(mechanism);
         return new ScramVerifier(
                 mechanism,
                 salt,
                 iterations,
-                SecretBytes.of(function.hash(function.hmac(saltedPassword, "Client Key"))),
-                SecretBytes.of(function.hmac(saltedPassword, "Server Key")));
+                SecretBytes.of(function.storedKey(saltedPassword.toByteArray())),
+                SecretBytes.of(function.serverKey(saltedPassword.toByteArray())));
     }
 
     /** The credential of whoever shows this password. Of two verifiers that of SHA-256 counts, as for our clients. */
@@ -64,11 +64,12 @@ public final class Passwords {
     }
 
     private boolean fits(ScramVerifier verifier, String password) {
-        SecretBytes shown = SecretBytes.of(HashFunction.SHA_256.hmac(key, password));
+        SecretBytes shown = SecretBytes.of(HashFunction.SHA_256.hmac(key.toByteArray(), password));
         if (shown.equals(proved.get(verifier))) {
             return true;
         }
-        byte[] salted = HashFunction.of(verifier.mechanism()).pbkdf2(password, verifier.salt(), verifier.iterations());
+        byte[] salted = ScramServer.hashFunction(verifier.mechanism())
+                .pbkdf2(password, verifier.salt().toByteArray(), verifier.iterations());
         if (!verifier.equals(
                 verifier(verifier.mechanism(), verifier.salt(), verifier.iterations(), SecretBytes.of(salted)))) {
             return false;

@@ -2,9 +2,9 @@ package io.thalweg.broker.security.authentication.scram;
 
 import io.thalweg.broker.security.authentication.Credential;
 import io.thalweg.broker.security.authentication.CredentialKind;
-import io.thalweg.broker.security.authentication.HashFunction;
 import io.thalweg.broker.security.authentication.SessionTokens;
 import io.thalweg.broker.security.authentication.Verdict;
+import io.thalweg.codec.hash.HashFunction;
 import io.thalweg.metadata.image.AccessImage;
 import io.thalweg.metadata.model.access.ScramVerifier;
 import io.thalweg.metadata.model.access.User;
@@ -47,7 +47,7 @@ public final class ScramExchange {
         this.first = first;
         this.nonce = first.nonce() + serverNonce;
         this.verifier = verifier;
-        this.function = HashFunction.of(verifier.mechanism());
+        this.function = ScramServer.hashFunction(verifier.mechanism());
     }
 
     /** The answer to the client's first message. */
@@ -77,7 +77,10 @@ public final class ScramExchange {
         Verdict verdict = Credential.of(user.name(), CredentialKind.PASSWORD, nowMillis + SessionTokens.LIFETIME_MILLIS)
                 .judge(access, nowMillis);
         return verdict.isAccepted()
-                ? new Result(verdict, user, "v=" + encode(function.hmac(verifier.serverKey(), signed)))
+                ? new Result(
+                        verdict,
+                        user,
+                        "v=" + encode(function.hmac(verifier.serverKey().toByteArray(), signed)))
                 : new Result(verdict, null, "");
     }
 
@@ -87,7 +90,7 @@ public final class ScramExchange {
     }
 
     private boolean proves(byte[] proof, String signed) {
-        byte[] clientKey = function.hmac(verifier.storedKey(), signed);
+        byte[] clientKey = function.hmac(verifier.storedKey().toByteArray(), signed);
         if (proof.length != clientKey.length) {
             return false;
         }

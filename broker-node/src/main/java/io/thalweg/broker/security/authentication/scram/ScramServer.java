@@ -1,6 +1,6 @@
 package io.thalweg.broker.security.authentication.scram;
 
-import io.thalweg.broker.security.authentication.HashFunction;
+import io.thalweg.codec.hash.HashFunction;
 import io.thalweg.metadata.image.AccessImage;
 import io.thalweg.metadata.model.access.ScramMechanism;
 import io.thalweg.metadata.model.access.ScramVerifier;
@@ -55,10 +55,17 @@ public final class ScramServer {
         return new ScramExchange(first, nonces.get(), real == null ? madeUp : real);
     }
 
+    static HashFunction hashFunction(ScramMechanism mechanism) {
+        return switch (mechanism) {
+            case SHA_256 -> HashFunction.SHA_256;
+            case SHA_512 -> HashFunction.SHA_512;
+        };
+    }
+
     private ScramVerifier madeUp(ScramMechanism mechanism, String name, AccessImage access) {
         // The cluster has a seed as soon as it has a user.
         SecretBytes seed = access.saltSeed().length() > 0 ? access.saltSeed() : ownSeed;
-        SecretBytes salt = SecretBytes.of(HashFunction.SHA_256.hmac(seed, mechanism + "," + name));
+        SecretBytes salt = SecretBytes.of(HashFunction.SHA_256.hmac(seed.toByteArray(), mechanism + "," + name));
         SecretBytes noKey = SecretBytes.of(new byte[mechanism.keyBytes()]);
         return new ScramVerifier(mechanism, salt, ScramVerifier.USUAL_ITERATIONS, noKey, noKey);
     }

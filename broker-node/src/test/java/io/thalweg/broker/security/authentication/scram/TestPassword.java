@@ -1,6 +1,6 @@
 package io.thalweg.broker.security.authentication.scram;
 
-import io.thalweg.broker.security.authentication.HashFunction;
+import io.thalweg.codec.hash.HashFunction;
 import io.thalweg.metadata.model.access.ScramMechanism;
 import io.thalweg.metadata.model.access.ScramVerifier;
 import io.thalweg.metadata.model.access.SecretBytes;
@@ -33,13 +33,13 @@ public final class TestPassword {
         } catch (GeneralSecurityException e) {
             throw new AssertionError(e);
         }
-        clientKey = function.hmac(salted, "Client Key");
+        clientKey = function.hmac(salted.toByteArray(), "Client Key");
         verifier = new ScramVerifier(
                 mechanism,
                 SecretBytes.of(salt),
                 4_096,
                 SecretBytes.of(function.hash(clientKey)),
-                SecretBytes.of(function.hmac(salted, "Server Key")));
+                SecretBytes.of(function.hmac(salted.toByteArray(), "Server Key")));
     }
 
     public User user(String name) {
@@ -51,8 +51,8 @@ public final class TestPassword {
     }
 
     String prove(String clientFirst, String serverFirst, String withoutProof) {
-        byte[] proof =
-                function.hmac(verifier.storedKey(), clientFirst.substring(3) + "," + serverFirst + "," + withoutProof);
+        byte[] proof = function.hmac(
+                verifier.storedKey().toByteArray(), clientFirst.substring(3) + "," + serverFirst + "," + withoutProof);
         for (int index = 0; index < proof.length; index++) {
             proof[index] ^= clientKey[index];
         }

@@ -1,5 +1,6 @@
 package io.thalweg.client.internal.batching;
 
+import io.thalweg.codec.compression.Codec;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -89,7 +90,7 @@ public final class BatchEncoder {
         int length = position;
         Codec used = Codec.NONE;
         if (codec != Codec.NONE) {
-            byte[] packed = codec.compress(buffer, BatchHeader.LENGTH, position - BatchHeader.LENGTH);
+            byte[] packed = codec.compressRange(buffer, BatchHeader.LENGTH, position - BatchHeader.LENGTH);
             if (packed.length < position - BatchHeader.LENGTH) {
                 bytes = new byte[BatchHeader.LENGTH + packed.length];
                 System.arraycopy(packed, 0, bytes, BatchHeader.LENGTH, packed.length);

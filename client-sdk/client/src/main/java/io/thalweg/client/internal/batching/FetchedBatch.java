@@ -3,6 +3,7 @@ package io.thalweg.client.internal.batching;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
+import io.thalweg.codec.compression.Codec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * looked at when asked for.
  */
 public final class FetchedBatch {
+    /** No batch may hold more than this after decompression. */
+    static final int MAX_SECTION_BYTES = 64 << 20;
+
     private final byte[] data;
     private final int start;
     private final ByteBuffer header;
@@ -131,7 +135,7 @@ public final class FetchedBatch {
      * @throws ThalwegException with {@code CORRUPT_BATCH}
      */
     public RecordCursor records(BatchSeed seed, TopicPartition partition) {
-        return records(seed, partition, Codec.MAX_SECTION);
+        return records(seed, partition, MAX_SECTION_BYTES);
     }
 
     /** As the other, for a reader with little memory: it also fails if they unpack to more than that. */
@@ -142,7 +146,11 @@ public final class FetchedBatch {
         int section = start + BatchHeader.LENGTH;
         long baseTime = header.getLong(start + BatchHeader.BASE_CREATE_TIME);
         try {
-            Codec codec = Codec.byId(attributes() & BatchHeader.CODEC_MASK);
+            int codecId = attributes() & BatchHeader.CODEC_MASK;
+            Codec codec = Codec.ofId(codecId);
+            if (codec == null) {
+                throw new IOException("unknown codec " + codecId);
+            }
             if (codec == Codec.NONE) {
                 return new RecordCursor(data, section, start + length, baseTime, recordCount());
             }

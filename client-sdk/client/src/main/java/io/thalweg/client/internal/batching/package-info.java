@@ -1,7 +1,7 @@
 /**
- * Pure code around batches: choosing partitions, encoding and decoding, checksums and codecs, exactly as
- * docs/design/batch-format.md says. Imports {@code api}; imported by {@code internal.runtime}, {@code internal.rpc} and
- * {@code client}.
+ * Pure code around batches: choosing partitions, encoding and decoding, and checksums, exactly as
+ * docs/design/batch-format.md says. Imports {@code api} and the shared codecs; imported by {@code internal.runtime},
+ * {@code internal.rpc} and {@code client}.
  */
 @NullMarked
 package io.thalweg.client.internal.batching;

@@ -1,7 +1,6 @@
 package io.thalweg.client.internal.credential;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.thalweg.codec.hash.HashFunction;
 import java.util.HexFormat;
 import java.util.random.RandomGenerator;
 
@@ -37,6 +36,6 @@ public final class ApiToken {
 
     /** What the cluster stores. */
     public byte[] hash() {
-        return Scram.SHA_256.hash(text.getBytes(UTF_8));
+        return HashFunction.SHA_256.hash(text);
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
+import io.thalweg.codec.hash.HashFunction;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -38,11 +39,10 @@ public final class ScramClient {
     }
 
     private ScramKeys keys(String password, String salt, int iterations) {
-        String input = HexFormat.of()
-                .formatHex(Scram.SHA_256.hash((salt + "," + iterations + "," + password).getBytes(UTF_8)));
+        String input = HexFormat.of().formatHex(HashFunction.SHA_256.hash(salt + "," + iterations + "," + password));
         Hashed known = last;
         if (known == null || !known.input.equals(input)) {
-            known = new Hashed(input, Scram.SHA_256.keys(password, decode(salt), iterations));
+            known = new Hashed(input, new ScramKeys(HashFunction.SHA_256, password, decode(salt), iterations));
             last = known;
         }
         return known.keys;
@@ -89,7 +89,7 @@ public final class ScramClient {
                 throw distrusted("its nonce does not continue that of the client");
             }
             int iterations = Integer.parseInt(parts.group(3));
-            if (iterations < LEAST_ITERATIONS || iterations > Scram.ITERATIONS) {
+            if (iterations < LEAST_ITERATIONS || iterations > ScramKeys.ITERATIONS) {
                 throw distrusted("it asks for " + iterations + " iterations");
             }
             ScramKeys keys = keys(password, parts.group(2), iterations);

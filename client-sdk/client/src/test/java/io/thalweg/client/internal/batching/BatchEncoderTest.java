@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.thalweg.client.api.Header;
 import io.thalweg.client.api.Headers;
 import io.thalweg.client.api.TopicPartition;
+import io.thalweg.codec.compression.Codec;
 import io.thalweg.fuzzing.Allocation;
 import io.thalweg.proto.v1.Record;
 import io.thalweg.proto.v1.RecordSet;

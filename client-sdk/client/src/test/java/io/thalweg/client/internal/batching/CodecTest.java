@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.github.luben.zstd.ZstdOutputStream;
+import io.thalweg.codec.compression.Codec;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,7 +22,7 @@ final class CodecTest {
     private static byte[] unpack(Codec codec, byte[] packed) throws IOException {
         byte[] framed = new byte[packed.length + 7];
         System.arraycopy(packed, 0, framed, 3, packed.length);
-        return codec.decompress(framed, 3, packed.length);
+        return codec.decompress(framed, 3, packed.length, FetchedBatch.MAX_SECTION_BYTES);
     }
 
     private static byte[] join(byte[]... parts) {
@@ -112,7 +113,7 @@ final class CodecTest {
             byte[] damaged = frame.clone();
             damaged[7 + random.nextInt(frame.length - 7)] = (byte) random.nextInt();
             try {
-                assertThat(unpack(Codec.LZ4, damaged).length).isLessThanOrEqualTo(Codec.MAX_SECTION);
+                assertThat(unpack(Codec.LZ4, damaged).length).isLessThanOrEqualTo(FetchedBatch.MAX_SECTION_BYTES);
             } catch (IOException e) {
                 assertThat(e.getMessage()).isNotEmpty();
             }
@@ -123,7 +124,7 @@ final class CodecTest {
     void shouldStopAtTheBoundOfASection() throws Exception {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (OutputStream out = new LZ4FrameOutputStream(packed)) {
-            for (int i = 0; i <= Codec.MAX_SECTION >> 20; i++) {
+            for (int i = 0; i <= FetchedBatch.MAX_SECTION_BYTES >> 20; i++) {
                 out.write(new byte[1 << 20]);
             }
         }

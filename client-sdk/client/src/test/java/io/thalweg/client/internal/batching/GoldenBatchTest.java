@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.thalweg.client.api.DataException;
 import io.thalweg.client.api.Headers;
 import io.thalweg.client.api.TopicPartition;
+import io.thalweg.codec.compression.Codec;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -17,7 +17,6 @@ import io.thalweg.client.api.access.rule.Operation;
 import io.thalweg.client.api.access.rule.PatternType;
 import io.thalweg.client.api.access.rule.Resource;
 import io.thalweg.client.internal.credential.ApiToken;
-import io.thalweg.client.internal.credential.Scram;
 import io.thalweg.client.internal.credential.ScramKeys;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
@@ -25,6 +24,7 @@ import io.thalweg.client.internal.runtime.port.AccessCalls;
 import io.thalweg.client.internal.runtime.port.AccessCalls.Page;
 import io.thalweg.client.internal.runtime.port.AdminCalls;
 import io.thalweg.client.internal.runtime.port.AdminCalls.Indexed;
+import io.thalweg.codec.hash.HashFunction;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -193,8 +193,8 @@ public final class ClusterAccess implements AccessAdmin {
         if (Objects.requireNonNull(password, "the password must not be null").isEmpty()) {
             throw new IllegalArgumentException("the password must not be empty");
         }
-        return Stream.of(Scram.values())
-                .map(mechanism -> mechanism.newKeys(password, random.get()))
+        return Stream.of(HashFunction.values())
+                .map(mechanism -> ScramKeys.generate(mechanism, password, random.get()))
                 .toList();
     }
 

@@ -4,9 +4,9 @@ import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.producer.BatchingSettings;
+import io.thalweg.client.api.producer.Compression;
 import io.thalweg.client.api.producer.ProducerSettings;
 import io.thalweg.client.api.producer.RecordMetadata;
-import io.thalweg.client.internal.batching.Codec;
 import io.thalweg.client.internal.retry.BrokerError;
 import io.thalweg.client.internal.routing.ClusterView;
 import io.thalweg.client.internal.routing.PartitionRoute;
@@ -16,6 +16,7 @@ import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
 import io.thalweg.client.internal.runtime.cluster.Loop;
 import io.thalweg.client.internal.runtime.port.ProduceCommand;
+import io.thalweg.codec.compression.Codec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -84,7 +85,7 @@ final class SendLoop {
         this.lingerNanos = Clocks.nanosOf(settings.batching().linger());
         this.inFlightLimit = new InFlightLimit(lingerNanos);
         this.deliveryNanos = Clocks.nanosOf(settings.delivery().deliveryTimeout());
-        this.codec = Codec.of(settings.batching().compression());
+        this.codec = codecOf(settings.batching().compression());
         this.loop = new Loop(name);
         this.identities = new ProducerIdentities(core::initProducer, loop::execute);
         core.watch().addListener(viewListener);
@@ -410,5 +411,15 @@ final class SendLoop {
     void fail(CompletableFuture<RecordMetadata> future, ThalwegException cause) {
         meters.failed(1, cause);
         callbacks().run(() -> future.completeExceptionally(cause));
+    }
+
+    private static Codec codecOf(Compression compression) {
+        return switch (compression) {
+            case NONE -> Codec.NONE;
+            case GZIP -> Codec.GZIP;
+            case SNAPPY -> Codec.SNAPPY;
+            case LZ4 -> Codec.LZ4;
+            case ZSTD -> Codec.ZSTD;
+        };
     }
 }

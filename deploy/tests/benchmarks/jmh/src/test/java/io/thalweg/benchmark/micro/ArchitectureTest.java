@@ -17,6 +17,7 @@ final class ArchitectureTest implements ArchitectureRules {
                         "io.thalweg.broker.record",
                         "io.thalweg.broker.log",
                         "io.thalweg.broker.storage.rocksdb",
+                        "io.thalweg.codec.compression",
                         "io.thalweg.proto..");
     }
 }

@@ -1,4 +1,4 @@
-package io.thalweg.client.internal.batching;
+package io.thalweg.codec.compression;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -7,7 +7,7 @@ import java.util.zip.GZIPInputStream;
 /** The JDK's reader calls itself for each empty member, so some kilobytes of them would overflow the stack. */
 final class BoundedGzipStream extends GZIPInputStream {
 
-    private static final int MOST_EMPTY_MEMBERS = 16;
+    private static final int MAX_EMPTY_MEMBERS = 16;
 
     private int depth;
 
@@ -17,8 +17,8 @@ final class BoundedGzipStream extends GZIPInputStream {
 
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {
-        if (depth > MOST_EMPTY_MEMBERS) {
-            throw new IOException("more than " + MOST_EMPTY_MEMBERS + " empty gzip members in a row");
+        if (depth > MAX_EMPTY_MEMBERS) {
+            throw new IOException("more than " + MAX_EMPTY_MEMBERS + " empty gzip members in a row");
         }
         depth++;
         try {

@@ -1,7 +1,5 @@
-package io.thalweg.broker.security.authentication;
+package io.thalweg.codec.hash;
 
-import io.thalweg.metadata.model.access.ScramMechanism;
-import io.thalweg.metadata.model.access.SecretBytes;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -10,7 +8,7 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** The hash functions of tokens and passwords. Thread-safe. */
+/** The hash functions for tokens and for SCRAM (RFC 5802). Thread-safe. */
 public enum HashFunction {
     SHA_256("SHA-256", "HmacSHA256"),
     SHA_512("SHA-512", "HmacSHA512");
@@ -23,24 +21,31 @@ public enum HashFunction {
         this.mac = mac;
     }
 
-    /** The function of that mechanism. */
-    public static HashFunction of(ScramMechanism mechanism) {
-        return switch (mechanism) {
-            case SHA_256 -> SHA_256;
-            case SHA_512 -> SHA_512;
-        };
-    }
-
-    /** The salted password of SCRAM, of the password's UTF-8 bytes. Takes milliseconds. */
-    public byte[] pbkdf2(String password, SecretBytes salt, int iterations) {
+    /** SCRAM's salted password; takes milliseconds. As in Kafka, a password is its UTF-8 bytes, without SASLprep. */
+    public byte[] pbkdf2(String password, byte[] salt, int iterations) {
         try {
             int bits = Mac.getInstance(mac).getMacLength() * Byte.SIZE;
             return SecretKeyFactory.getInstance("PBKDF2With" + mac)
-                    .generateSecret(new PBEKeySpec(password.toCharArray(), salt.toByteArray(), iterations, bits))
+                    .generateSecret(new PBEKeySpec(password.toCharArray(), salt, iterations, bits))
                     .getEncoded();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JVM has no PBKDF2 with " + mac, e);
         }
+    }
+
+    /** SCRAM's client key. Its hash is the stored key. */
+    public byte[] clientKey(byte[] saltedPassword) {
+        return hmac(saltedPassword, "Client Key");
+    }
+
+    /** SCRAM's stored key, with which a server checks the client's proof. */
+    public byte[] storedKey(byte[] saltedPassword) {
+        return hash(clientKey(saltedPassword));
+    }
+
+    /** SCRAM's server key, with which a server signs its last message. */
+    public byte[] serverKey(byte[] saltedPassword) {
+        return hmac(saltedPassword, "Server Key");
     }
 
     /** The hash of the text's UTF-8 bytes. */
@@ -58,10 +63,10 @@ public enum HashFunction {
     }
 
     /** The HMAC of the text's UTF-8 bytes. */
-    public byte[] hmac(SecretBytes key, String text) {
+    public byte[] hmac(byte[] key, String text) {
         try {
             Mac keyed = Mac.getInstance(mac);
-            keyed.init(new SecretKeySpec(key.toByteArray(), mac));
+            keyed.init(new SecretKeySpec(key, mac));
             return keyed.doFinal(text.getBytes(StandardCharsets.UTF_8));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JVM has no " + mac, e);

@@ -1,0 +1,162 @@
+package io.thalweg.codec.compression;
+
+import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdInputStream;
+import com.github.luben.zstd.ZstdOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.zip.GZIPOutputStream;
+import net.jpountz.lz4.LZ4FrameInputStream;
+import net.jpountz.lz4.LZ4FrameOutputStream;
+import org.jspecify.annotations.Nullable;
+import org.xerial.snappy.Snappy;
+
+/** The compression codec of a batch's record section. Thread-safe. */
+public enum Codec {
+    NONE(0),
+    GZIP(1),
+    SNAPPY(2),
+    LZ4(3),
+    ZSTD(4);
+
+    /** No element of a Snappy block expands to more than 64 bytes, and each takes at least two. */
+    public static final long MAX_SNAPPY_EXPANSION = 32;
+
+    private static final int GZIP_BUFFER_BYTES = 8 << 10;
+    private static final Codec[] BY_ID = values();
+
+    private final int id;
+
+    Codec(int id) {
+        this.id = id;
+    }
+
+    /** Returns the number in bits 0-2 of the batch's attributes. */
+    public int id() {
+        return id;
+    }
+
+    /** Returns the codec with this number, or null if there is none. */
+    public static @Nullable Codec ofId(int id) {
+        return id >= 0 && id < BY_ID.length ? BY_ID[id] : null;
+    }
+
+    /** Compresses a section. A zstd frame does not declare its content size; {@link #NONE} returns the argument. */
+    public byte[] compress(byte[] section) {
+        try {
+            return switch (this) {
+                case NONE -> section;
+                case SNAPPY -> compressSnappy(section, 0, section.length);
+                case GZIP, LZ4, ZSTD -> compressStream(section, 0, section.length);
+            };
+        } catch (IOException e) {
+            throw new UncheckedIOException("compressing with " + this, e);
+        }
+    }
+
+    /** Compresses part of an array into a new one. A zstd frame is written in one call and declares its size. */
+    public byte[] compressRange(byte[] data, int offset, int length) {
+        try {
+            return switch (this) {
+                case NONE -> Arrays.copyOfRange(data, offset, offset + length);
+                case SNAPPY -> compressSnappy(data, offset, length);
+                case ZSTD -> compressZstd(data, offset, length);
+                case GZIP, LZ4 -> compressStream(data, offset, length);
+            };
+        } catch (IOException e) {
+            throw new UncheckedIOException("compressing with " + this, e);
+        }
+    }
+
+    private static byte[] compressSnappy(byte[] data, int offset, int length) throws IOException {
+        byte[] compressed = new byte[Snappy.maxCompressedLength(length)];
+        return Arrays.copyOf(compressed, Snappy.rawCompress(data, offset, length, compressed, 0));
+    }
+
+    private static byte[] compressZstd(byte[] data, int offset, int length) throws IOException {
+        byte[] compressed = new byte[(int) Zstd.compressBound(length)];
+        long size = Zstd.compressByteArray(
+                compressed, 0, compressed.length, data, offset, length, Zstd.defaultCompressionLevel());
+        if (Zstd.isError(size)) {
+            throw new IOException(Zstd.getErrorName(size));
+        }
+        return Arrays.copyOf(compressed, (int) size);
+    }
+
+    private byte[] compressStream(byte[] data, int offset, int length) throws IOException {
+        ByteArrayOutputStream compressed = new ByteArrayOutputStream(length / 2 + 64);
+        try (OutputStream out = compressor(compressed)) {
+            out.write(data, offset, length);
+        }
+        return compressed.toByteArray();
+    }
+
+    private OutputStream compressor(OutputStream out) throws IOException {
+        return switch (this) {
+            case GZIP -> new GZIPOutputStream(out, GZIP_BUFFER_BYTES);
+            // The writer allocates buffers of the block size for every batch, and the default is 4 MiB.
+            case LZ4 -> new LZ4FrameOutputStream(out, LZ4FrameOutputStream.BLOCKSIZE.SIZE_64KB);
+            case ZSTD -> new ZstdOutputStream(out);
+            case NONE, SNAPPY -> throw new IllegalStateException("not a stream codec: " + this);
+        };
+    }
+
+    /**
+     * Decompresses part of an array into a new one. The libraries may also throw unchecked exceptions for damaged data.
+     *
+     * @throws SectionTooLargeException if the result would exceed {@code maxBytes}; decompression stops there
+     * @throws IOException if the bytes are not valid for this codec
+     */
+    public byte[] decompress(byte[] data, int offset, int length, int maxBytes) throws IOException {
+        return switch (this) {
+            case NONE -> {
+                requireAtMost(length, maxBytes);
+                yield Arrays.copyOfRange(data, offset, offset + length);
+            }
+            case SNAPPY -> decompressSnappy(data, offset, length, maxBytes);
+            case GZIP, LZ4, ZSTD -> decompressStream(new ByteArrayInputStream(data, offset, length), maxBytes);
+        };
+    }
+
+    private static byte[] decompressSnappy(byte[] data, int offset, int length, int maxBytes) throws IOException {
+        int size = Snappy.uncompressedLength(data, offset, length);
+        requireAtMost(Integer.toUnsignedLong(size), maxBytes);
+        if (size > MAX_SNAPPY_EXPANSION * length) {
+            throw new IOException(length + " bytes cannot hold " + size);
+        }
+        byte[] section = new byte[size];
+        int written = Snappy.rawUncompress(data, offset, length, section, 0);
+        return written == size ? section : Arrays.copyOf(section, written);
+    }
+
+    private byte[] decompressStream(InputStream compressed, int maxBytes) throws IOException {
+        try (InputStream in = decompressor(compressed)) {
+            byte[] section = in.readNBytes(maxBytes);
+            if (section.length == maxBytes && in.read() >= 0) {
+                throw new SectionTooLargeException(maxBytes);
+            }
+            return section;
+        }
+    }
+
+    /** Returns a decompressing stream, whose reader must limit the size. Not for {@link #NONE} and {@link #SNAPPY}. */
+    public InputStream decompressor(InputStream in) throws IOException {
+        return switch (this) {
+            case GZIP -> new BoundedGzipStream(in, GZIP_BUFFER_BYTES);
+            case LZ4 -> new LZ4FrameInputStream(in);
+            case ZSTD -> new ZstdInputStream(in);
+            case NONE, SNAPPY -> throw new IllegalStateException("not a stream codec: " + this);
+        };
+    }
+
+    private static void requireAtMost(long bytes, int maxBytes) throws SectionTooLargeException {
+        if (bytes > maxBytes) {
+            throw new SectionTooLargeException(maxBytes);
+        }
+    }
+}

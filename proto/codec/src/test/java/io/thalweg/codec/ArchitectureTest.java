@@ -1,0 +1,12 @@
+package io.thalweg.codec;
+
+import io.thalweg.architecture.ArchitectureRules;
+import io.thalweg.architecture.ImportTable;
+
+final class ArchitectureTest implements ArchitectureRules {
+
+    @Override
+    public ImportTable imports() {
+        return ImportTable.of("io.thalweg.codec").row("compression").row("hash");
+    }
+}
