@@ -10,36 +10,22 @@ import io.thalweg.proto.v1.StreamControl;
 import io.thalweg.proto.v1.StreamEnd;
 import io.thalweg.proto.v1.StreamHalfClose;
 import io.thalweg.proto.v1.StreamOpening;
-import java.util.ArrayDeque;
-import java.util.Objects;
-import java.util.Queue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call that is a direct stream if the other end takes it, else one of gRPC. Until that is known it keeps what is
- * sent. Like every call it is used by one thread at a time, and its listener is called by the network.
- *
- * <p>The lock is never held while gRPC or the listener runs: the listener may wait for a thread that is sending.
+ * A call that becomes a direct stream if the server answers the greeting, and a gRPC call otherwise. It is deferred
+ * until that is known. Like every call it is used by one thread at a time, and its listener is called by the network.
  */
-final class DirectCall<Q, A> extends ClientCall<Q, A> {
+final class DirectCall<Q, A> extends DeferredCall<Q, A> {
     private final MethodDescriptor<Q, A> method;
     private final CallOptions options;
     private final DirectChannel channel;
-    private final Object lock = new Object();
 
-    // Guarded by the lock, until it is known how the call goes:
-    private final Queue<Q> unsent = new ArrayDeque<>();
-    private int requested;
-    private boolean halfClosed;
-    private boolean fallsBack;
-    private @Nullable Status cancelled;
+    /** Whether the call has ended. Never set after a fallback, because gRPC then ends the call. */
+    private final AtomicBoolean over = new AtomicBoolean();
 
-    private ClientCall.@Nullable Listener<A> listener;
-    private Metadata headers = new Metadata();
-    private @Nullable Channel connecting;
-    private volatile @Nullable Connection direct;
-    private volatile @Nullable ClientCall<Q, A> instead;
-    private boolean over;
+    private volatile @Nullable Channel socket;
 
     DirectCall(MethodDescriptor<Q, A> method, CallOptions options, DirectChannel channel) {
         this.method = method;
@@ -48,213 +34,116 @@ final class DirectCall<Q, A> extends ClientCall<Q, A> {
     }
 
     @Override
-    public void start(ClientCall.Listener<A> told, Metadata sent) {
-        listener = told;
-        headers = sent;
+    protected void prepare(Listener<A> listener, Metadata headers) {
         channel.started(this);
         channel.dialler()
                 .dial(
                         channel.addresses(),
                         channel.encryption(),
-                        () -> new Attempt().connection,
+                        () -> new Attempt(listener, headers).connection,
                         this::connecting,
-                        failure -> callGrpc());
+                        failure -> fallBackToGrpc(listener, headers));
     }
 
-    private ClientCall.Listener<A> listener() {
-        return Objects.requireNonNull(listener, "the call has not started");
+    /** Writes the socket before it reads {@code over}; cancellation does the reverse, so one of them closes it. */
+    private void connecting(Channel opened) {
+        socket = opened;
+        if (over.get()) {
+            opened.close();
+        }
     }
 
-    private void connecting(Channel connection) {
-        synchronized (lock) {
-            connecting = connection;
-            if (over) {
-                connection.close();
+    private void closeSocket() {
+        Channel opened = socket;
+        if (opened != null) {
+            opened.close();
+        }
+    }
+
+    private void fallBackToGrpc(Listener<A> listener, Metadata headers) {
+        if (isWaiting()) {
+            try {
+                proceed(channel.grpc().newCall(method, options), listener, headers);
+            } finally {
+                channel.ended(this);
             }
         }
     }
 
-    /** The other end takes the stream. */
-    private void callDirectly(Connection connection) {
-        Outgoing outgoing = connection.outgoing();
-        Integer readyBelow = options.getOnReadyThreshold();
-        if (readyBelow != null) {
-            outgoing.setReadyBelow(readyBelow);
-        }
-        synchronized (lock) {
-            outgoing.send(StreamControl.newBuilder()
-                    .setOpening(StreamOpening.newBuilder()
-                            .setMethod(method.getFullMethodName())
-                            .addAllHeaders(Headers.encode(headers)))
-                    .build());
-            unsent.forEach(message -> outgoing.send(method.streamRequest(message)));
-            unsent.clear();
-            connection.request(requested);
-            if (halfClosed) {
-                sendHalfClose(outgoing);
-            }
-            direct = connection;
-        }
-        listener().onReady();
-    }
-
-    private void callGrpc() {
-        synchronized (lock) {
-            if (over || fallsBack) {
-                return;
-            }
-            fallsBack = true;
-        }
-        ClientCall<Q, A> call = channel.grpc().newCall(method, options);
-        call.start(listener(), headers);
-        for (Runnable step = nextKeptStep(call); step != null; step = nextKeptStep(call)) {
-            step.run();
-        }
+    @Override
+    protected void onAbandoned() {
+        over.set(true);
         channel.ended(this);
-        if (call.isReady()) {
-            // The listener may have heard so while isReady() still said no.
-            listener().onReady();
-        }
+        closeSocket();
     }
 
-    /** Takes out what the user did next. When nothing is left, the user's calls go straight to gRPC from then on. */
-    private @Nullable Runnable nextKeptStep(ClientCall<Q, A> call) {
-        synchronized (lock) {
-            if (requested > 0) {
-                int messages = requested;
-                requested = 0;
-                return () -> call.request(messages);
-            }
-            Q message = unsent.poll();
-            if (message != null) {
-                return () -> call.sendMessage(message);
-            }
-            if (halfClosed) {
-                halfClosed = false;
-                return call::halfClose;
-            }
-            instead = call;
-            Status reason = cancelled;
-            cancelled = null;
-            return reason == null ? null : () -> call.cancel(reason.getDescription(), reason.getCause());
-        }
-    }
-
-    private static void sendHalfClose(Outgoing outgoing) {
-        outgoing.send(StreamControl.newBuilder()
-                .setHalfClose(StreamHalfClose.getDefaultInstance())
-                .build());
-    }
-
-    @Override
-    public void request(int messages) {
-        Connection open = direct;
-        ClientCall<Q, A> call = instead;
-        if (open != null) {
-            open.request(messages);
-        } else if (call != null) {
-            call.request(messages);
-        } else {
-            requestLater(messages);
-        }
-    }
-
-    private void requestLater(int messages) {
-        synchronized (lock) {
-            if (direct == null && instead == null) {
-                requested += messages;
-                return;
-            }
-        }
-        request(messages);
-    }
-
-    @Override
-    public void sendMessage(Q message) {
-        Connection open = direct;
-        ClientCall<Q, A> call = instead;
-        if (open != null) {
-            open.outgoing().send(method.streamRequest(message));
-        } else if (call != null) {
-            call.sendMessage(message);
-        } else {
-            sendLater(message);
-        }
-    }
-
-    private void sendLater(Q message) {
-        synchronized (lock) {
-            if (direct == null && instead == null) {
-                unsent.add(message);
-                return;
-            }
-        }
-        sendMessage(message);
-    }
-
-    @Override
-    public void halfClose() {
-        Connection open;
-        ClientCall<Q, A> call;
-        synchronized (lock) {
-            open = direct;
-            call = instead;
-            halfClosed = open == null && call == null;
-        }
-        if (open != null) {
-            sendHalfClose(open.outgoing());
-        } else if (call != null) {
-            call.halfClose();
-        }
-    }
-
-    @Override
-    public void cancel(@Nullable String message, @Nullable Throwable cause) {
-        Status reason = Status.CANCELLED.withDescription(message).withCause(cause);
-        close(reason, new Metadata());
-        ClientCall<Q, A> call;
-        Channel connection;
-        synchronized (lock) {
-            call = instead;
-            connection = fallsBack ? null : connecting;
-            if (call == null) {
-                cancelled = reason;
-            }
-        }
-        if (call != null) {
-            call.cancel(message, cause);
-        } else if (connection != null) {
-            connection.close();
-        }
-    }
-
-    @Override
-    public boolean isReady() {
-        Connection open = direct;
-        ClientCall<Q, A> call = instead;
-        return open != null ? open.outgoing().isReady() : call != null && call.isReady();
-    }
-
-    /** Tells the listener of the end, unless gRPC has the call and will do so. */
-    private void close(Status status, Metadata trailers) {
-        synchronized (lock) {
-            if (over || fallsBack) {
-                return;
-            }
-            over = true;
-            unsent.clear();
-        }
-        channel.ended(this);
-        listener().onClose(status, trailers);
-    }
-
-    /** One connection that is dialled for the call. */
-    private final class Attempt implements Connection.Owner {
+    /** One connection that is dialled for the call. It becomes the delegate when the server answers the greeting. */
+    private final class Attempt extends ClientCall<Q, A> implements Connection.Owner {
         private final Connection connection = new Connection(this, true);
+        private final Listener<A> listener;
+        private final Metadata headers;
+
+        /** False if the call was cancelled before the greeting: then the listener is already closed. */
+        private volatile boolean started;
+
+        Attempt(Listener<A> listener, Metadata headers) {
+            this.listener = listener;
+            this.headers = headers;
+        }
 
         @Override
         public void greeted() {
-            callDirectly(connection);
+            proceed(this, listener, headers);
+        }
+
+        @Override
+        public void start(Listener<A> sameListener, Metadata sent) {
+            started = true;
+            Integer readyBelow = options.getOnReadyThreshold();
+            if (readyBelow != null) {
+                connection.outgoing().setReadyBelow(readyBelow);
+            }
+            send(StreamControl.newBuilder()
+                    .setOpening(StreamOpening.newBuilder()
+                            .setMethod(method.getFullMethodName())
+                            .addAllHeaders(Headers.encode(sent))));
+        }
+
+        @Override
+        public void request(int messages) {
+            connection.request(messages);
+        }
+
+        @Override
+        public void sendMessage(Q message) {
+            connection.outgoing().send(method.streamRequest(message));
+        }
+
+        @Override
+        public void halfClose() {
+            send(StreamControl.newBuilder().setHalfClose(StreamHalfClose.getDefaultInstance()));
+        }
+
+        private void send(StreamControl.Builder control) {
+            connection.outgoing().send(control.build());
+        }
+
+        @Override
+        public void cancel(@Nullable String message, @Nullable Throwable cause) {
+            close(Status.CANCELLED.withDescription(message).withCause(cause), new Metadata());
+            closeSocket();
+        }
+
+        @Override
+        public boolean isReady() {
+            return connection.outgoing().isReady();
+        }
+
+        private void close(Status status, Metadata trailers) {
+            if (started && over.compareAndSet(false, true)) {
+                channel.ended(DirectCall.this);
+                listener.onClose(status, trailers);
+            }
         }
 
         @Override
@@ -265,7 +154,7 @@ final class DirectCall<Q, A> extends ClientCall<Q, A> {
         @Override
         public void received(HeldMessage message) {
             try {
-                listener().onMessage(method.parseResponse(message));
+                listener.onMessage(method.parseResponse(message));
             } catch (RuntimeException e) {
                 cancel("a message could not be read", e);
             }
@@ -283,7 +172,7 @@ final class DirectCall<Q, A> extends ClientCall<Q, A> {
 
         @Override
         public void ready() {
-            listener().onReady();
+            listener.onReady();
         }
 
         @Override
@@ -292,7 +181,7 @@ final class DirectCall<Q, A> extends ClientCall<Q, A> {
                 close(reason, new Metadata());
             } else {
                 channel.notGreeted();
-                callGrpc();
+                fallBackToGrpc(listener, headers);
             }
         }
     }

@@ -67,7 +67,7 @@ final class DirectCallTest {
 
         lookups.remove().run();
 
-        assertThat(steps).containsExactly("start", "request 3", "send 1", "send 2", "half close");
+        assertThat(steps).containsExactly("start", "send 1", "request 3", "send 2", "half close");
     }
 
     @Test

@@ -13,10 +13,12 @@ import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.internal.credential.Refusals;
 import io.thalweg.client.internal.retry.BrokerError;
+import io.thalweg.stream.DeferredCall;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives each call to one broker its credential. When that is refused, the next call gets a fresh one, and the error
@@ -43,21 +45,7 @@ final class CredentialInterceptor implements ClientInterceptor {
 
     @Override
     public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-        return new DeferredCall<>(next.newCall(method, options), (call, listener, headers) -> {
-            long started = now();
-            String name = method.getFullMethodName();
-            Deadline deadline = options.getDeadline();
-            long patience = deadline == null ? LONGEST_FETCH_NANOS : deadline.timeRemaining(TimeUnit.NANOSECONDS);
-            bearers.get().orTimeout(patience, TimeUnit.NANOSECONDS).whenComplete((bearer, failure) -> {
-                if (failure == null) {
-                    bearer.addTo(headers);
-                    var attempt = new Refusals.Attempt(broker, name, started, bearer.version(), bearer.fetchedNanos());
-                    call.proceed(new Outcome<>(listener, bearer, attempt), headers);
-                } else {
-                    call.fail(statusOf(unfetched(failure, new Refusals.Attempt(broker, name, started, 0, started))));
-                }
-            });
-        });
+        return new CredentialCall<>(next.newCall(method, options), method.getFullMethodName(), options.getDeadline());
     }
 
     /** The call itself was never sent, so its outcome is known whatever became of a log-in. */
@@ -83,6 +71,34 @@ final class CredentialInterceptor implements ClientInterceptor {
 
     private long now() {
         return tools.clocks().nowNanos();
+    }
+
+    /** A call that starts when its credential is available. */
+    private final class CredentialCall<Q, A> extends DeferredCall<Q, A> {
+        private final ClientCall<Q, A> call;
+        private final String name;
+        private final @Nullable Deadline deadline;
+
+        CredentialCall(ClientCall<Q, A> call, String name, @Nullable Deadline deadline) {
+            this.call = call;
+            this.name = name;
+            this.deadline = deadline;
+        }
+
+        @Override
+        protected void prepare(Listener<A> listener, Metadata headers) {
+            long started = now();
+            long patience = deadline == null ? LONGEST_FETCH_NANOS : deadline.timeRemaining(TimeUnit.NANOSECONDS);
+            bearers.get().orTimeout(patience, TimeUnit.NANOSECONDS).whenComplete((bearer, failure) -> {
+                if (failure == null) {
+                    bearer.addTo(headers);
+                    var attempt = new Refusals.Attempt(broker, name, started, bearer.version(), bearer.fetchedNanos());
+                    proceed(call, new Outcome<>(listener, bearer, attempt), headers);
+                } else {
+                    fail(statusOf(unfetched(failure, new Refusals.Attempt(broker, name, started, 0, started))));
+                }
+            });
+        }
     }
 
     private final class Outcome<A> extends ForwardingClientCallListener.SimpleForwardingClientCallListener<A> {
