@@ -3,7 +3,6 @@ package io.thalweg.broker.rpc;
 import io.grpc.stub.StreamObserver;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Sends the answers of one stream in the order in which they are put here, from whichever thread: one thread at a time
@@ -13,7 +12,7 @@ public final class AnswerQueue<T> {
 
     private final StreamObserver<T> target;
     private final Queue<T> answers = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger working = new AtomicInteger();
+    private final SerialTask sender = SerialTask.inline(this::drain);
     private volatile boolean finishing;
     private volatile boolean finished;
 
@@ -29,14 +28,7 @@ public final class AnswerQueue<T> {
 
     /** Sends what is waiting, unless another thread is at it and will. */
     public void flush() {
-        if (working.getAndIncrement() != 0) {
-            return;
-        }
-        int seen = 1;
-        do {
-            drain();
-            seen = working.addAndGet(-seen);
-        } while (seen != 0);
+        sender.signal();
     }
 
     /** Ends the stream once everything that was put before has been sent. */

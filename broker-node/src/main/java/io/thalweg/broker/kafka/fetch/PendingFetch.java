@@ -3,6 +3,7 @@ package io.thalweg.broker.kafka.fetch;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaIds;
 import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.rpc.SerialTask;
 import io.thalweg.broker.rpc.fetch.ReadMemory;
 import io.thalweg.broker.runtime.access.Subscription;
 import io.thalweg.broker.security.authorization.Right;
@@ -22,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import thalweg.shaded.kafka.common.message.FetchRequestData;
 import thalweg.shaded.kafka.common.message.FetchRequestData.FetchTopic;
 import thalweg.shaded.kafka.common.message.FetchResponseData;
@@ -33,7 +33,7 @@ import thalweg.shaded.kafka.common.protocol.Errors;
 
 /**
  * One Fetch. It is answered when enough bytes wait, a partition has failed, or the client's wait is over, and reads
- * records only then. One reader thread works at a time; the others leave word and go on.
+ * records only then. It runs on one reader thread at a time; a signal during a run schedules another.
  */
 final class PendingFetch {
 
@@ -57,7 +57,7 @@ final class PendingFetch {
     private final CompletableFuture<FetchResponseData> answer = new CompletableFuture<>();
     private final List<PartitionFetch> partitions = new ArrayList<>();
     private final List<Runnable> endsOfWaiting = new ArrayList<>();
-    private final AtomicInteger working = new AtomicInteger();
+    private final SerialTask task;
     private final AtomicBoolean awaitsRoom = new AtomicBoolean();
     private volatile boolean waitIsOver;
     private boolean hasRefusedTopic;
@@ -69,6 +69,7 @@ final class PendingFetch {
         this.call = call;
         this.throttle = call.caller().throttle(Direction.FETCH);
         this.waitIsOver = request.maxWaitMs() <= 0;
+        this.task = SerialTask.on(parts.readers(), this::lookSafely);
     }
 
     /** There are no fetch sessions. A client that asks for one is told session 0, and sends whole requests. */
@@ -82,7 +83,7 @@ final class PendingFetch {
         ahead.onAsked();
         PendingFetch fetch = new PendingFetch(parts, ahead, request, call);
         request.topics().forEach(fetch::add);
-        fetch.signal();
+        fetch.task.signal();
         return fetch.answer;
     }
 
@@ -106,28 +107,18 @@ final class PendingFetch {
         }
     }
 
-    private void signal() {
-        if (working.getAndIncrement() == 0) {
-            parts.readers().execute(this::work);
-        }
-    }
-
     private void endWait() {
         waitIsOver = true;
-        signal();
+        task.signal();
     }
 
-    private void work() {
-        int seen = 1;
-        do {
-            try {
-                look();
-            } catch (RuntimeException | OutOfMemoryError e) {
-                endsOfWaiting.forEach(Runnable::run);
-                answer.completeExceptionally(e);
-            }
-            seen = working.addAndGet(-seen);
-        } while (seen != 0);
+    private void lookSafely() {
+        try {
+            look();
+        } catch (RuntimeException | OutOfMemoryError e) {
+            endsOfWaiting.forEach(Runnable::run);
+            answer.completeExceptionally(e);
+        }
     }
 
     private void look() {
@@ -147,7 +138,7 @@ final class PendingFetch {
             return;
         }
         if (throttled) {
-            throttle.later(this::signal);
+            throttle.later(task::signal);
         }
         if (room <= 0 && awaitsRoom.compareAndSet(false, true)) {
             parts.timer().schedule(this::lookForRoom, ROOM_LOOK_MILLIS, TimeUnit.MILLISECONDS);
@@ -159,7 +150,7 @@ final class PendingFetch {
 
     private void lookForRoom() {
         awaitsRoom.set(false);
-        signal();
+        task.signal();
     }
 
     /** @param heldBack whether only a failure counts */
@@ -181,11 +172,11 @@ final class PendingFetch {
         endsOfWaiting.add(() -> timeout.cancel(false));
         endsOfWaiting.add(call.connection().onClose(this::endWait));
         partitions.stream().map(PartitionFetch::id).distinct().forEach(id -> {
-            Subscription subscription = parts.partitions().onCommitted(id, this::signal);
+            Subscription subscription = parts.partitions().onCommitted(id, task::signal);
             endsOfWaiting.add(subscription::close);
         });
         // Something may have come before the subscriptions were there.
-        signal();
+        task.signal();
     }
 
     private int mostBytes(long room) {

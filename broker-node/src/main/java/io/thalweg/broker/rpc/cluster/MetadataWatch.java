@@ -4,6 +4,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.broker.rpc.SerialTask;
 import io.thalweg.broker.rpc.StatusMapper;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.metadata.image.ClusterImage;
@@ -15,7 +16,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -35,7 +35,7 @@ final class MetadataWatch implements StreamObserver<MetadataRequest> {
 
     private final Queue<MetadataRequest> requests = new ConcurrentLinkedQueue<>();
     private final Queue<Touched> changes = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger working = new AtomicInteger();
+    private final SerialTask task = SerialTask.inline(this::update);
     private final AtomicBoolean over = new AtomicBoolean();
     private volatile boolean ended;
 
@@ -56,14 +56,14 @@ final class MetadataWatch implements StreamObserver<MetadataRequest> {
         this.head = head;
         this.watched = new WatchedTopics(caller);
         this.onEnd = onEnd;
-        client.setOnReadyHandler(this::work);
+        client.setOnReadyHandler(task::signal);
         client.setOnCancelHandler(this::end);
     }
 
     @Override
     public void onNext(MetadataRequest request) {
         requests.add(request);
-        work();
+        task.signal();
     }
 
     @Override
@@ -89,7 +89,7 @@ final class MetadataWatch implements StreamObserver<MetadataRequest> {
     /** The image changed. */
     void onChange(Touched touched) {
         changes.add(touched);
-        work();
+        task.signal();
     }
 
     private void end() {
@@ -97,16 +97,9 @@ final class MetadataWatch implements StreamObserver<MetadataRequest> {
         onEnd.accept(this);
     }
 
-    private void work() {
-        if (working.getAndIncrement() != 0) {
-            return;
-        }
-        int seen = 1;
-        do {
-            collect();
-            send();
-            seen = working.addAndGet(-seen);
-        } while (seen != 0);
+    private void update() {
+        collect();
+        send();
     }
 
     private void collect() {

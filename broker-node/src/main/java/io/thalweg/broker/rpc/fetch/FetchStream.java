@@ -5,6 +5,7 @@ import io.grpc.stub.StreamObserver;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RefusalMapper;
 import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.broker.rpc.SerialTask;
 import io.thalweg.broker.rpc.StatusMapper;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.authorization.TopicCheck;
@@ -29,7 +30,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,7 +64,7 @@ final class FetchStream implements StreamObserver<FetchCommand> {
     private final Throttle throttle;
     private final Queue<FetchCommand> commands = new ConcurrentLinkedQueue<>();
     private final Set<Integer> woken = ConcurrentHashMap.newKeySet();
-    private final AtomicInteger working = new AtomicInteger();
+    private final SerialTask task;
     private volatile boolean halfClosed;
     private volatile boolean cancelled;
 
@@ -91,18 +91,19 @@ final class FetchStream implements StreamObserver<FetchCommand> {
         this.throttle = caller.throttle(Direction.FETCH);
         this.rights = new TopicCheck(caller, Operation.READ);
         this.accessIndex = caller.accessIndex();
+        this.task = SerialTask.yielding(parts.readers(), () -> !ended && stepSafely());
         client.disableAutoRequest();
         client.setOnReadyThreshold(READY_THRESHOLD_BYTES);
-        client.setOnReadyHandler(this::signal);
+        client.setOnReadyHandler(task::signal);
         client.setOnCancelHandler(this::cancel);
         client.request(COMMANDS_READ_AHEAD);
-        caller.onAccessChange(this::signal);
+        caller.onAccessChange(task::signal);
     }
 
     @Override
     public void onNext(FetchCommand command) {
         commands.add(command);
-        signal();
+        task.signal();
     }
 
     @Override
@@ -113,31 +114,17 @@ final class FetchStream implements StreamObserver<FetchCommand> {
     @Override
     public void onCompleted() {
         halfClosed = true;
-        signal();
+        task.signal();
     }
 
     private void cancel() {
         cancelled = true;
-        signal();
+        task.signal();
     }
 
     private void wake(int subscription) {
         if (woken.add(subscription)) {
-            signal();
-        }
-    }
-
-    private void signal() {
-        if (working.getAndIncrement() == 0) {
-            parts.readers().execute(this::work);
-        }
-    }
-
-    private void work() {
-        int seen = working.get();
-        boolean more = !ended && stepSafely();
-        if (more || working.addAndGet(-seen) != 0) {
-            parts.readers().execute(this::work);
+            task.signal();
         }
     }
 
@@ -183,7 +170,7 @@ final class FetchStream implements StreamObserver<FetchCommand> {
         endForbidden();
         boolean wanted = credit.isLeft() && !turns.isEmpty() && !cancelled && client.isReady();
         if (wanted && throttle.waitNanos() > 0) {
-            throttle.later(this::signal);
+            throttle.later(task::signal);
             return false;
         }
         return wanted;

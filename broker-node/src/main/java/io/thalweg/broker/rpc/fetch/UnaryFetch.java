@@ -4,6 +4,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RefusalMapper;
 import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.broker.rpc.SerialTask;
 import io.thalweg.broker.rpc.StatusMapper;
 import io.thalweg.broker.rpc.authorization.TopicCheck;
 import io.thalweg.broker.runtime.access.CommittedBatches;
@@ -16,15 +17,14 @@ import io.thalweg.proto.v1.FetchResponse;
 import java.util.OptionalLong;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One unary fetch that may wait for data. It reads at once, after each wake-up, and when the wait is over; one reader
- * thread works at a time, the others leave word and go on. Over the user's quota it waits first; if that
- * would outlast the call, it answers in time, without batches.
+ * One unary fetch that may wait for data. It reads at once, after each wake-up, and when the wait is over, on one
+ * reader thread at a time. Over the user's quota it waits first; if that would outlast the call, it answers in time,
+ * without batches.
  */
 final class UnaryFetch {
 
@@ -40,7 +40,7 @@ final class UnaryFetch {
     private final FetchParts parts;
     private final TopicCheck rights;
     private final Throttle throttle;
-    private final AtomicInteger working = new AtomicInteger();
+    private final SerialTask task;
     private volatile boolean waitIsOver;
     private volatile boolean patienceIsOver;
     private volatile boolean cancelled;
@@ -66,36 +66,23 @@ final class UnaryFetch {
         this.rights = rights;
         this.throttle = throttle;
         this.waitIsOver = request.getMaxWaitMillis() <= 0;
+        this.task = SerialTask.on(parts.readers(), this::readSafely);
         client.setOnCancelHandler(() -> {
             cancelled = true;
-            signal();
+            task.signal();
         });
     }
 
     /** @param patienceNanos how long a quota may keep the call waiting */
     void start(long patienceNanos) {
         this.patienceNanos = patienceNanos;
-        signal();
-    }
-
-    /** Something changed: look again. */
-    private void signal() {
-        if (working.getAndIncrement() == 0) {
-            parts.readers().execute(this::work);
-        }
-    }
-
-    private void work() {
-        int seen = 1;
-        do {
-            if (!answered) {
-                readSafely();
-            }
-            seen = working.addAndGet(-seen);
-        } while (seen != 0);
+        task.signal();
     }
 
     private void readSafely() {
+        if (answered) {
+            return;
+        }
         try {
             read();
         } catch (RejectedException e) {
@@ -165,27 +152,27 @@ final class UnaryFetch {
         if (patience == null) {
             Runnable giveUp = () -> {
                 patienceIsOver = true;
-                signal();
+                task.signal();
             };
             patience = parts.timer().schedule(giveUp, patienceNanos, TimeUnit.NANOSECONDS);
         }
-        throttle.later(this::signal);
+        throttle.later(task::signal);
     }
 
     private void await() {
         if (subscription != null) {
             return;
         }
-        subscription = parts.partitions().onCommitted(partition, this::signal);
+        subscription = parts.partitions().onCommitted(partition, task::signal);
         timeout = parts.timer()
                 .schedule(
                         () -> {
                             waitIsOver = true;
-                            signal();
+                            task.signal();
                         },
                         Math.min(request.getMaxWaitMillis(), LONGEST_WAIT_MILLIS),
                         TimeUnit.MILLISECONDS);
-        signal();
+        task.signal();
     }
 
     private void release() {
