@@ -55,8 +55,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Builds the parts of one broker, and closes them again when one cannot be built. {@link #build} is the list of the
- * parts; each may use those above it. Used once.
+ * Builds the parts of one broker, and closes them again when one cannot be built. {@link #build} lists the steps, one
+ * per line; each may use the results of those above it. Used once.
  */
 final class NodeBuilder {
 
@@ -112,53 +112,98 @@ final class NodeBuilder {
     }
 
     private NodeParts build(CredentialFiles credentials) throws StartRefusal {
-        assembly.add("metrics", metrics, metrics::close);
-        tls.start(threads, metrics);
-        Listeners listeners = new Listeners(settings, tls, threads, assembly, metrics, onFatal);
+        // Threads and security.
+        startMetrics();
+        startTls();
+        Listeners listeners = createListeners();
         ExecutorService readers = threads.pool("fetch", READER_THREADS);
         ScheduledExecutorService timer = threads.timer("timer");
-        NodeSecurity security = security(credentials);
-        MetadataNode voter =
-                new VoterStart(settings, storage, state, onFatal).start(listeners.voterNetwork(), assembly, metrics);
-        NodeMembership membership = membership(listeners);
-        PeerStreams peers = peers(listeners);
+        NodeSecurity security = startSecurity(credentials);
+
+        // The control plane.
+        MetadataNode voter = startVoter(listeners);
+        NodeMembership membership = createMembership(listeners);
+        PeerStreams peers = createPeerStreams(listeners);
         SessionEvents events = new SessionEvents(view, state, storage, voter, onFatal);
+
+        // The data plane.
         NodeGroups groups = new NodeGroups(view, clock);
-        BrokerRuntime runtime = runtime(membership, peers, events, groups, timer);
+        BrokerRuntime runtime = startRuntime(membership, peers, events, groups, timer);
         ProducerBlocks blocks = new ProducerBlocks(self, membership.proposer());
-        AppendBudget appends = appends(timer);
-        var sources = sources(runtime, appends, membership, blocks, groups, events, listeners);
-        SecurityCensus census =
-                new SecurityCensus(self, () -> OwnSecurity.of(settings, tls.expiries()), membership.channels());
-        NodeStatistics statistics = statistics(groups, runtime, listeners);
-        ClientServices services =
-                new ClientServices(sources, security.authorization(), census, statistics, clock, readers, timer);
+        AppendBudget appends = startAppendBudget(timer);
+
+        // The services and their ports.
+        var sources = serviceSources(runtime, appends, membership, blocks, groups, events, listeners);
+        SecurityCensus census = createSecurityCensus(membership);
+        NodeStatistics statistics = startStatistics(groups, runtime, listeners);
+        var services = new ClientServices(sources, security.authorization(), census, statistics, clock, readers, timer);
         Server peerPort = listeners.openPeerPort(peerServices(peers, services, voter));
         ClientPort clientPort = listeners.openClientPort(services, security, clock.nanos());
         HttpEndpoints httpPort = listeners.openHttpPort(state, consoleSite(clientPort));
-        NodePorts bound = new NodePorts(
+        NodePorts bound = boundPorts(clientPort, peerPort, httpPort);
+
+        // The session starts last, because it tells the cluster where this broker listens.
+        MetadataSession session = createSession(membership, runtime, events, registration(listeners, bound, voter));
+        events.connect(session, blocks);
+        admitClientsWhenServing(clientPort);
+        startSession(session, voter);
+        preloadDescriptors(readers);
+
+        return new NodeParts(
+                self,
+                state,
+                storage,
+                voter,
+                view,
+                membership.proposer(),
+                session,
+                clientPort,
+                bound,
+                listeners.describe(bound),
+                assembly);
+    }
+
+    private void startMetrics() {
+        assembly.add("metrics", metrics, metrics::close);
+    }
+
+    private void startTls() {
+        tls.start(threads, metrics);
+    }
+
+    private Listeners createListeners() {
+        return new Listeners(settings, tls, threads, assembly, metrics, onFatal);
+    }
+
+    private MetadataNode startVoter(Listeners listeners) throws StartRefusal {
+        return new VoterStart(settings, storage, state, onFatal).start(listeners.voterNetwork(), assembly, metrics);
+    }
+
+    private SecurityCensus createSecurityCensus(NodeMembership membership) {
+        return new SecurityCensus(self, () -> OwnSecurity.of(settings, tls.expiries()), membership.channels());
+    }
+
+    private static NodePorts boundPorts(ClientPort clientPort, Server peerPort, HttpEndpoints httpPort) {
+        return new NodePorts(
                 clientPort.port("client"),
                 clientPort.port("external"),
                 clientPort.port("kafka"),
                 peerPort.getPort(),
                 httpPort.port());
-        MetadataSession session = session(membership, runtime, events, registration(listeners, bound, voter));
+    }
 
-        // The session starts last, since it tells the cluster where this broker listens.
-        events.connect(session, blocks);
+    private void admitClientsWhenServing(ClientPort clientPort) {
         state.serving().thenRun(clientPort::open);
+    }
+
+    private static void startSession(MetadataSession session, MetadataNode voter) {
         session.start();
         voter.running().thenRun(session::searchNow);
-        // Protobuf builds descriptors at the first map or error detail, which would hold up that request.
+    }
+
+    /** Protobuf builds descriptors at the first map or error detail, which would delay that request. */
+    private static void preloadDescriptors(ExecutorService readers) {
         CompletableFuture.supplyAsync(CreateTopicRequest::getDescriptor, readers);
-        return new NodeParts(
-                new NodeParts.Identity(self, state),
-                storage,
-                voter,
-                new NodeParts.Cluster(view, membership.proposer(), session),
-                clientPort,
-                new NodeParts.Addresses(bound, listeners.describe(bound)),
-                assembly);
     }
 
     private WebConsole.Site consoleSite(ClientPort clientPort) {
@@ -170,7 +215,7 @@ final class NodeBuilder {
                 TopicConfig.DEFAULT.everySetting());
     }
 
-    private NodeSecurity security(CredentialFiles credentials) {
+    private NodeSecurity startSecurity(CredentialFiles credentials) {
         var sources = new NodeSecurity.Sources(credentials, view, tls::isBroker, metrics, clock, threads::timer);
         NodeSecurity security = NodeSecurity.start(settings, sources);
         return assembly.add("security", security, security::close);
@@ -184,7 +229,7 @@ final class NodeBuilder {
         }
     }
 
-    private NodeMembership membership(Listeners listeners) {
+    private NodeMembership createMembership(Listeners listeners) {
         NodeMembership membership = new NodeMembership(
                 settings,
                 storage.knownVoters(),
@@ -195,7 +240,7 @@ final class NodeBuilder {
         return assembly.add("channels", membership, membership.channels()::close);
     }
 
-    private PeerStreams peers(Listeners listeners) {
+    private PeerStreams createPeerStreams(Listeners listeners) {
         return new PeerStreams(
                 PeerSettings.usual(settings.node().clusterId(), self),
                 listeners.dialler().streams(threads.pool("lookup", LOOKUP_THREADS)),
@@ -203,7 +248,7 @@ final class NodeBuilder {
     }
 
     /** The data plane. It begins with the logs that the storage recovered. */
-    private BrokerRuntime runtime(
+    private BrokerRuntime startRuntime(
             NodeMembership membership,
             PeerStreams peers,
             SessionEvents events,
@@ -237,7 +282,7 @@ final class NodeBuilder {
         return runtime;
     }
 
-    private AppendBudget appends(ScheduledExecutorService timer) {
+    private AppendBudget startAppendBudget(ScheduledExecutorService timer) {
         AppendBudget budget = new AppendBudget(
                 heapBytes() / APPENDS_PART_OF_HEAP, MOST_UNREAD_OF_PRODUCERS / Listeners.CLIENT_WINDOW_BYTES);
         timer.scheduleWithFixedDelay(budget::look, APPENDS_LOOK_MILLIS, APPENDS_LOOK_MILLIS, TimeUnit.MILLISECONDS);
@@ -263,7 +308,7 @@ final class NodeBuilder {
         return rate == ServerSettings.NO_BOUND ? BulkThrottle.UNLIMITED : rate;
     }
 
-    private ClientServices.Sources sources(
+    private ClientServices.Sources serviceSources(
             BrokerRuntime runtime,
             AppendBudget appends,
             NodeMembership membership,
@@ -288,7 +333,7 @@ final class NodeBuilder {
         return Math.min(3, settings.quorum().voters().size());
     }
 
-    private NodeStatistics statistics(NodeGroups groups, BrokerRuntime runtime, Listeners listeners) {
+    private NodeStatistics startStatistics(NodeGroups groups, BrokerRuntime runtime, Listeners listeners) {
         var sources = new NodeStatistics.Sources(view, groups.access(), runtime.access(), listeners.dialler());
         return new NodeStatistics(settings, sources, metrics, clock, threads, assembly);
     }
@@ -302,7 +347,7 @@ final class NodeBuilder {
         return all;
     }
 
-    private MetadataSession session(
+    private MetadataSession createSession(
             NodeMembership membership, BrokerRuntime runtime, SessionEvents events, BrokerRegistration registration) {
         ImageMeters.register(
                 metrics, () -> view.image().index(), events::appliedIndex, events.offline(), events.underReplicated());

@@ -9,57 +9,27 @@ import io.thalweg.metadata.model.BrokerId;
 /**
  * The parts of a running broker that its stop has to handle one by one; {@code assembly} closes all of them.
  *
- * @param identity who it is and how far
- * @param storage data folder and store
+ * @param self the id of this broker
+ * @param state how far it has started or stopped
+ * @param storage the data directory and the store
  * @param voter its part in the metadata quorum, whether it votes or not
- * @param cluster image and ways to the metadata leader
+ * @param view the metadata image that requests see
+ * @param proposer sends commands to the metadata leader
+ * @param session the session with the metadata leader
  * @param client the client port
- * @param addresses where it listens
+ * @param ports the ports that were bound
+ * @param endpoints the addresses, for display
  * @param assembly everything that was built
  */
 record NodeParts(
-        Identity identity,
+        BrokerId self,
+        NodeState state,
         NodeStorage storage,
         MetadataNode voter,
-        Cluster cluster,
+        ImageView view,
+        Proposer proposer,
+        MetadataSession session,
         ClientPort client,
-        Addresses addresses,
-        Assembly assembly) {
-
-    /** Who this broker is and how far. */
-    record Identity(BrokerId self, NodeState state) {}
-
-    /** What it knows of the cluster, and how it talks to the metadata leader. */
-    record Cluster(ImageView view, Proposer proposer, MetadataSession session) {}
-
-    /** Where it listens; {@code text} is for people. */
-    record Addresses(NodePorts ports, String text) {}
-
-    BrokerId self() {
-        return identity.self();
-    }
-
-    NodeState state() {
-        return identity.state();
-    }
-
-    ImageView view() {
-        return cluster.view();
-    }
-
-    Proposer proposer() {
-        return cluster.proposer();
-    }
-
-    MetadataSession session() {
-        return cluster.session();
-    }
-
-    NodePorts ports() {
-        return addresses.ports();
-    }
-
-    String endpoints() {
-        return addresses.text();
-    }
-}
+        NodePorts ports,
+        String endpoints,
+        Assembly assembly) {}

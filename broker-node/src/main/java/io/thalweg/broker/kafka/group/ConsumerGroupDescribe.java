@@ -9,7 +9,7 @@ import io.thalweg.broker.group.TopicSubscription;
 import io.thalweg.broker.kafka.AuthorizedOperations;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaErrors;
-import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.access.ResourceType;
@@ -32,11 +32,11 @@ import thalweg.shaded.kafka.common.protocol.Errors;
 final class ConsumerGroupDescribe {
     private static final byte CONSUMER_MEMBER = 1;
 
-    private final KafkaParts parts;
+    private final ImageView view;
     private final GroupCalls calls;
 
-    ConsumerGroupDescribe(KafkaParts parts, GroupCalls calls) {
-        this.parts = parts;
+    ConsumerGroupDescribe(ImageView view, GroupCalls calls) {
+        this.view = view;
         this.calls = calls;
     }
 
@@ -101,13 +101,12 @@ final class ConsumerGroupDescribe {
 
     private Assignment assignment(Collection<PartitionId> partitions, Caller caller) {
         return new Assignment()
-                .setTopicPartitions(
-                        VisibleTopic.of(partitions, caller, parts.view().image()).stream()
-                                .map(topic -> new ConsumerGroupDescribeResponseData.TopicPartitions()
-                                        .setTopicId(topic.id())
-                                        .setTopicName(topic.name())
-                                        .setPartitions(topic.partitions()))
-                                .toList());
+                .setTopicPartitions(VisibleTopic.of(partitions, caller, view.image()).stream()
+                        .map(topic -> new ConsumerGroupDescribeResponseData.TopicPartitions()
+                                .setTopicId(topic.id())
+                                .setTopicName(topic.name())
+                                .setPartitions(topic.partitions()))
+                        .toList());
     }
 
     private static @Nullable String orNull(String text) {

@@ -12,7 +12,6 @@ import io.thalweg.broker.group.TopicSubscription;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaErrors;
 import io.thalweg.broker.kafka.KafkaIds;
-import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.security.audit.Actor;
@@ -26,7 +25,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import thalweg.shaded.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import thalweg.shaded.kafka.common.message.ConsumerGroupHeartbeatResponseData;
@@ -42,11 +43,11 @@ final class ConsumerGroupHeartbeat {
 
     private static final int UNCHANGED = -1;
 
-    private final KafkaParts parts;
+    private final Supplier<UUID> ids;
     private final GroupCalls calls;
 
-    ConsumerGroupHeartbeat(KafkaParts parts, GroupCalls calls) {
-        this.parts = parts;
+    ConsumerGroupHeartbeat(Supplier<UUID> ids, GroupCalls calls) {
+        this.ids = ids;
         this.calls = calls;
     }
 
@@ -106,7 +107,7 @@ final class ConsumerGroupHeartbeat {
         if (version == 0
                 && request.memberEpoch() == HeartbeatRequest.JOIN
                 && request.memberId().isEmpty()) {
-            return new MemberId(parts.ids().get().toString());
+            return new MemberId(ids.get().toString());
         }
         return new MemberId(request.memberId());
     }

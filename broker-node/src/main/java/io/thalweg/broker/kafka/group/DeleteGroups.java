@@ -1,7 +1,7 @@
 package io.thalweg.broker.kafka.group;
 
 import io.thalweg.broker.kafka.KafkaCall;
-import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.kafka.NativeCalls;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.proto.v1.DeleteGroupRequest;
 import io.thalweg.proto.v1.GroupServiceGrpc;
@@ -13,10 +13,10 @@ import thalweg.shaded.kafka.common.protocol.Errors;
 
 /** Removes groups without members through our own service, which writes the audit log. Thread-safe. */
 final class DeleteGroups {
-    private final KafkaParts parts;
+    private final NativeCalls nativeCalls;
 
-    DeleteGroups(KafkaParts parts) {
-        this.parts = parts;
+    DeleteGroups(NativeCalls nativeCalls) {
+        this.nativeCalls = nativeCalls;
     }
 
     CompletableFuture<DeleteGroupsResponseData> answer(DeleteGroupsRequestData request, KafkaCall call) {
@@ -31,7 +31,7 @@ final class DeleteGroups {
     private CompletableFuture<DeletableGroupResult> delete(String name, KafkaCall call) {
         var request = DeleteGroupRequest.newBuilder().setGroup(name).build();
         return GroupCalls.group(call.caller(), Operation.DELETE, name)
-                .thenCompose(group -> parts.nativeCalls().call(call, GroupServiceGrpc.getDeleteGroupMethod(), request))
+                .thenCompose(group -> nativeCalls.call(call, GroupServiceGrpc.getDeleteGroupMethod(), request))
                 .thenApply(deleted -> Errors.NONE)
                 .exceptionally(GroupErrors::of)
                 .thenApply(error -> new DeletableGroupResult().setGroupId(name).setErrorCode(error.code()));

@@ -9,7 +9,7 @@ import io.thalweg.broker.group.GroupState;
 import io.thalweg.broker.kafka.AuthorizedOperations;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaErrors;
-import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.metadata.model.access.ResourceType;
 import java.util.LinkedHashMap;
@@ -32,11 +32,11 @@ import thalweg.shaded.kafka.common.protocol.Errors;
 final class DescribeGroups {
     private static final int FIRST_VERSION_WITH_NOT_FOUND = 6;
 
-    private final KafkaParts parts;
+    private final ImageView view;
     private final GroupCalls calls;
 
-    DescribeGroups(KafkaParts parts, GroupCalls calls) {
-        this.parts = parts;
+    DescribeGroups(ImageView view, GroupCalls calls) {
+        this.view = view;
         this.calls = calls;
     }
 
@@ -110,7 +110,7 @@ final class DescribeGroups {
 
     private DescribedGroupMember member(GroupMember member, Caller caller) {
         Map<String, List<Integer>> assigned = new LinkedHashMap<>();
-        VisibleTopic.of(member.assigned().keySet(), caller, parts.view().image())
+        VisibleTopic.of(member.assigned().keySet(), caller, view.image())
                 .forEach(topic -> assigned.put(topic.name(), topic.partitions()));
         // The classic protocol has no patterns, so the topics that one has matched stand for it.
         Set<String> topics = new TreeSet<>(assigned.keySet());

@@ -4,7 +4,8 @@ import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaErrors;
 import io.thalweg.broker.kafka.KafkaIds;
-import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.kafka.NativeCalls;
+import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.runtime.group.GroupCoordinators;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
@@ -31,10 +32,12 @@ final class FindCoordinator {
     private static final byte GROUP = 0;
     private static final byte TRANSACTION = 1;
 
-    private final KafkaParts parts;
+    private final ImageView view;
+    private final NativeCalls nativeCalls;
 
-    FindCoordinator(KafkaParts parts) {
-        this.parts = parts;
+    FindCoordinator(ImageView view, NativeCalls nativeCalls) {
+        this.view = view;
+        this.nativeCalls = nativeCalls;
     }
 
     CompletableFuture<FindCoordinatorResponseData> answer(FindCoordinatorRequestData request, KafkaCall call) {
@@ -64,15 +67,15 @@ final class FindCoordinator {
     /** An image with the coordinator topic. All keys of a request share one attempt to create it. */
     private CompletableFuture<ClusterImage> withTopic(
             GroupId group, KafkaCall call, AtomicReference<CompletableFuture<ClusterImage>> creation) {
-        ClusterImage image = parts.view().image();
+        ClusterImage image = view.image();
         if (image.topic(GroupCoordinators.TOPIC) != null) {
             return CompletableFuture.completedFuture(image);
         }
         if (creation.get() == null) {
             var request = FindCoordinatorRequest.newBuilder().setGroup(group.value());
-            creation.set(parts.nativeCalls()
+            creation.set(nativeCalls
                     .call(call, GroupServiceGrpc.getFindCoordinatorMethod(), request.build())
-                    .thenApply(created -> parts.view().image()));
+                    .thenApply(created -> view.image()));
         }
         return Objects.requireNonNull(creation.get());
     }

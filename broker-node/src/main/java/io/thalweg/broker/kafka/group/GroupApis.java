@@ -19,30 +19,60 @@ public final class GroupApis {
     private GroupApis() {}
 
     public static void addTo(ApiTable table, KafkaParts parts) {
-        var calls = new GroupCalls(parts);
-        table.add(ApiKeys.FIND_COORDINATOR, 0, 5, FindCoordinatorRequestData.class, new FindCoordinator(parts)::answer);
-        table.add(ApiKeys.OFFSET_COMMIT, 2, 9, OffsetCommitRequestData.class, new OffsetCommit(parts, calls)::answer);
-        table.add(ApiKeys.OFFSET_FETCH, 1, 9, OffsetFetchRequestData.class, new OffsetFetch(parts, calls)::answer);
-        table.add(ApiKeys.OFFSET_DELETE, 0, 0, OffsetDeleteRequestData.class, new OffsetDelete(parts, calls)::answer);
-        table.add(ApiKeys.LIST_GROUPS, 0, 5, ListGroupsRequestData.class, new ListGroups(parts)::answer);
+        var calls = new GroupCalls(parts.groups());
+        table.add(
+                ApiKeys.FIND_COORDINATOR,
+                0,
+                5,
+                FindCoordinatorRequestData.class,
+                new FindCoordinator(parts.view(), parts.nativeCalls())::answer);
+        table.add(
+                ApiKeys.OFFSET_COMMIT,
+                2,
+                9,
+                OffsetCommitRequestData.class,
+                new OffsetCommit(parts.view(), parts.freshImages(), calls)::answer);
+        table.add(
+                ApiKeys.OFFSET_FETCH,
+                1,
+                9,
+                OffsetFetchRequestData.class,
+                new OffsetFetch(parts.reports(), parts.view(), calls)::answer);
+        table.add(
+                ApiKeys.OFFSET_DELETE,
+                0,
+                0,
+                OffsetDeleteRequestData.class,
+                new OffsetDelete(parts.view(), parts.freshImages(), calls)::answer);
+        table.add(
+                ApiKeys.LIST_GROUPS,
+                0,
+                5,
+                ListGroupsRequestData.class,
+                new ListGroups(parts.groups(), parts.view(), parts.self())::answer);
         table.add(
                 ApiKeys.DESCRIBE_GROUPS,
                 0,
                 6,
                 DescribeGroupsRequestData.class,
-                new DescribeGroups(parts, calls)::answer);
-        table.add(ApiKeys.DELETE_GROUPS, 0, 2, DeleteGroupsRequestData.class, new DeleteGroups(parts)::answer);
+                new DescribeGroups(parts.view(), calls)::answer);
+        table.add(
+                ApiKeys.DELETE_GROUPS,
+                0,
+                2,
+                DeleteGroupsRequestData.class,
+                new DeleteGroups(parts.nativeCalls())::answer);
         table.add(
                 ApiKeys.CONSUMER_GROUP_HEARTBEAT,
                 0,
                 1,
                 ConsumerGroupHeartbeatRequestData.class,
-                new ConsumerGroupHeartbeat(parts, calls)::answer);
+                new ConsumerGroupHeartbeat(parts.ids(), calls)::answer);
         table.add(
                 ApiKeys.CONSUMER_GROUP_DESCRIBE,
                 0,
                 1,
                 ConsumerGroupDescribeRequestData.class,
-                new ConsumerGroupDescribe(parts, calls)::answer);
+                new ConsumerGroupDescribe(parts.view(), calls)::answer);
     }
 }

@@ -2,7 +2,6 @@ package io.thalweg.broker.kafka.group;
 
 import io.thalweg.broker.group.GroupDescription;
 import io.thalweg.broker.group.GroupId;
-import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.kafka.classic.CoordinatorErrors;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.authorization.Caller;
@@ -23,10 +22,10 @@ final class GroupCalls {
     /** So many groups of one request are asked for at a time, so that it cannot fill the coordinators' mailboxes. */
     private static final int AT_ONCE = 128;
 
-    private final KafkaParts parts;
+    private final GroupAccess coordinators;
 
-    GroupCalls(KafkaParts parts) {
-        this.parts = parts;
+    GroupCalls(GroupAccess coordinators) {
+        this.coordinators = coordinators;
     }
 
     /** The group of that name. The right is checked before the name is. */
@@ -59,7 +58,7 @@ final class GroupCalls {
     /** The coordinator's answer; a refusal fails it with one of Kafka's exceptions. */
     <T> CompletableFuture<T> ask(BiConsumer<GroupAccess, GroupListener<T>> request) {
         var future = new CompletableFuture<T>();
-        request.accept(parts.groups(), new GroupListener<>() {
+        request.accept(coordinators, new GroupListener<>() {
             @Override
             public void done(T answer) {
                 future.complete(answer);

@@ -2,9 +2,11 @@ package io.thalweg.broker.kafka.group;
 
 import io.thalweg.broker.group.GroupDescription;
 import io.thalweg.broker.kafka.KafkaCall;
-import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.rpc.ImageView;
+import io.thalweg.broker.runtime.group.GroupAccess;
 import io.thalweg.broker.runtime.group.GroupCoordinators;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.ResourceType;
@@ -22,10 +24,14 @@ import thalweg.shaded.kafka.common.protocol.Errors;
 
 /** Lists the groups that this broker coordinates; clients ask every broker. Thread-safe. */
 final class ListGroups {
-    private final KafkaParts parts;
+    private final GroupAccess groups;
+    private final ImageView view;
+    private final BrokerId self;
 
-    ListGroups(KafkaParts parts) {
-        this.parts = parts;
+    ListGroups(GroupAccess groups, ImageView view, BrokerId self) {
+        this.groups = groups;
+        this.view = view;
+        this.self = self;
     }
 
     CompletableFuture<ListGroupsResponseData> answer(ListGroupsRequestData request, KafkaCall call) {
@@ -33,7 +39,7 @@ final class ListGroups {
         Predicate<String> states = filter(request.statesFilter());
         Predicate<String> types = filter(request.typesFilter());
         var listed = new CompletableFuture<Map<Integer, List<GroupDescription>>>();
-        parts.groups().list(listed::complete);
+        groups.list(listed::complete);
         return listed.thenApply(shards -> {
             if (!isComplete(shards.keySet())) {
                 return new ListGroupsResponseData().setErrorCode(Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
@@ -50,14 +56,13 @@ final class ListGroups {
 
     /** A list that lacks a partition which this broker leads would look whole. */
     private boolean isComplete(Set<Integer> answered) {
-        ClusterImage image = parts.view().image();
+        ClusterImage image = view.image();
         Topic topic = image.topic(GroupCoordinators.TOPIC);
         return topic == null
                 || IntStream.range(0, topic.partitions().size())
                         .filter(index -> !answered.contains(index))
                         .mapToObj(index -> image.partition(new PartitionId(topic.id(), index)))
-                        .noneMatch(
-                                partition -> partition != null && parts.self().equals(partition.leader()));
+                        .noneMatch(partition -> partition != null && self.equals(partition.leader()));
     }
 
     private static Predicate<String> filter(List<String> wanted) {

@@ -8,7 +8,8 @@ import io.thalweg.broker.group.classic.ClassicError;
 import io.thalweg.broker.group.classic.ClassicIdentity;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaIds;
-import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.rpc.ImageView;
+import io.thalweg.broker.rpc.admin.FreshImages;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.access.Operation;
@@ -35,11 +36,13 @@ import thalweg.shaded.kafka.common.requests.OffsetCommitRequest;
 final class OffsetCommit {
     private static final int FIRST_VERSION_WITH_MEMBER_EPOCH = 9;
 
-    private final KafkaParts parts;
+    private final ImageView view;
+    private final FreshImages freshImages;
     private final GroupCalls calls;
 
-    OffsetCommit(KafkaParts parts, GroupCalls calls) {
-        this.parts = parts;
+    OffsetCommit(ImageView view, FreshImages freshImages, GroupCalls calls) {
+        this.view = view;
+        this.freshImages = freshImages;
         this.calls = calls;
     }
 
@@ -50,13 +53,11 @@ final class OffsetCommit {
     }
 
     private CompletableFuture<ClusterImage> imageFor(OffsetCommitRequestData request) {
-        ClusterImage image = parts.view().image();
+        ClusterImage image = view.image();
         boolean known = request.topics().stream()
                 .allMatch(topic -> topic.partitions().stream()
                         .allMatch(partition -> NamedTopic.isKnown(topic.name(), partition.partitionIndex(), image)));
-        return known
-                ? CompletableFuture.completedFuture(image)
-                : parts.freshImages().next();
+        return known ? CompletableFuture.completedFuture(image) : freshImages.next();
     }
 
     private CompletableFuture<OffsetCommitResponseData> commit(

@@ -2,7 +2,8 @@ package io.thalweg.broker.kafka.group;
 
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.kafka.KafkaCall;
-import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.rpc.ImageView;
+import io.thalweg.broker.rpc.admin.FreshImages;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
@@ -21,11 +22,13 @@ import thalweg.shaded.kafka.common.protocol.Errors;
 
 /** Removes positions of a group in topics to which none of its members subscribes. Thread-safe. */
 final class OffsetDelete {
-    private final KafkaParts parts;
+    private final ImageView view;
+    private final FreshImages freshImages;
     private final GroupCalls calls;
 
-    OffsetDelete(KafkaParts parts, GroupCalls calls) {
-        this.parts = parts;
+    OffsetDelete(ImageView view, FreshImages freshImages, GroupCalls calls) {
+        this.view = view;
+        this.freshImages = freshImages;
         this.calls = calls;
     }
 
@@ -37,13 +40,11 @@ final class OffsetDelete {
     }
 
     private CompletableFuture<ClusterImage> imageFor(OffsetDeleteRequestData request) {
-        ClusterImage image = parts.view().image();
+        ClusterImage image = view.image();
         boolean known = request.topics().stream()
                 .allMatch(topic -> topic.partitions().stream()
                         .allMatch(partition -> NamedTopic.isKnown(topic.name(), partition.partitionIndex(), image)));
-        return known
-                ? CompletableFuture.completedFuture(image)
-                : parts.freshImages().next();
+        return known ? CompletableFuture.completedFuture(image) : freshImages.next();
     }
 
     private CompletableFuture<OffsetDeleteResponseData> delete(

@@ -3,11 +3,13 @@ package io.thalweg.broker.kafka.group;
 import io.thalweg.broker.group.CommittedOffset;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaIds;
-import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.authorization.Caller;
+import io.thalweg.broker.rpc.statistics.BrokerReports;
 import io.thalweg.broker.rpc.statistics.RecordEnds;
 import io.thalweg.broker.security.authorization.Right;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.access.Operation;
 import java.util.ArrayList;
@@ -20,6 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import thalweg.shaded.kafka.common.message.OffsetFetchRequestData;
 import thalweg.shaded.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
@@ -40,14 +43,14 @@ final class OffsetFetch {
     private static final int FIRST_VERSION_WITH_GROUP_ERROR = 2;
     private static final int FIRST_BATCHED_VERSION = 8;
 
-    private final KafkaParts parts;
+    private final ImageView view;
     private final GroupCalls calls;
     private final RecordEnds ends;
 
-    OffsetFetch(KafkaParts parts, GroupCalls calls) {
-        this.parts = parts;
+    OffsetFetch(Function<Broker, BrokerReports> reports, ImageView view, GroupCalls calls) {
+        this.view = view;
         this.calls = calls;
-        this.ends = new RecordEnds(parts.reports());
+        this.ends = new RecordEnds(reports);
     }
 
     CompletableFuture<OffsetFetchResponseData> answer(OffsetFetchRequestData request, KafkaCall call) {
@@ -74,7 +77,7 @@ final class OffsetFetch {
                         (groups, answer) -> groups.offsets(group, Set.of(), answer)))
                 .thenCompose(stored -> {
                     // Read after the answer: the image of a coordinator has every topic that its positions are in.
-                    ClusterImage image = parts.view().image();
+                    ClusterImage image = view.image();
                     return asked.topics() == null
                             ? tell(visible(stored.keySet(), caller, image), stored, name -> true, image)
                             : tell(
