@@ -65,11 +65,16 @@ final class ReplicaLog {
         for (Map.Entry<byte[], byte[]> row : recovered.producerRows()) {
             producers.load(row.getKey(), row.getValue());
         }
-        stayBehindProducers();
+        if (logEnd() == logStart()) {
+            stayBehindProducers();
+        }
         scan(recovered.tail());
     }
 
-    /** Keeps append times from going back in an empty log: the producer rows have the times of its former batches. */
+    /**
+     * Keeps append times from going back in an empty log: the producer rows have the times of its former batches. In
+     * any other log the last batch decides, because a row may still hold the time of a clock that was far ahead.
+     */
     private void stayBehindProducers() {
         lastAppendTimeMillis = Math.max(lastAppendTimeMillis, producers.newestAppendMillis());
     }

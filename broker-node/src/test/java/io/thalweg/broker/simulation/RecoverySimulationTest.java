@@ -43,6 +43,12 @@ final class RecoverySimulationTest {
         }
     }
 
+    /** After a restart, a producer row with a time from a wrong clock took the place of the last batch's time. */
+    @Test
+    void shouldKeepAppendTimesInOrderWhenAProducerRowIsFromTheFuture() {
+        check(Simulation.runRecovering(3_388, ReplicationRules.ALL, false));
+    }
+
     private static void check(Simulation.Result result) {
         if (result.failure() != null) {
             fail(
