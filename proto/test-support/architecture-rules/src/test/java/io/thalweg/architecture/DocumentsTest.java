@@ -12,12 +12,10 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What holds for every page of the repository. */
 final class DocumentsTest {
-    private static final Path ROOT = Path.of("../../..").toAbsolutePath().normalize();
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
     private static final Pattern ELSEWHERE = Pattern.compile("[a-z]+:.*");
     private static final Pattern HEADING = Pattern.compile("#+ (.*)");
@@ -28,7 +26,7 @@ final class DocumentsTest {
     /** A line of a page that is no part of a program. */
     private record Line(Path page, int number, String text) {
         String fault(String what) {
-            return ROOT.relativize(page) + ":" + number + " " + what;
+            return Checkout.ROOT.relativize(page) + ":" + number + " " + what;
         }
     }
 
@@ -61,7 +59,7 @@ final class DocumentsTest {
 
     private static List<Line> lines() throws IOException {
         List<Line> lines = new ArrayList<>();
-        for (Path page : pages(ROOT)) {
+        for (Path page : Checkout.filesEndingIn(".md")) {
             boolean program = false;
             int number = 0;
             for (String text : Files.readAllLines(page)) {
@@ -75,22 +73,6 @@ final class DocumentsTest {
         }
         assertThat(lines).hasSizeGreaterThan(1_000);
         return lines;
-    }
-
-    /** Does not enter what a build, a tool or a local cluster has made: files come and go there meanwhile. */
-    private static List<Path> pages(Path folder) throws IOException {
-        List<Path> pages = new ArrayList<>();
-        try (Stream<Path> entries = Files.list(folder)) {
-            for (Path entry : entries.toList()) {
-                String name = entry.getFileName().toString();
-                if (name.endsWith(".md")) {
-                    pages.add(entry);
-                } else if (Files.isDirectory(entry) && !name.matches("target|node_modules|\\..*")) {
-                    pages.addAll(pages(entry));
-                }
-            }
-        }
-        return pages;
     }
 
     private static boolean leadsSomewhere(Path from, String target) throws IOException {

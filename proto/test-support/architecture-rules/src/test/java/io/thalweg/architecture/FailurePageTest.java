@@ -10,13 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The page of peers' failures names the tests that keep them out: what does not exist keeps nothing out. */
 final class FailurePageTest {
-    private static final Path ROOT = Path.of("../../..");
     private static final Pattern TEST = Pattern.compile("`([A-Za-z]+)\\.(should[A-Za-z]+)`");
     private static final Pattern RULE = Pattern.compile("`([A-Z_]{5,})`");
 
@@ -25,14 +23,9 @@ final class FailurePageTest {
 
     @BeforeAll
     static void read() throws IOException {
-        page = Files.readString(ROOT.resolve("docs/design/known-failures.md"));
-        for (String module :
-                List.of("cluster-metadata", "broker-node", "client-sdk/client", "deploy/tests/system")) {
-            try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/test/java"))) {
-                for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    SOURCES.put(file.getFileName().toString(), Files.readString(file));
-                }
-            }
+        page = Checkout.read("docs/design/known-failures.md");
+        for (Path file : Checkout.filesEndingIn(".java")) {
+            SOURCES.merge(file.getFileName().toString(), Files.readString(file), String::concat);
         }
     }
 

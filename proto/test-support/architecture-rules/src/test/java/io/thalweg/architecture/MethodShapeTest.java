@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
  * the compiler's does in seconds.
  */
 final class MethodShapeTest {
-    private static final Path ROOT = Path.of("../../..").toAbsolutePath().normalize();
     private static final int MOST_LINES = 60;
     private static final int MOST_PARAMETERS = 7;
     /** What is put together once, in one place. */
@@ -39,7 +37,7 @@ final class MethodShapeTest {
 
     @Test
     void shouldHaveShortAndFlatMethodsWithFewParameters() throws IOException {
-        List<Path> sources = sources(ROOT);
+        List<Path> sources = Checkout.filesEndingIn(".java");
 
         assertThat(sources).hasSizeGreaterThan(1_000);
         assertThat(findings(sources)).isEmpty();
@@ -68,22 +66,6 @@ final class MethodShapeTest {
                         "Wide.java:4 has 8 parameters",
                         "Wide.java:6 has 4 levels of if",
                         "Wide.java:67 has 61 lines");
-    }
-
-    /** Does not enter what a build, a tool or a local cluster has made. */
-    private static List<Path> sources(Path folder) throws IOException {
-        List<Path> sources = new ArrayList<>();
-        try (Stream<Path> entries = Files.list(folder)) {
-            for (Path entry : entries.toList()) {
-                String name = entry.getFileName().toString();
-                if (name.endsWith(".java")) {
-                    sources.add(entry);
-                } else if (Files.isDirectory(entry) && !name.matches("target|node_modules|\\..*")) {
-                    sources.addAll(sources(entry));
-                }
-            }
-        }
-        return sources;
     }
 
     private static List<String> findings(List<Path> sources) throws IOException {
