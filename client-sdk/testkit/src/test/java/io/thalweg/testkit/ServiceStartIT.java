@@ -25,7 +25,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Services that start under bad conditions, against a secured cluster. */
-@ReleaseOnly("measures start-up time, which needs an idle machine")
 @Timeout(300)
 final class ServiceStartIT {
     private static final String PASSWORD = "a password of the test";
@@ -83,6 +82,7 @@ final class ServiceStartIT {
 
     /** One processor, taken away for half of each 100 ms: what the limit of a container does. */
     @Test
+    @ReleaseOnly("depends on start-up time, which needs an idle machine")
     void shouldConnectFromAColdJvmWithHalfAProcessor(ThalwegCluster cluster, @TempDir Path folder) throws Exception {
         Assumptions.assumeTrue(Files.isExecutable(Path.of("/usr/bin/taskset")), "needs taskset");
         String throttle = """
