@@ -82,8 +82,8 @@
     <thalweg.test.integration>smoke</thalweg.test.integration>
     <!-- Multiplies the number of the simulator's seeds. -->
     <thalweg.simulation.scale>0.1</thalweg.simulation.scale>
-    <!-- True shows each test class with its time. -->
-    <thalweg.test.progress>false</thalweg.test.progress>
+    <!-- False shows each test class with its time, not only the totals of each module. -->
+    <thalweg.test.quiet>true</thalweg.test.quiet>
 
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -134,8 +134,6 @@
     <nimbus.version>10.10</nimbus.version>
     <nullaway.version>0.14.3</nullaway.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
-    <!-- The one that JUnit brings. -->
-    <opentest4j.version>1.3.0</opentest4j.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
@@ -512,11 +510,6 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <groupId>org.opentest4j</groupId>
-        <artifactId>opentest4j</artifactId>
-        <version>${opentest4j.version}</version>
-      </dependency>
-      <dependency>
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
         <version>${assertj.version}</version>
@@ -709,7 +702,9 @@
             <groups>${thalweg.test.unit}</groups>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <enableOutErrElements>false</enableOutErrElements>
-            <printSummary>${thalweg.test.progress}</printSummary>
+            <statelessTestsetInfoReporter>
+              <disable>${thalweg.test.quiet}</disable>
+            </statelessTestsetInfoReporter>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -726,7 +721,9 @@
             <groups>${thalweg.test.integration}</groups>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <enableOutErrElements>false</enableOutErrElements>
-            <printSummary>${thalweg.test.progress}</printSummary>
+            <statelessTestsetInfoReporter>
+              <disable>${thalweg.test.quiet}</disable>
+            </statelessTestsetInfoReporter>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
           <executions>
@@ -944,7 +941,7 @@
         <thalweg.test.unit>!release</thalweg.test.unit>
         <thalweg.test.integration>!release</thalweg.test.integration>
         <thalweg.simulation.scale>4</thalweg.simulation.scale>
-        <thalweg.test.progress>true</thalweg.test.progress>
+        <thalweg.test.quiet>false</thalweg.test.quiet>
       </properties>
     </profile>
     <!-- The tests of the profile full that a plain `mvn verify` leaves out. .ci/run runs one after the other. -->
@@ -954,7 +951,7 @@
         <thalweg.test.unit>(slow | simulator) &amp; !release</thalweg.test.unit>
         <thalweg.test.integration>!smoke &amp; !release</thalweg.test.integration>
         <thalweg.simulation.scale>4</thalweg.simulation.scale>
-        <thalweg.test.progress>true</thalweg.test.progress>
+        <thalweg.test.quiet>false</thalweg.test.quiet>
       </properties>
     </profile>
     <!-- Only the tests that carry @ReleaseOnly. -->
@@ -963,7 +960,7 @@
       <properties>
         <thalweg.test.unit>release</thalweg.test.unit>
         <thalweg.test.integration>release</thalweg.test.integration>
-        <thalweg.test.progress>true</thalweg.test.progress>
+        <thalweg.test.quiet>false</thalweg.test.quiet>
       </properties>
     </profile>
     <!-- A test that is named on the command line runs whatever its tags. -->
@@ -994,7 +991,7 @@
       <id>chaos</id>
       <properties>
         <thalweg.test.integration>any() | none()</thalweg.test.integration>
-        <thalweg.test.progress>true</thalweg.test.progress>
+        <thalweg.test.quiet>false</thalweg.test.quiet>
         <chaos.seconds>600</chaos.seconds>
         <chaos.runs>1</chaos.runs>
         <damage.kinds>99</damage.kinds>

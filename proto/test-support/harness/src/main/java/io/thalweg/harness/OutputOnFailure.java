@@ -1,106 +1,89 @@
 package io.thalweg.harness;
 
-import java.lang.reflect.Method;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.extension.BeforeAllCallback;
-import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
-import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.InvocationInterceptor;
-import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
-import org.opentest4j.TestAbortedException;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.support.descriptor.ClassSource;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
 
 /**
- * Attaches the latest output of a test class, including the logs of its in-process brokers, to each failure. Maven
- * writes all output to files and prints only failures. JUnit loads this extension as a service for every test.
+ * Prints each failure with the latest output of its test class, which includes the logs of in-process brokers. Maven
+ * redirects {@code System.out} and {@code System.err} to files, so a passing test prints nothing. JUnit loads this
+ * listener as a service.
  */
-public final class OutputOnFailure implements BeforeAllCallback, InvocationInterceptor {
+public final class OutputOnFailure implements TestExecutionListener {
     private static final int TAIL_BYTES = 16 * 1024;
-    private static final ExtensionContext.Namespace NAMESPACE =
-            ExtensionContext.Namespace.create(OutputOnFailure.class);
 
-    @Override
-    public void beforeAll(ExtensionContext context) {
-        tail(context).clear();
+    private final PrintStream console;
+    private final OutputTail tail;
+    private Runnable restoreStreams = () -> {};
+    private volatile String testClass = "";
+
+    /** For JUnit. Maven passes on what a forked JVM writes to its standard error descriptor. */
+    public OutputOnFailure() {
+        this(
+                new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8),
+                new OutputTail(TAIL_BYTES));
+    }
+
+    OutputOnFailure(PrintStream console, OutputTail tail) {
+        this.console = console;
+        this.tail = tail;
     }
 
     @Override
-    public void interceptBeforeAllMethod(
-            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
-            throws Throwable {
-        proceed(invocation, tail(context));
+    public void testPlanExecutionStarted(TestPlan plan) {
+        PrintStream out = System.out;
+        PrintStream err = System.err;
+        System.setOut(tail.copying(out));
+        System.setErr(tail.copying(err));
+        restoreStreams = () -> {
+            System.setOut(out);
+            System.setErr(err);
+        };
     }
 
     @Override
-    public void interceptBeforeEachMethod(
-            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
-            throws Throwable {
-        proceed(invocation, tail(context));
+    public void testPlanExecutionFinished(TestPlan plan) {
+        restoreStreams.run();
     }
 
     @Override
-    public void interceptTestMethod(
-            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
-            throws Throwable {
-        proceed(invocation, tail(context));
-    }
-
-    @Override
-    public void interceptTestTemplateMethod(
-            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
-            throws Throwable {
-        proceed(invocation, tail(context));
-    }
-
-    @Override
-    public void interceptAfterEachMethod(
-            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
-            throws Throwable {
-        proceed(invocation, tail(context));
-    }
-
-    @Override
-    public void interceptAfterAllMethod(
-            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
-            throws Throwable {
-        proceed(invocation, tail(context));
-    }
-
-    @Override
-    public void interceptDynamicTest(
-            Invocation<@Nullable Void> invocation, DynamicTestInvocationContext test, ExtensionContext context)
-            throws Throwable {
-        proceed(invocation, tail(context));
-    }
-
-    static void proceed(Invocation<@Nullable Void> invocation, OutputTail tail) throws Throwable {
-        try {
-            invocation.proceed();
-        } catch (Throwable failure) {
-            String output = tail.text();
-            if (!(failure instanceof TestAbortedException) && !output.isBlank()) {
-                failure.addSuppressed(new LatestOutput(output));
-            }
-            throw failure;
+    public void executionStarted(TestIdentifier test) {
+        if (test.getSource().orElse(null) instanceof ClassSource source) {
+            onClassStarted(source.getClassName());
         }
     }
 
-    private static OutputTail tail(ExtensionContext context) {
-        return context.getRoot()
-                .getStore(NAMESPACE)
-                .computeIfAbsent(OutputTail.class, key -> copyStandardStreams(), OutputTail.class);
+    @Override
+    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+        onFinished(test.getDisplayName(), result);
     }
 
-    private static OutputTail copyStandardStreams() {
-        OutputTail tail = new OutputTail(TAIL_BYTES);
-        System.setOut(tail.copying(System.out));
-        System.setErr(tail.copying(System.err));
-        return tail;
+    void onClassStarted(String name) {
+        testClass = name;
+        tail.clear();
     }
 
-    /** Carries text into the stack trace of a failure. */
-    private static final class LatestOutput extends RuntimeException {
-        LatestOutput(String output) {
-            super("the whole output is in target/*-reports/*-output.txt\n" + output, null, false, false);
+    void onFinished(String test, TestExecutionResult result) {
+        if (result.getStatus() != TestExecutionResult.Status.FAILED) {
+            return;
         }
+        StringWriter report = new StringWriter();
+        PrintWriter writer = new PrintWriter(report);
+        writer.println("FAILED " + testClass + " " + test);
+        result.getThrowable().ifPresent(failure -> failure.printStackTrace(writer));
+        String output = tail.text();
+        if (!output.isBlank()) {
+            writer.println("The end of target/*-reports/" + testClass + "-output.txt:");
+            writer.print(output);
+        }
+        console.println(report);
     }
 }

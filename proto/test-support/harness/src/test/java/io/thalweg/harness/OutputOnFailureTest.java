@@ -1,57 +1,57 @@
 package io.thalweg.harness;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
-import org.opentest4j.TestAbortedException;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.launcher.TestExecutionListener;
 
 final class OutputOnFailureTest {
     private final ByteArrayOutputStream file = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream console = new ByteArrayOutputStream();
     private final OutputTail tail = new OutputTail(16);
-    private final PrintStream out = tail.copying(new PrintStream(file, true, StandardCharsets.UTF_8));
+    private final PrintStream out = tail.copying(new PrintStream(file, true, UTF_8));
+    private final OutputOnFailure listener = new OutputOnFailure(new PrintStream(console, true, UTF_8), tail);
 
     @Test
-    void shouldAttachTheLastCompleteLinesToAFailureAndKeepEverythingInTheFile() {
+    void shouldPrintAFailureWithTheLastCompleteLinesAndKeepEverythingInTheFile() {
+        listener.onClassStarted("LogTest");
         out.print("first line\nsecond\nthird\n");
 
-        Throwable failure = failWith(new AssertionError());
+        listener.onFinished("shouldAppend", TestExecutionResult.failed(new AssertionError("wrong offset")));
 
-        assertThat(failure.getSuppressed()).hasSize(1);
-        assertThat(failure.getSuppressed()[0]).hasMessageEndingWith("output.txt\nsecond\nthird\n");
-        assertThat(file.toString(StandardCharsets.UTF_8)).isEqualTo("first line\nsecond\nthird\n");
+        assertThat(console.toString(UTF_8))
+                .startsWith("FAILED LogTest shouldAppend")
+                .contains("AssertionError: wrong offset", "LogTest-output.txt:\nsecond\nthird\n");
+        assertThat(file.toString(UTF_8)).isEqualTo("first line\nsecond\nthird\n");
     }
 
     @Test
-    void shouldAttachNothingToASkippedTest() {
+    void shouldPrintNothingForPassedAndSkippedTests() {
         out.print("line\n");
 
-        assertThat(failWith(new TestAbortedException())).hasNoSuppressedExceptions();
+        listener.onFinished("passed", TestExecutionResult.successful());
+        listener.onFinished("skipped", TestExecutionResult.aborted(null));
+
+        assertThat(console.toString(UTF_8)).isEmpty();
     }
 
     @Test
-    void shouldNotShowTheOutputOfAnEarlierClass() {
-        out.print("line\n");
-        tail.clear();
+    void shouldNotPrintTheOutputOfAnEarlierClass() {
+        out.print("earlier\n");
+        listener.onClassStarted("LogTest");
 
-        assertThat(failWith(new AssertionError())).hasNoSuppressedExceptions();
+        listener.onFinished("shouldAppend", TestExecutionResult.failed(null));
+
+        assertThat(console.toString(UTF_8)).contains("FAILED").doesNotContain("earlier");
     }
 
     @Test
-    void shouldBeActiveInEveryTest() {
-        assertThat(new Throwable().getStackTrace())
-                .extracting(StackTraceElement::getClassName)
-                .contains(OutputOnFailure.class.getName());
-    }
-
-    private Throwable failWith(Throwable failure) {
-        return catchThrowable(() -> OutputOnFailure.proceed(
-                () -> {
-                    throw failure;
-                },
-                tail));
+    void shouldBeFoundAsAService() {
+        assertThat(ServiceLoader.load(TestExecutionListener.class)).hasAtLeastOneElementOfType(OutputOnFailure.class);
     }
 }
