@@ -23,8 +23,8 @@ build_if_needed() {
   local jar newer=
   jar=$(find "$lib" -name 'thalweg-cli-*.jar' 2>/dev/null | head -n 1 || true)
   if [ -n "$jar" ]; then
-    newer=$(find "$home/proto/src" "$home/cluster-metadata/src/main" "$home/broker-node/src/main" \
-      "$home"/{proto/transport,client-sdk/client,client-sdk/cli}/src/main "$home/pom.xml" -newer "$jar" -type f -print -quit)
+    newer=$(find "$home"/{proto,proto/codec,proto/transport,cluster-metadata,broker-node}/src/main \
+      "$home"/client-sdk/{client,cli}/src/main "$home/client-sdk/cli/console/src" "$home/pom.xml" -newer "$jar" -type f -print -quit)
     [ -n "$newer" ] || return 0
   fi
   say "building"

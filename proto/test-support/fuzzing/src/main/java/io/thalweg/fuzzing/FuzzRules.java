@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
  */
 public interface FuzzRules {
 
-    /** Mutations of the seeds that the gate tries, beside the seeds themselves. */
+    /** Mutations of the seeds that every build tries, beside the seeds themselves. */
     int MUTATIONS = 4_000;
 
-    /** System property: how long the coverage-guided fuzzer runs instead; without it the gate's tests run. */
+    /** System property: how long the coverage-guided fuzzer runs instead; without it the fixed inputs run. */
     String SECONDS_PROPERTY = "fuzz.seconds";
 
     /**

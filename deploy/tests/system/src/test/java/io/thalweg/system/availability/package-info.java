@@ -1,6 +1,6 @@
 /**
  * Measures how long each partition takes no writes when a broker fails, leaves or comes back. Run by
- * deploy/availability.sh, not by the gate.
+ * deploy/availability.sh.
  */
 @NullMarked
 package io.thalweg.system.availability;

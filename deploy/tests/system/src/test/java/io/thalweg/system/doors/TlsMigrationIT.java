@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Secures a running cluster under load, by the steps of docs/operations/security.md. With {@code -Ddoors.back=true} it
- * goes from plaintext to TLS and back, in 18 restarts. The gate has time for four: it begins when one broker is still
+ * goes from plaintext to TLS and back, in 18 restarts. By default it does four: it begins when one broker is still
  * {@code optional} and two are {@code preferred}, and ends in {@code enforce}.
  */
 final class TlsMigrationIT {

@@ -1,5 +1,5 @@
 /**
- * Shows that brokers keep their bounds of memory whatever very many clients do. Run by deploy/soak.sh, not by the gate.
+ * Shows that brokers keep their bounds of memory whatever very many clients do. Run by deploy/soak.sh.
  */
 @NullMarked
 package io.thalweg.system.soak;
