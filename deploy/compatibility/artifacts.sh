@@ -1,0 +1,40 @@
+# shellcheck shell=bash disable=SC2034,SC2154  # The files of this directory share their variables.
+# Checks with japicmp that every published artifact is binary and source compatible with that of the release.
+
+# Not the version in the pom, whose jar with dependencies does not resolve.
+japicmp_version=0.26.1
+japicmp=$home/.thalweg/japicmp-$japicmp_version-jar-with-dependencies.jar
+
+fetch_japicmp() {
+  [ -f "$japicmp" ] || (cd "$home" && mvn -B -ntp -q -N dependency:copy -DoutputDirectory=.thalweg \
+    -Dartifact="com.github.siom79.japicmp:japicmp:$japicmp_version:jar:jar-with-dependencies")
+}
+
+# The client is on the class path so that japicmp sees the methods that classes of the other artifacts inherit from it.
+compare_artifact() { # MODULE
+  local jar
+  jar=$(artifact "$home" "$1")
+  [ -f "$jar" ] || fail "thalweg-$1 was published, but this build has no $jar"
+  java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar "$japicmp" --old "$released/artifacts/$1.jar" --new "$jar" \
+    --old-classpath "$released/artifacts/client.jar" --new-classpath "$(artifact "$home" client)" \
+    --include "io.thalweg.${1%%-*}" --exclude io.thalweg.client.internal --ignore-missing-classes \
+    --error-on-binary-incompatibility --error-on-source-incompatibility >"$tmp/api" 2>&1 ||
+    fail "programs that use thalweg-$1 would not compile or run:" "$(grep -E '!|\*  *(NEW|MODIFIED|REMOVED)|^E' "$tmp/api" | head -n 20)"
+  grep -q -E '(UNCHANGED|MODIFIED) (CLASS|INTERFACE)' "$tmp/api" || fail "japicmp compared no class of thalweg-$1"
+}
+
+compare_client() { compare_artifact client; }
+
+compare_other_artifacts() {
+  local module
+  for module in "${modules[@]}"; do
+    [ "$module" = client ] || compare_artifact "$module"
+  done
+}
+
+check_artifacts() {
+  local jar modules=()
+  for jar in "$released"/artifacts/*.jar; do modules+=("$(basename "$jar" .jar)"); done
+  together compare_client compare_other_artifacts
+  passed "binary and source compatible: ${modules[*]}"
+}

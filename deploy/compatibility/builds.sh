@@ -1,0 +1,64 @@
+# shellcheck shell=bash disable=SC2034,SC2154  # The files of this directory share their variables.
+# Builds a release from git, and this checkout if it has not been built.
+
+lib=client-sdk/cli/target/thalweg/lib
+
+# Prints the published modules that exist in a source tree.
+published_modules() { # SOURCES
+  local module
+  for module in "$1"/client-sdk/{client,serde-*,testkit,spring-boot-starter}; do
+    [ ! -f "$module/pom.xml" ] || say "${module##*/}"
+  done
+}
+
+# Prints the path of the jar that a module publishes.
+artifact() { # SOURCES MODULE
+  say "$1/client-sdk/$2/target/thalweg-$2-$(sed -n '/<version>/{s/ *<[^>]*>//g;p;q;}' "$1/pom.xml").jar"
+}
+
+# Builds the distribution and the published artifacts, without tests, lint and packages.
+build() { # SOURCES [MAVEN_OPTION...]
+  local modules
+  modules=$(published_modules "$1" | sed 's|^|client-sdk/|' | paste -sd, -)
+  (cd "$1" && mvn -B -ntp -Dstyle.color=never -Dorg.slf4j.simpleLogger.defaultLogLevel=error -Dmaven.test.skip=true \
+    -Dpackages.skip=true -Dthalweg.errorprone.checks=-XepDisableAllChecks "${@:2}" -pl "client-sdk/cli,$modules" -am package)
+}
+
+# Leaves deploy/, the jars of the distribution and artifacts/MODULE.jar in $released.
+build_release() {
+  local sources=$work/sources built module
+  [ ! -d "$released/artifacts" ] || return 0
+  say "building $release"
+  mkdir -p "$sources" "${released%/*}"
+  git -C "$home" archive "$commit" | tar -x -C "$sources"
+  # The skipped steps make the web console, which no check needs, and a class archive that would not survive the move.
+  build "$sources" -Dexec.skip=true
+  # The last step is a rename within one file system, so an interrupted run never leaves half a release.
+  built=$released.partial
+  rm -rf "$built" "$released"
+  mkdir -p "$built/$lib" "$built/artifacts"
+  cp -R "$sources/$lib/." "$built/$lib"
+  cp -R "$sources/deploy" "$built/deploy"
+  for module in $(published_modules "$sources"); do
+    cp "$(artifact "$sources" "$module")" "$built/artifacts/$module.jar"
+  done
+  mv "$built" "$released"
+  rm -rf "$sources"
+  # The checks start many JVMs. An older release gets its class archive from its first command.
+  if since 0.2.0; then quietly "$released/deploy/bin/thalweg" archive-classes; fi
+}
+
+checkout_is_built() {
+  local module
+  compgen -G "$home/$lib/thalweg-cli-*.jar" >/dev/null || return 1
+  for module in $(published_modules "$home"); do
+    [ -f "$(artifact "$home" "$module")" ] || return 1
+  done
+  grep -q io/thalweg/shaded "$(artifact "$home" client)"
+}
+
+build_checkout() {
+  ! checkout_is_built || return 0
+  say "building this checkout"
+  build "$home"
+}

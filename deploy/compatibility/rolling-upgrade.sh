@@ -1,0 +1,106 @@
+# shellcheck shell=bash disable=SC2034,SC2154  # The files of this directory share their variables.
+# Upgrades three brokers of the release one at a time, while clients of the release write and read.
+
+# Prints numbered records, 100 per second, until the file "enough" exists. Also writes them to a file.
+numbers() { # FILE
+  local i=0
+  while [ ! -e "$work/enough" ] && [ -d "$work" ]; do
+    for _ in {1..10}; do
+      i=$((i + 1))
+      printf 'k%d=%d\n' $((i % 13)) "$i"
+    done
+    sleep 0.1
+  done | tee "$1"
+}
+
+has_kafka_load() { since 0.2.0 && has_kcat; }
+
+# The programs are started without a function in between, so that a signal to their process id reaches them.
+start_load() {
+  local thalweg=("$released/deploy/bin/thalweg")
+  if since 0.2.0; then thalweg=(env THALWEG_PROFILE=none "${thalweg[@]}"); fi
+  quietly old topic create load --partitions 6
+  "${thalweg[@]}" consume load --group readers --timeout 1m --format '%k=%v%n' >"$work/group" 2>"$work/group.err" &
+  reader=$!
+  "${thalweg[@]}" produce load --key-separator = --timeout 1m < <(numbers "$work/load.sent") >>"$work/produced" 2>&1 &
+  producers=($!)
+  if has_kafka_load; then
+    quietly old topic create kafka-load --partitions 6
+    kcat -b "$(kafka_bootstrap)" -m 60 -E -P -t kafka-load -K = -X enable.idempotence=true -X message.timeout.ms=120000 \
+      < <(numbers "$work/kafka-load.sent") >>"$work/produced" 2>&1 &
+    producers+=($!)
+  fi
+  background=("$reader" "${producers[@]}")
+  await "the group has read its first record" test -s "$work/group"
+}
+
+is_healthy() { new cluster health >"$tmp/health" 2>&1; }
+
+upgrade_broker() { # ID stop|kill
+  quietly old local "$2" "$1"
+  # A cluster of 0.1.0 has no Kafka port yet.
+  since 0.2.0 || local -x THALWEG_LISTENER_KAFKA_BIND=127.0.0.1:0
+  quietly new local start "$1"
+  await "the cluster is healthy after the upgrade of broker $1" is_healthy
+}
+
+# Every record that was sent is in the topic exactly once, and the records of each key are in order.
+check_load() { # BUILD TOPIC
+  [ -s "$work/$2.sent" ] || fail "nothing was sent to $2"
+  "$1" consume "$2" --until-end --format '%k=%v%n' >"$tmp/read"
+  same "records in $2" <(LC_ALL=C sort "$work/$2.sent") <(LC_ALL=C sort "$tmp/read")
+  awk -F= '$2 <= last[$1] { print "record " $2 " of " $1 " follows " last[$1]; wrong = 1 } { last[$1] = $2 } END { exit wrong }' \
+    "$tmp/read" >"$tmp/order" || fail "records in $2 are out of order:" "$(head -n 3 "$tmp/order")"
+}
+
+group_has_read_everything() { cmp -s <(LC_ALL=C sort "$work/load.sent") <(LC_ALL=C sort -u "$work/group"); }
+
+finish_load() {
+  local pid
+  touch "$work/enough"
+  for pid in "${producers[@]}"; do
+    wait "$pid" || fail "a producer failed during the upgrade:" "$(tail -n 20 "$work/produced")"
+  done
+  background=("$reader")
+  check_load new load
+  if has_kafka_load; then check_load new kafka-load; fi
+  await "the group has read every record" group_has_read_everything
+  kill "$reader"
+  wait "$reader" || true
+  background=()
+}
+
+check_feature_level() {
+  local level
+  level=$(new cluster features | awk 'END { print $2 }')
+  quietly new cluster features --finalise "$level"
+  check_load old load
+  passed "at feature level $level, the released command line still reads every record"
+}
+
+# The client of 0.1.0 does not know Kafka's record format, so the broker has to convert it.
+check_kafka_records() {
+  local codec
+  has_kcat || return 0
+  quietly old topic create of-kafka --partitions 1
+  for codec in "${codecs[@]}"; do
+    sample_records "$codec" | tee -a "$work/of-kafka" | quietly kafka -P -t of-kafka -K = -z "$codec" -X enable.idempotence=true
+  done
+  old consume of-kafka --until-end --format '%k=%v%n' >"$tmp/got"
+  same "records that kcat wrote" "$work/of-kafka" "$tmp/got"
+  passed "the released command line reads what kcat wrote in every codec"
+}
+
+check_rolling_upgrade() {
+  if since 0.2.0; then up old rolling 3 --kafka; else up old rolling 3; fi
+  start_load
+  upgrade_broker 1 stop
+  upgrade_broker 2 kill
+  upgrade_broker 3 stop
+  finish_load
+  passed "rolling upgrade: of $(cat "$work"/*load.sent | grep -c '') records, none is lost, duplicated or out of order"
+  check_command_line
+  check_feature_level
+  check_kafka_records
+  down
+}
