@@ -1,39 +1,33 @@
 package io.thalweg.broker.config;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.util.Map;
-import java.util.stream.Collectors;
+import io.thalweg.harness.ReleasedList;
+import io.thalweg.metadata.model.TopicConfig;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Configuration files of released builds go on working: every key is still there, and means the same when left out. */
+/** Configurations written for a release keep working: every key still exists and has the same default. */
 final class ReleasedSettingsTest {
-    private static final Map<String, String> RELEASED = Map.ofEntries(
-            Map.entry("cluster.id", "must be set"),
-            Map.entry("broker.id", "must be set"),
-            Map.entry("broker.rack", ""),
-            Map.entry("data.dir", "must be set"),
-            Map.entry("metadata.voters", "must be set"),
-            Map.entry("listener.client.bind", "0.0.0.0:7400"),
-            Map.entry("listener.client.advertised", ""),
-            Map.entry("listener.client.connections", "5000"),
-            Map.entry("listener.peer.bind", "0.0.0.0:7401"),
-            Map.entry("listener.peer.advertised", ""),
-            Map.entry("listener.peer.connections", "1000"),
-            Map.entry("listener.raft.bind", "0.0.0.0:7402"),
-            Map.entry("http.bind", "0.0.0.0:7480"),
-            Map.entry("session.timeout", "6s"),
-            Map.entry("metadata.election.timeout", "600ms"),
-            Map.entry("replication.bulk.bytes.per.second", "0"),
-            Map.entry("shutdown.timeout", "285s"));
 
     @Test
-    void shouldKeepEveryReleasedKeyAndItsDefault() {
-        Map<String, String> present = SettingCatalogue.ALL.stream()
-                .collect(Collectors.toMap(
-                        Setting::key,
-                        setting -> setting.defaultValue() == null ? "must be set" : setting.defaultValue()));
+    void shouldKeepEveryReleasedBrokerSettingAndItsDefault() throws IOException {
+        ReleasedList.assertKept(
+                "settings",
+                SettingCatalogue.ALL.stream()
+                        .map(setting -> line(setting.key(), setting.defaultValue()))
+                        .toList());
+    }
 
-        assertThat(present).containsAllEntriesOf(RELEASED);
+    @Test
+    void shouldKeepEveryReleasedTopicSettingAndItsDefault() throws IOException {
+        ReleasedList.assertKept(
+                "topic-settings",
+                TopicConfig.DEFAULT.everySetting().entrySet().stream()
+                        .map(setting -> line(setting.getKey(), setting.getValue()))
+                        .toList());
+    }
+
+    private static String line(String key, @Nullable String defaultValue) {
+        return defaultValue == null ? key + " (no default)" : (key + " = " + defaultValue).strip();
     }
 }

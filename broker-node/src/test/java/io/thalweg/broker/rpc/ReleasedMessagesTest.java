@@ -8,17 +8,22 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
+import io.thalweg.harness.ReleasedList;
+import io.thalweg.proto.v1.Access;
 import io.thalweg.proto.v1.Admin;
 import io.thalweg.proto.v1.Cluster;
 import io.thalweg.proto.v1.Error;
 import io.thalweg.proto.v1.Fetch;
 import io.thalweg.proto.v1.Group;
 import io.thalweg.proto.v1.Metadata;
+import io.thalweg.proto.v1.PeerStatistics;
 import io.thalweg.proto.v1.Produce;
 import io.thalweg.proto.v1.RecordOuterClass;
 import io.thalweg.proto.v1.Replication;
+import io.thalweg.proto.v1.Statistics;
+import io.thalweg.proto.v1.Stream;
+import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -29,32 +34,34 @@ import org.junit.jupiter.api.Test;
  */
 final class ReleasedMessagesTest {
     private static final List<FileDescriptor> FILES = List.of(
+            Access.getDescriptor(),
             Admin.getDescriptor(),
             Cluster.getDescriptor(),
             Error.getDescriptor(),
             Fetch.getDescriptor(),
             Group.getDescriptor(),
             Metadata.getDescriptor(),
+            PeerStatistics.getDescriptor(),
             Produce.getDescriptor(),
             RecordOuterClass.getDescriptor(),
-            Replication.getDescriptor());
+            Replication.getDescriptor(),
+            Statistics.getDescriptor(),
+            Stream.getDescriptor());
 
     @Test
     void shouldKeepEveryReleasedCallFieldAndValue() throws IOException {
-        List<String> released;
-        try (var resource = ReleasedMessagesTest.class.getResourceAsStream("/released/messages.txt")) {
-            assertThat(resource).isNotNull();
-            released = new String(resource.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .toList();
-        }
+        ReleasedList.assertKept("messages", lines());
+    }
 
-        assertThat(released).hasSizeGreaterThan(500);
-        assertThat(lines()).containsAll(released);
+    @Test
+    void shouldCoverEveryFileOfTheProtocol() {
+        String[] files = new File("../proto/src/main/proto/thalweg/v1").list();
+
+        assertThat(FILES).extracting(file -> new File(file.getName()).getName()).containsExactlyInAnyOrder(files);
     }
 
     /** Every call, field and value of the wire, a line each. */
-    static List<String> lines() {
+    private static List<String> lines() {
         List<String> lines = new ArrayList<>();
         for (FileDescriptor file : FILES) {
             file.getServices().forEach(service -> add(service, lines));

@@ -1,8 +1,7 @@
 package io.thalweg.cli;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.thalweg.cli.terminal.Terminal;
+import io.thalweg.harness.ReleasedList;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -22,20 +21,11 @@ final class ReleasedCommandsTest {
 
     @Test
     void shouldKeepEveryReleasedCommandAndOption() throws IOException {
-        List<String> released;
-        try (var resource = ReleasedCommandsTest.class.getResourceAsStream("/released/commands.txt")) {
-            assertThat(resource).isNotNull();
-            released = new String(resource.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .toList();
-        }
-
-        assertThat(released).hasSizeGreaterThan(100);
-        assertThat(lines()).containsAll(released);
+        ReleasedList.assertKept("commands", lines());
     }
 
     /** Every option of every command, a line each. */
-    static List<String> lines() {
+    private static List<String> lines() {
         var terminal = Terminal.of(
                 InputStream.nullInputStream(),
                 OutputStream.nullOutputStream(),

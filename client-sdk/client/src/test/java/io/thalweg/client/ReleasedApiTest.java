@@ -9,6 +9,7 @@ import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.config.Options;
 import japicmp.model.JApiClass;
 import japicmp.output.stdout.StdoutOutputGenerator;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,18 +20,36 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Programs that use or implement the released client still link and compile. The baseline is compiled from git. */
+/** Programs that use or implement a released client still link and compile. Each release is compiled from git. */
 final class ReleasedApiTest {
-    private static final String RELEASED = "ca4d684";
+    private static final Path RELEASES = Path.of("../../deploy/compatibility/releases.txt");
 
-    @Test
-    void shouldHaveAllThatReleasedProgramsMayUse(@TempDir Path folder) throws Exception {
-        assumeTrue(git("cat-file", "-e", RELEASED), "needs git and the whole history: git fetch --unshallow");
+    /** Where releases keep the sources that internal classes of the client import. */
+    private static final List<String> LIBRARIES = List.of("client-sdk/streams", "proto/transport");
+
+    static List<Arguments> releases() throws IOException {
+        return Files.readAllLines(RELEASES).stream()
+                .filter(line -> !line.startsWith("#"))
+                .map(line -> line.split(" "))
+                .map(columns -> Arguments.of(columns[0], columns[1]))
+                .toList();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("releases")
+    void shouldHaveAllThatReleasedProgramsMayUse(String version, String commit, @TempDir Path folder) throws Exception {
+        // In CI, a missing commit fails below instead of skipping the test.
+        assumeTrue(
+                "true".equals(System.getenv("CI")) || git("cat-file", "-e", commit),
+                "needs git and the whole history: git fetch --unshallow");
         Options options = Options.newDefault();
         options.setOutputOnlyModifications(true);
         options.addExcludeFromArgument(Optional.of("io.thalweg.client.internal"), false);
@@ -38,8 +57,8 @@ final class ReleasedApiTest {
 
         List<JApiClass> classes = new JarArchiveComparator(JarArchiveComparatorOptions.of(options))
                 .compare(
-                        jar(compileReleased(folder), folder.resolve("released.jar")),
-                        jar(Path.of("target/classes"), folder.resolve("present.jar")));
+                        jar(compileReleased(commit, folder), folder.resolve("released.jar"), version),
+                        jar(Path.of("target/classes"), folder.resolve("present.jar"), "present"));
 
         assertThat(classes).filteredOn(type -> type.getOldClass().isPresent()).hasSizeGreaterThan(50);
         List<JApiClass> broken = classes.stream()
@@ -51,13 +70,17 @@ final class ReleasedApiTest {
     }
 
     /** Only the public packages are compiled; of the internal ones javac reads the signatures. */
-    private static Path compileReleased(Path folder) throws IOException, InterruptedException {
-        Path zip = folder.resolve("sources.zip");
+    private static Path compileReleased(String commit, Path folder) throws IOException, InterruptedException {
+        Path zip = archive(commit, "client-sdk/client", folder);
         Path classes = folder.resolve("classes");
-        assertThat(git("archive", "--output=" + zip, RELEASED + ":client-sdk/client/src/main/java"))
-                .isTrue();
+        StringJoiner sourcePath = new StringJoiner(File.pathSeparator).add(zip.toString());
+        for (String module : LIBRARIES) {
+            if (git("cat-file", "-e", commit + ":" + module)) {
+                sourcePath.add(archive(commit, module, folder).toString());
+            }
+        }
         List<String> arguments = new ArrayList<>(List.of("--release=17", "-proc:none", "-encoding", "UTF-8"));
-        arguments.addAll(List.of("-implicit:none", "-Xprefer:source", "-sourcepath", zip.toString()));
+        arguments.addAll(List.of("-implicit:none", "-Xprefer:source", "-sourcepath", sourcePath.toString()));
         arguments.addAll(List.of("-cp", System.getProperty("java.class.path"), "-d", classes.toString()));
         try (FileSystem sources = FileSystems.newFileSystem(zip);
                 Stream<Path> files = Files.walk(sources.getPath("io"))) {
@@ -73,9 +96,17 @@ final class ReleasedApiTest {
         return classes;
     }
 
-    private static JApiCmpArchive jar(Path classes, Path jar) {
+    private static Path archive(String commit, String module, Path folder) throws InterruptedException {
+        Path zip = folder.resolve(module.replace('/', '-') + ".zip");
+        assertThat(git("archive", "--output=" + zip, commit + ":" + module + "/src/main/java"))
+                .as("git has %s at %s; a shallow clone needs git fetch --unshallow", module, commit)
+                .isTrue();
+        return zip;
+    }
+
+    private static JApiCmpArchive jar(Path classes, Path jar, String version) {
         run("jar", "--create", "--no-compress", "--file=" + jar, "-C", classes.toString(), "io");
-        return new JApiCmpArchive(jar.toFile(), "0.1.0");
+        return new JApiCmpArchive(jar.toFile(), version);
     }
 
     private static void run(String tool, String... arguments) {

@@ -10,14 +10,19 @@ import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.BrokerSecurity;
+import io.thalweg.metadata.model.TopicId;
 import io.thalweg.metadata.model.access.AccessMode;
+import io.thalweg.metadata.model.access.Permission;
+import io.thalweg.metadata.model.access.Quota;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /**
- * Voters of release 0.1.0 run beside ours, and a voter whose digest differs halts. The expected numbers are what the
- * apply and codec of that release make of the same commands; never adjust them.
+ * Voters of a release run beside ours, and a voter whose digest differs halts. The expected numbers are what the apply
+ * and codec of that release (0.1.0, unless the test names another) make of the same commands; never adjust them.
  */
 final class ReleasedImageTest {
 
@@ -47,9 +52,35 @@ final class ReleasedImageTest {
         assertThat(digestAndChecksum(mixedFounding())).isEqualTo("77edd7edbe6d1d 5ca76088");
     }
 
+    /** Release 0.2.0 introduced feature level 2. */
+    @Test
+    void shouldHashAndEncodeAccessAndCompactionAsTheReleaseOfFeatureLevel2() {
+        ClusterFixture cluster = AccessFixture.withBrokers(1);
+        cluster.accept(new Command.CreateTopic(
+                new TopicId(new UUID(2, 2)),
+                "accounts",
+                false,
+                Map.of("cleanup.policy", "compact", "min.compaction.lag.ms", "1000", "min.insync.replicas", "1"),
+                List.of(List.of(new BrokerId(1)))));
+        List<AccessChange> changes = List.of(
+                new AccessChange.CreateUser("ann", false, false, AccessFixture.password(1)),
+                new AccessChange.CreateToken(AccessFixture.token(1, "ann", 1_000, 2_000)),
+                new AccessChange.AddRules(List.of(
+                        AccessFixture.rule("ann", "orders", Permission.ALLOW),
+                        AccessFixture.rule("ann", "accounts", Permission.DENY))),
+                new AccessChange.SetQuota(new Quota("ann", 1, 2, 3)));
+        changes.forEach(change -> cluster.accept(AccessFixture.command(cluster.image(), change)));
+
+        assertThat(digestAndChecksum(cluster)).isEqualTo("7a4839e2f4bcd06f 375351c8");
+    }
+
     private static String digestAndChecksum(List<Command> log) {
         ClusterFixture cluster = new ClusterFixture();
         log.forEach(cluster::apply);
+        return digestAndChecksum(cluster);
+    }
+
+    private static String digestAndChecksum(ClusterFixture cluster) {
         return "%x %x".formatted(cluster.image().digest(), Arrays.hashCode(ImageCodec.encode(cluster.image())));
     }
 }
