@@ -83,17 +83,14 @@
     <dependency>
       <groupId>at.yawk.lz4</groupId>
       <artifactId>lz4-java</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>com.github.luben</groupId>
       <artifactId>zstd-jni</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.xerial.snappy</groupId>
       <artifactId>snappy-java</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -183,6 +180,28 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>declared-is-used</id>
+            <configuration>
+              <!-- The shaded codecs use these libraries. Released programs have them in the compile scope. -->
+              <usedDependencies>
+                <dependency>at.yawk.lz4:lz4-java</dependency>
+                <dependency>com.github.luben:zstd-jni</dependency>
+                <dependency>org.xerial.snappy:snappy-java</dependency>
+              </usedDependencies>
+              <ignoredNonTestScopedDependencies>
+                <dependency>at.yawk.lz4:lz4-java</dependency>
+                <dependency>com.github.luben:zstd-jni</dependency>
+                <dependency>org.xerial.snappy:snappy-java</dependency>
+              </ignoredNonTestScopedDependencies>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -1,4 +1,4 @@
-/** The commands that make and check certificates, by the rules of {@code broker.net.certificate}. They need no cluster. */
+/** The commands that make and check certificates, using {@code broker.net.certificate}. They need no cluster. */
 @NullMarked
 package io.thalweg.cli.cert;
 

@@ -27,7 +27,9 @@ final class LayoutTest {
     private record Pom(String directory, String artifact, List<String> uses) {
         static Pom parse(String directory, String xml) {
             Matcher own = OWN_ARTIFACT.matcher(xml);
-            assertThat(own.find()).as("a pom in %s names its artifact", directory).isTrue();
+            assertThat(own.find())
+                    .as("a pom in %s names its artifact", directory)
+                    .isTrue();
             return new Pom(
                     directory,
                     own.group(1),
