@@ -392,6 +392,11 @@ public final class Journal implements AutoCloseable {
         return taken;
     }
 
+    /** Returns the sequence of the last frame that is known to be durable. */
+    public long durableSequence() {
+        return durable;
+    }
+
     /** Bytes of all files. */
     public long bytes() {
         synchronized (lock) {

@@ -167,6 +167,11 @@ final class Database implements AutoCloseable {
         failIfFaulty();
     }
 
+    /** Returns the sequence of the last journal frame that a power loss cannot take. */
+    long durableFrame() {
+        return journal.durableSequence();
+    }
+
     /**
      * RocksDB's Java library does not tell its listener of flushes that failed without a write-ahead log: it knows no
      * reason for that. A write fails by itself then, and says why.

@@ -166,6 +166,11 @@ final class DatabaseJournal implements AutoCloseable {
         }
     }
 
+    /** {@link Journal#durableSequence}. */
+    long durableSequence() {
+        return begun().durableSequence();
+    }
+
     /** {@link Journal#read}. */
     int read(long position, ByteBuffer target) throws IOException {
         Journal begun = journal;

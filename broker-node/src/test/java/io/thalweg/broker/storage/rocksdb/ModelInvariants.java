@@ -1,0 +1,81 @@
+package io.thalweg.broker.storage.rocksdb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.broker.log.LogDamage;
+import io.thalweg.broker.log.LogStore;
+import io.thalweg.broker.log.StoredLog;
+import io.thalweg.broker.record.RecordBatch;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/** The rules that {@link StoreModel} checks between its steps. */
+final class ModelInvariants {
+    private ModelInvariants() {}
+
+    /** The store has every live batch as it was written, and nothing after the end of a log. */
+    static void holdsExactly(LogStore store, List<ModelLog> logs) {
+        for (ModelLog log : logs) {
+            for (ModelLog.Batch batch : log.batches().values()) {
+                assertThat(read(store, log, batch.content()))
+                        .isEqualTo(batch.content().bytes());
+            }
+            assertThat(store.sizeBytes(log.id())).isEqualTo(log.sizeBytes());
+            assertThat(store.chainAt(log.id(), log.end())).hasValue(log.chain());
+            assertThat(store.read(log.id(), log.end(), Long.MAX_VALUE, 1).isEmpty())
+                    .isTrue();
+        }
+    }
+
+    /** A start without damage reports the logs with their positions. */
+    static void recoveredExactly(OpenStore opened, List<ModelLog> logs) {
+        assertThat(opened.store().journalDamage()).isEmpty();
+        assertThat(opened.recovered()).hasSameSizeAs(logs);
+        for (int index = 0; index < logs.size(); index++) {
+            StoredLog found = opened.recovered().get(index);
+            ModelLog log = logs.get(index);
+            assertThat(found.damage()).isNull();
+            assertThat(found.state().logStart()).isEqualTo(log.start());
+            assertThat(found.state().highWatermark()).isEqualTo(log.committed());
+            assertThat(found.logEnd()).isEqualTo(log.end());
+        }
+        holdsExactly(opened.store(), logs);
+    }
+
+    /**
+     * After a bit of one batch was flipped, every batch is served as it was written or its loss is reported. Unless the
+     * journal is damaged, no other log is affected.
+     */
+    static void servesNothingAltered(OpenStore opened, List<ModelLog> logs, ModelLog flippedLog) {
+        boolean journalDamaged = opened.store().journalDamage().isPresent();
+        for (int index = 0; index < logs.size(); index++) {
+            ModelLog log = logs.get(index);
+            boolean truncated = opened.recovered().get(index).damage() != null;
+            for (ModelLog.Batch batch : log.batches().values()) {
+                boolean mayBeLost = journalDamaged || log.id().equals(flippedLog.id());
+                if (!isServed(opened.store(), log, batch.content(), truncated)) {
+                    assertThat(mayBeLost)
+                            .as("%s of log %s is lost", batch.content(), log.id())
+                            .isTrue();
+                }
+            }
+        }
+    }
+
+    private static boolean isServed(LogStore store, ModelLog log, RecordBatch batch, boolean truncated) {
+        try {
+            ByteBuffer bytes = read(store, log, batch);
+            if (truncated && !bytes.hasRemaining()) {
+                return false;
+            }
+            assertThat(bytes).as("%s of log %s", batch, log.id()).isEqualTo(batch.bytes());
+            return true;
+        } catch (LogDamage reported) {
+            return false;
+        }
+    }
+
+    private static ByteBuffer read(LogStore store, ModelLog log, RecordBatch batch) {
+        return store.read(log.id(), batch.baseOffset(), log.end(), 1).batches();
+    }
+}

@@ -1,0 +1,38 @@
+package io.thalweg.broker.storage.rocksdb;
+
+import io.thalweg.broker.log.StoredLog;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A recovered store together with its database, for tests that look at files and rows. */
+record OpenStore(Path directory, Database database, RocksDbLogStore store, List<StoredLog> recovered)
+        implements AutoCloseable {
+    static final int MEBIBYTE = 1 << 20;
+
+    /** Tables of 1 MiB. */
+    static final StorageSettings SMALL =
+            new StorageSettings(MEBIBYTE, 2, MEBIBYTE, 16L * MEBIBYTE, MEBIBYTE, 4L * MEBIBYTE, 2);
+
+    static OpenStore in(Path directory, StorageSettings settings) {
+        return in(directory, settings, Long.MAX_VALUE);
+    }
+
+    /** @param freeBytes what the store is told about the free space of its disk */
+    static OpenStore in(Path directory, StorageSettings settings, long freeBytes) {
+        Database database = new Database(directory, settings, fault -> {
+            throw new AssertionError(fault);
+        });
+        RocksDbLogStore store = new RocksDbLogStore(database, settings, database::sync, () -> freeBytes);
+        try {
+            return new OpenStore(directory, database, store, store.recover());
+        } catch (RuntimeException e) {
+            store.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+}

@@ -1,0 +1,145 @@
+package io.thalweg.broker.storage.rocksdb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.broker.record.RecordBatch;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+
+/**
+ * One seeded run of the real store, with tables of 1 MiB, against a map for each log.
+ *
+ * <p>A new kind of step is a row in {@link #steps}; a new rule, of safety or of cost, is a method of
+ * {@link ModelInvariants}. The seed fixes the steps. Flushes and the ingestion of journal files run on the store's own
+ * threads, so the number of writes that survive a power loss can differ between runs of one seed.
+ */
+final class StoreModel implements AutoCloseable {
+    private final Path root;
+    private final Random random;
+    private final ModelWorkload workload;
+
+    /** On a nearly full disk a pass relocates one step only, and so often only the beginning of a log. */
+    private final long freeBytes;
+
+    private OpenStore current;
+    private long syncedSequence;
+    private int directories;
+
+    private interface Action {
+        void run() throws IOException;
+    }
+
+    private record Step(String name, int weight, Action action) {}
+
+    StoreModel(Path root, long seed) {
+        this.root = root;
+        random = new Random(seed * 0x9E3779B97F4A7C15L);
+        workload = new ModelWorkload(random);
+        freeBytes = seed % 4 == 0 ? Long.MAX_VALUE : 0;
+        current = OpenStore.in(root.resolve("first"), OpenStore.SMALL, freeBytes);
+    }
+
+    private List<Step> steps() {
+        return List.of(
+                new Step("write", 950, () -> current.store().write(workload.nextWrite())),
+                new Step("sync", 10, this::sync),
+                new Step("reclaim", 30, this::reclaim),
+                new Step("restart", 2, this::restart),
+                new Step("kill", 1, () -> crash(false)),
+                new Step("power loss", 3, () -> crash(true)),
+                new Step("flipped bit", 4, this::flipBitInACopy));
+    }
+
+    void run(int count) {
+        current.store().write(workload.createLogs());
+        sync();
+        List<Step> steps = steps();
+        for (int number = 0; number < count; number++) {
+            Step step = pick(steps);
+            try {
+                step.action().run();
+            } catch (IOException | RuntimeException | AssertionError e) {
+                throw new AssertionError("step " + number + " (" + step.name() + "): " + e.getMessage(), e);
+            }
+        }
+        ModelInvariants.holdsExactly(current.store(), workload.logs());
+    }
+
+    private Step pick(List<Step> steps) {
+        int dice = random.nextInt(steps.stream().mapToInt(Step::weight).sum());
+        for (Step step : steps) {
+            dice -= step.weight();
+            if (dice < 0) {
+                return step;
+            }
+        }
+        throw new AssertionError("the weights do not add up");
+    }
+
+    private void sync() {
+        syncedSequence = current.store().sync();
+    }
+
+    private void reclaim() {
+        current.store().reclaim();
+        ModelInvariants.holdsExactly(current.store(), workload.logs());
+    }
+
+    private void restart() {
+        current.close();
+        open(current.directory(), workload.sequence());
+    }
+
+    private void crash(boolean losesPower) throws IOException {
+        CrashImage image = image();
+        if (losesPower) {
+            image.cutJournal(current.database().durableFrame(), random);
+        }
+        current.close();
+        CrashImage.delete(current.directory());
+        open(image.directory(), losesPower ? syncedSequence : workload.sequence());
+    }
+
+    /** The store must hold a prefix of the writes that includes {@code minSequence}. */
+    private void open(Path directory, long minSequence) {
+        current = OpenStore.in(directory, OpenStore.SMALL, freeBytes);
+        syncedSequence = current.store().writtenSequence();
+        assertThat(syncedSequence).isBetween(minSequence, workload.sequence());
+        workload.rollBackTo(syncedSequence);
+        ModelInvariants.recoveredExactly(current, workload.logs());
+    }
+
+    /** The run continues on the undamaged store, as a damaged replica would be replaced. */
+    private void flipBitInACopy() throws IOException {
+        ModelLog log = workload.logs().get(random.nextInt(workload.logs().size()));
+        List<ModelLog.Batch> batches = List.copyOf(log.batches().values());
+        if (batches.isEmpty()) {
+            return;
+        }
+        ModelLog.Batch flipped = batches.get(random.nextBoolean() ? batches.size() - 1 : random.nextInt(batches.size()));
+        int bit = RecordBatch.HEADER_BYTES * Byte.SIZE
+                + random.nextInt((flipped.content().length() - RecordBatch.HEADER_BYTES) * Byte.SIZE);
+        CrashImage image = image();
+        image.flipBit(flipped.content(), bit);
+        try (OpenStore damaged = OpenStore.in(image.directory(), OpenStore.SMALL)) {
+            long sequence = damaged.store().writtenSequence();
+            if (damaged.store().journalDamage().isEmpty()) {
+                assertThat(sequence).isEqualTo(workload.sequence());
+            }
+            ModelInvariants.servesNothingAltered(damaged, workload.logsAfter(sequence), log);
+        }
+        CrashImage.delete(image.directory());
+    }
+
+    private CrashImage image() throws IOException {
+        directories++;
+        return CrashImage.of(current.directory(), root.resolve("image-" + directories));
+    }
+
+    @Override
+    public void close() {
+        current.close();
+    }
+}
