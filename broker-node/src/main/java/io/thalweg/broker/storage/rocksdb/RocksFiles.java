@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.rocksdb.AbstractEventListener;
 import org.rocksdb.ColumnFamilyDescriptor;
@@ -72,8 +73,21 @@ record RocksFiles(RocksDB rocks, List<ColumnFamilyHandle> handles, List<AutoClos
             batches.status();
             return -1;
         } catch (RocksDBException e) {
+            if (Faults.isCorruption(e)) {
+                return lastPositionInManifest();
+            }
             throw Faults.of("cannot find the last batch", e);
         }
+    }
+
+    /** A damaged batch concerns its own log only, and is reported when it is read. It must not prevent a start. */
+    private long lastPositionInManifest() {
+        byte[] family = Family.DATA.title().getBytes(StandardCharsets.UTF_8);
+        return rocks.getLiveFilesMetaData().stream()
+                .filter(file -> Arrays.equals(file.columnFamilyName(), family))
+                .mapToLong(file -> StateRows.row(file.largestKey(), Long.BYTES).getLong())
+                .max()
+                .orElse(-1);
     }
 
     static boolean areIn(Path directory) {
