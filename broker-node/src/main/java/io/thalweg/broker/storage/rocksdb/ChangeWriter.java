@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class ChangeWriter implements LogChange.Handler, AutoCloseable {
     private static final int RESERVED_BYTES = 1 << 20;
 
-    private final Database database;
     private final Rows rows;
+    private final IndexTrimmer trimmer;
     private final ByteBuffer key = ByteBuffer.allocate(IndexEntry.KEY_BYTES);
     private final ByteBuffer indexValue = ByteBuffer.allocate(IndexEntry.VALUE_BYTES);
     private final Set<LogId> rewritten = new HashSet<>();
@@ -25,14 +25,15 @@ final class ChangeWriter implements LogChange.Handler, AutoCloseable {
     private long nextPosition;
 
     ChangeWriter(Database database) {
-        this.database = database;
         rows = new Rows(database, RESERVED_BYTES);
+        trimmer = new IndexTrimmer(database, rows);
     }
 
     /** Forgets the write before. */
     void begin(HeadDraft next, long firstPosition) {
         rows.clear();
         rewritten.clear();
+        trimmer.begin();
         draft = next;
         nextPosition = firstPosition;
     }
@@ -41,6 +42,11 @@ final class ChangeWriter implements LogChange.Handler, AutoCloseable {
     Rows finish(long sequence) {
         rows.put(Family.STATE, StateRows.countersKey(), new StateRows.Counters(sequence, nextPosition).value());
         return rows;
+    }
+
+    /** The rows from {@link #finish} have been stored. */
+    void stored() {
+        trimmer.commit();
     }
 
     /** Instead of a write: the rows of a batch that is stored again at another position. */
@@ -125,7 +131,7 @@ final class ChangeWriter implements LogChange.Handler, AutoCloseable {
         if (before != null && before.state().logStart() < after.state().logStart()) {
             putEpochs(log, before.epochs(), after.epochs());
             if (!rewritten.contains(log)) {
-                trimIndex(log, after.state().logStart());
+                trimmer.trim(log, after.state().logStart());
             }
         }
     }
@@ -169,17 +175,8 @@ final class ChangeWriter implements LogChange.Handler, AutoCloseable {
         rows.delete(Family.STATE, StateRows.logKey(log));
     }
 
-    /** Keeps the last batch below the log start: it says what the chain hash is there. */
-    private void trimIndex(LogId log, long logStart) {
-        try (IndexCursor cursor = IndexCursor.below(database, log, logStart)) {
-            IndexEntry last = cursor.floor(log, logStart - 1);
-            if (last != null && cursor.previous(log) != null) {
-                rows.deleteRange(Family.INDEX, IndexEntry.key(log, 0), IndexEntry.key(log, last.baseOffset()));
-            }
-        }
-    }
-
     private void deleteContent(LogId log) {
+        trimmer.forget(log);
         rows.deleteRange(Family.INDEX, IndexEntry.key(log, 0), IndexEntry.key(log, Long.MAX_VALUE));
         byte[] tables = StateRows.tablesPrefix(log);
         rows.deleteRange(Family.STATE, tables, StateRows.after(tables));

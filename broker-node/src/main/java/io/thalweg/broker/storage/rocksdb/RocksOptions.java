@@ -27,6 +27,9 @@ final class RocksOptions implements AutoCloseable {
     private static final long INDEX_BLOCK_BYTES = 4 << 10;
     private static final long INFO_LOG_BYTES = 4 << 20;
 
+    /** A write buffer is flushed at this number of range deletions, because each new one sorts all of them again. */
+    private static final int MAX_RANGE_DELETIONS = 1_000;
+
     private final List<AutoCloseable> natives = new ArrayList<>();
     private final DBOptions database;
     private final ColumnFamilyOptions data;
@@ -86,6 +89,7 @@ final class RocksOptions implements AutoCloseable {
                 .setPinL0FilterAndIndexBlocksInCache(true);
         return own(new ColumnFamilyOptions())
                 .setMaxWriteBufferNumber(buffers)
+                .setMemtableMaxRangeDeletions(MAX_RANGE_DELETIONS)
                 .setCompressionType(CompressionType.NO_COMPRESSION)
                 .setTargetFileSizeBase(FILE_BYTES)
                 .setTtl(0)

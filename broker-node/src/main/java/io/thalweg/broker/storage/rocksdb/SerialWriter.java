@@ -64,6 +64,7 @@ final class SerialWriter implements AutoCloseable {
             writer.begin(draft, nextPosition);
             changes.forEach(writer);
             database.write(writer.finish(next));
+            writer.stored();
             nextPosition = writer.nextPosition();
             heads.publish(draft);
             sequence = next;

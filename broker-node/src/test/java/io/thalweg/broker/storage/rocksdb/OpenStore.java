@@ -3,6 +3,8 @@ package io.thalweg.broker.storage.rocksdb;
 import io.thalweg.broker.log.StoredLog;
 import java.nio.file.Path;
 import java.util.List;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.RocksDBException;
 
 /** A recovered store together with its database, for tests that look at files and rows. */
 record OpenStore(Path directory, Database database, RocksDbLogStore store, List<StoredLog> recovered)
@@ -28,6 +30,13 @@ record OpenStore(Path directory, Database database, RocksDbLogStore store, List<
         } catch (RuntimeException e) {
             store.close();
             throw e;
+        }
+    }
+
+    /** Writes all write buffers to tables. */
+    void flush() throws RocksDBException {
+        try (FlushOptions options = new FlushOptions().setWaitForFlush(true)) {
+            database.rocks().flush(options, List.of(database.index(), database.data(), database.state()));
         }
     }
 
