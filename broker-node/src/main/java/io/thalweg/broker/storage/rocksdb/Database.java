@@ -189,10 +189,11 @@ final class Database implements AutoCloseable {
         }
     }
 
-    /** Bytes of the block cache, in which write buffers are counted. */
+    /** Bytes of the block cache and of all write buffers. */
     long memoryBytes() {
         try {
-            return files.rocks().getLongProperty(data(), "rocksdb.block-cache-usage");
+            return files.rocks().getLongProperty(data(), "rocksdb.block-cache-usage")
+                    + files.rocks().getAggregatedLongProperty("rocksdb.size-all-mem-tables");
         } catch (RocksDBException e) {
             throw new IllegalStateException("RocksDB does not tell the size of its cache", e);
         }

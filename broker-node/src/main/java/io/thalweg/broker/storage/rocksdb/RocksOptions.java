@@ -10,6 +10,7 @@ import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
+import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.WriteBufferManager;
@@ -27,6 +28,9 @@ final class RocksOptions implements AutoCloseable {
     private static final long INDEX_BLOCK_BYTES = 4 << 10;
     private static final long INFO_LOG_BYTES = 4 << 20;
 
+    /** Four shards, so that the unpartitioned index block of an older table fits into one. */
+    private static final int CACHE_SHARD_BITS = 2;
+
     /** A write buffer is flushed at this number of range deletions, because each new one sorts all of them again. */
     private static final int MAX_RANGE_DELETIONS = 1_000;
 
@@ -36,8 +40,10 @@ final class RocksOptions implements AutoCloseable {
     private final ColumnFamilyOptions index;
 
     RocksOptions(StorageSettings settings, AbstractEventListener listener) {
-        Cache cache = own(new LRUCache(settings.blockCacheBytes()));
-        WriteBufferManager buffers = own(new WriteBufferManager(settings.writeBufferLimitBytes(), cache));
+        Cache cache = own(new LRUCache(settings.blockCacheBytes(), CACHE_SHARD_BITS));
+        // The Java API requires a cache to charge write buffers to. In the block cache they would evict every block.
+        Cache accounting = own(new LRUCache(settings.writeBufferLimitBytes(), 0));
+        WriteBufferManager buffers = own(new WriteBufferManager(settings.writeBufferLimitBytes(), accounting));
         database = own(new DBOptions())
                 .setCreateIfMissing(true)
                 .setCreateMissingColumnFamilies(true)
@@ -55,8 +61,10 @@ final class RocksOptions implements AutoCloseable {
                 .setStatsDumpPeriodSec(0)
                 .setStatsPersistPeriodSec(0);
         int count = settings.writeBuffers();
-        data = family(cache, DATA_BLOCK_BYTES, count).setWriteBufferSize(settings.dataWriteBufferBytes());
-        index = family(cache, INDEX_BLOCK_BYTES, count).setWriteBufferSize(settings.indexWriteBufferBytes());
+        data = family(table(cache, DATA_BLOCK_BYTES), count).setWriteBufferSize(settings.dataWriteBufferBytes());
+        BlockBasedTableConfig partitioned =
+                table(cache, INDEX_BLOCK_BYTES).setIndexType(IndexType.kTwoLevelIndexSearch);
+        index = family(partitioned, count).setWriteBufferSize(settings.indexWriteBufferBytes());
     }
 
     /** A quarter of what the process may have; the rest is for connections and what else the broker has open. */
@@ -80,13 +88,16 @@ final class RocksOptions implements AutoCloseable {
         return index;
     }
 
-    /** @param buffers the same for all: they are flushed together, so the one with the fewest would stop the writer */
-    private ColumnFamilyOptions family(Cache cache, long blockBytes, int buffers) {
-        BlockBasedTableConfig table = new BlockBasedTableConfig()
+    private static BlockBasedTableConfig table(Cache cache, long blockBytes) {
+        return new BlockBasedTableConfig()
                 .setBlockCache(cache)
                 .setBlockSize(blockBytes)
                 .setCacheIndexAndFilterBlocks(true)
                 .setPinL0FilterAndIndexBlocksInCache(true);
+    }
+
+    /** @param buffers the same for all: they are flushed together, so the one with the fewest would stop the writer */
+    private ColumnFamilyOptions family(BlockBasedTableConfig table, int buffers) {
         return own(new ColumnFamilyOptions())
                 .setMaxWriteBufferNumber(buffers)
                 .setMemtableMaxRangeDeletions(MAX_RANGE_DELETIONS)
