@@ -5,7 +5,6 @@ import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogHead;
 import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.log.RetentionLimits;
-import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.LogId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -13,18 +12,35 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads of batches and questions to the index. Thread-safe. */
 final class LogReader {
+    private static final int MAX_READ_ATTEMPTS = 3;
+
     private final Database database;
     private final Heads heads;
     private final DataReader data;
+    private final SerialWriter writer;
 
-    LogReader(Database database, Heads heads, DataReader data) {
+    /** The batches that a read returns, with the head against which they are checked; null if the log has none. */
+    private record Plan(@Nullable LogHead head, List<IndexEntry> batches) {
+        static final Plan NOTHING = new Plan(null, List.of());
+
+        boolean readsTheSameAs(Plan other) {
+            return head != null
+                    && other.head != null
+                    && batches.equals(other.batches)
+                    && head.epochs().equals(other.head.epochs());
+        }
+    }
+
+    LogReader(Database database, Heads heads, DataReader data, SerialWriter writer) {
         this.database = database;
         this.heads = heads;
         this.data = data;
+        this.writer = writer;
     }
 
     /**
@@ -38,25 +54,32 @@ final class LogReader {
             int maxBytes,
             IntFunction<ByteBuffer> memory,
             boolean forClients) {
+        Supplier<Plan> planner = () -> plan(log, fromOffset, endOffsetExclusive, maxBytes, forClients);
+        Plan plan = planner.get();
+        for (int attempt = 1; ; attempt++) {
+            if (forClients && !plan.batches().isEmpty() && plan.batches().get(0).withheld()) {
+                return withheldFrom(log, plan.batches().get(0), endOffsetExclusive);
+            }
+            try {
+                return load(log, plan, fromOffset, memory);
+            } catch (LogDamage damage) {
+                // A write may have come between the head and the index, or the batch may have been trimmed or moved.
+                Plan again = writer.betweenWrites(planner);
+                if (again.readsTheSameAs(plan)
+                        || (attempt == MAX_READ_ATTEMPTS && !again.batches().isEmpty())) {
+                    throw damage;
+                }
+                plan = again;
+            }
+        }
+    }
+
+    private Plan plan(LogId log, long fromOffset, long endOffsetExclusive, int maxBytes, boolean forClients) {
         LogHead head = heads.head(log);
         if (head == null || fromOffset < head.state().logStart() || fromOffset >= endOffsetExclusive) {
-            return LogSlice.empty(fromOffset);
+            return Plan.NOTHING;
         }
-        List<IndexEntry> chosen = choose(log, fromOffset, endOffsetExclusive, maxBytes, forClients);
-        if (forClients && !chosen.isEmpty() && chosen.get(0).withheld()) {
-            return withheldFrom(log, chosen.get(0), endOffsetExclusive);
-        }
-        try {
-            return load(log, head.seed(), fromOffset, chosen, memory);
-        } catch (LogDamage damage) {
-            List<IndexEntry> again = choose(log, fromOffset, endOffsetExclusive, maxBytes, forClients);
-            if (again.equals(chosen) && !wasTrimmed(log, damage.offset())) {
-                throw damage;
-            }
-            return wasTrimmed(log, fromOffset)
-                    ? LogSlice.empty(fromOffset)
-                    : load(log, head.seed(), fromOffset, again, memory);
-        }
+        return new Plan(head, choose(log, fromOffset, endOffsetExclusive, maxBytes, forClients));
     }
 
     private LogSlice withheldFrom(LogId log, IndexEntry first, long endOffsetExclusive) {
@@ -83,9 +106,10 @@ final class LogReader {
         }
     }
 
-    private LogSlice load(
-            LogId log, BatchSeed seed, long fromOffset, List<IndexEntry> chosen, IntFunction<ByteBuffer> memory) {
-        if (chosen.isEmpty()) {
+    private LogSlice load(LogId log, Plan plan, long fromOffset, IntFunction<ByteBuffer> memory) {
+        LogHead head = plan.head();
+        List<IndexEntry> chosen = plan.batches();
+        if (head == null || chosen.isEmpty()) {
             return LogSlice.empty(fromOffset);
         }
         int bytes = 0;
@@ -94,7 +118,7 @@ final class LogReader {
         }
         ByteBuffer target = memory.apply(bytes);
         for (IndexEntry entry : chosen) {
-            data.read(log, seed, entry, target);
+            data.read(log, head, entry, target);
         }
         return new LogSlice(
                 chosen.get(0).baseOffset(), chosen.get(chosen.size() - 1).nextOffset(), target.flip());
@@ -127,14 +151,6 @@ final class LogReader {
             }
         }
         return chosen;
-    }
-
-    /**
-     * Whether the log start passed the offset, or the log went, since the index was read: then no data is no damage.
-     */
-    private boolean wasTrimmed(LogId log, long offset) {
-        LogHead now = heads.head(log);
-        return now == null || offset < now.state().logStart();
     }
 
     OptionalLong chainAt(LogId log, long offset) {

@@ -118,7 +118,7 @@ final class LogRecovery {
         if (entry.baseOffset() != expected.offset()) {
             throw new LogDamage(log, expected.offset(), "the index has a gap up to " + entry.baseOffset());
         }
-        RecordBatch batch = data.read(log, head.seed(), entry, ByteBuffer.allocate(entry.length()));
+        RecordBatch batch = data.read(log, head, entry, ByteBuffer.allocate(entry.length()));
         if (batch.chainAfter(expected.chain()) != entry.sums().chainAfter()) {
             throw new LogDamage(log, entry.baseOffset(), "the chain hash does not match");
         }

@@ -55,8 +55,8 @@ public final class RocksDbLogStore implements LogStore {
         this.database = database;
         heads = new Heads(database);
         data = new DataReader(database);
-        reader = new LogReader(database, heads, data);
         writer = new SerialWriter(database, heads, data);
+        reader = new LogReader(database, heads, data, writer);
         reclaimer = new SpaceReclaimer(database, heads, writer, settings, beforeRemoval, freeBytes);
     }
 

@@ -9,6 +9,7 @@ import io.thalweg.broker.log.LogHead;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
 import java.nio.ByteBuffer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
@@ -57,6 +58,13 @@ final class SerialWriter implements AutoCloseable {
         }
     }
 
+    /** Runs a short query while no write is in progress, so that the heads and the index agree. */
+    <T> T betweenWrites(Supplier<T> query) {
+        synchronized (lock) {
+            return query.get();
+        }
+    }
+
     void write(LogChanges changes) {
         synchronized (lock) {
             long next = sequence + 1;
@@ -83,7 +91,7 @@ final class SerialWriter implements AutoCloseable {
             if (head == null || entry.nextOffset() <= head.state().logStart() || !isCurrent(log, entry)) {
                 return 0;
             }
-            RecordBatch batch = data.read(log, head.seed(), entry, ByteBuffer.allocate(entry.length()));
+            RecordBatch batch = data.read(log, head, entry, ByteBuffer.allocate(entry.length()));
             database.write(writer.moved(log, entry, batch, nextPosition, sequence));
             nextPosition++;
             return entry.length();

@@ -119,8 +119,8 @@ final class StoreModel implements AutoCloseable {
             return;
         }
         ModelLog.Batch flipped = batches.get(random.nextBoolean() ? batches.size() - 1 : random.nextInt(batches.size()));
-        int bit = RecordBatch.HEADER_BYTES * Byte.SIZE
-                + random.nextInt((flipped.content().length() - RecordBatch.HEADER_BYTES) * Byte.SIZE);
+        int bytes = random.nextBoolean() ? RecordBatch.HEADER_BYTES : flipped.content().length();
+        int bit = random.nextInt(bytes * Byte.SIZE);
         CrashImage image = image();
         image.flipBit(flipped.content(), bit);
         try (OpenStore damaged = OpenStore.in(image.directory(), OpenStore.SMALL)) {
