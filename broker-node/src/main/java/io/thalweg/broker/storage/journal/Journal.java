@@ -60,12 +60,14 @@ public final class Journal implements AutoCloseable {
     /** The one that is open for appends, which only the appending thread changes. */
     private volatile Segment open;
 
-    /** These three are the appending thread's. */
+    /** These four are the appending thread's. */
     private long nextPosition;
 
     private boolean appending;
 
     private boolean asked;
+
+    private boolean rollRequested;
 
     private volatile long appended;
     private volatile long durable;
@@ -162,7 +164,8 @@ public final class Journal implements AutoCloseable {
         }
         appending = true;
         long sequence = appended + 1;
-        boolean begins = open.size() > SegmentFile.HEADER_BYTES && (isFull(frame) || betterIsReady());
+        boolean begins = open.size() > SegmentFile.HEADER_BYTES && (rollRequested || isFull(frame) || betterIsReady());
+        rollRequested = false;
         try {
             if (begins) {
                 beginSegment(sequence);
@@ -184,6 +187,11 @@ public final class Journal implements AutoCloseable {
             onWork.run();
         }
         return sequence;
+    }
+
+    /** Makes the next frame begin a new file, so that the open one can be ingested. For the appending thread. */
+    public void rollBeforeNextFrame() {
+        rollRequested = true;
     }
 
     /** Of the open file, with the sync that its last frame waits for. */

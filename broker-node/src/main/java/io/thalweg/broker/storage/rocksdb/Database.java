@@ -167,6 +167,29 @@ final class Database implements AutoCloseable {
         failIfFaulty();
     }
 
+    /** Writes rows into a new journal file, so that all earlier batches are in full files. */
+    void writeToNewFile(Rows rows) {
+        journal.rollBeforeNextFrame();
+        write(rows);
+    }
+
+    /** Returns when the batches of all full journal files are in tables, which a start does not replay. */
+    void ingestFullFiles() {
+        journal.awaitTidy();
+        failIfFaulty();
+    }
+
+    /** Returns when the rows of all earlier writes are in tables, and the journal has released what it can. */
+    void flushRows() {
+        ingestFullFiles();
+        try {
+            journal.flushRows();
+        } catch (RocksDBException e) {
+            throw fail("a flush failed", e);
+        }
+        ingestFullFiles();
+    }
+
     /** Returns the sequence of the last journal frame that a power loss cannot take. */
     long durableFrame() {
         return journal.durableSequence();

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -164,6 +165,29 @@ final class DatabaseJournal implements AutoCloseable {
         } catch (IOException e) {
             faults.fail("sync of the journal before a flush failed", e);
         }
+    }
+
+    /** {@link Journal#rollBeforeNextFrame}. */
+    void rollBeforeNextFrame() {
+        begun().rollBeforeNextFrame();
+    }
+
+    /** Returns when the rows of all earlier writes are in tables, where no damage to the journal can undo them. */
+    void flushRows() throws RocksDBException {
+        long written = AppliedSequence.read(files.rocks(), files.state(), newest);
+        if (flushed() < written) {
+            try (FlushOptions now = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
+                files.rocks().flush(now, files.handles());
+            }
+        }
+        if (flushed() < written) {
+            throw new RocksDBException("the flush ended before write " + written);
+        }
+    }
+
+    /** Returns when the full files are ingested and those with flushed rows are removed, or the store has failed. */
+    void awaitTidy() {
+        CompletableFuture.runAsync(this::tidy, tidying).join();
     }
 
     /** {@link Journal#durableSequence}. */

@@ -98,6 +98,14 @@ final class SerialWriter implements AutoCloseable {
         }
     }
 
+    /** Ends the open journal file. The first frame of the next one only repeats the counters. */
+    void rollJournal() {
+        synchronized (lock) {
+            byte[] counters = new StateRows.Counters(sequence, nextPosition).value();
+            database.writeToNewFile(writer.note(StateRows.countersKey(), counters));
+        }
+    }
+
     /** What {@link #noteTime} was given last, 0 if it never was. */
     long notedTime() {
         byte[] row = note(StateRows.timeKey());

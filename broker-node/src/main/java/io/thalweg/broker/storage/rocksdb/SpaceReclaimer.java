@@ -1,5 +1,6 @@
 package io.thalweg.broker.storage.rocksdb;
 
+import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogHead;
 import io.thalweg.broker.storage.rocksdb.LiveRuns.Batch;
 import java.util.List;
@@ -32,6 +33,7 @@ final class SpaceReclaimer {
     private final long toleratedBytes;
 
     private final long stepBytes;
+    private boolean hasCopiesInJournal;
     private volatile boolean stopped;
 
     /**
@@ -69,19 +71,45 @@ final class SpaceReclaimer {
         if (oldest == null) {
             return 0;
         }
-        sync.run();
         long lowest = oldest.isEmpty() ? nextPosition : oldest.first().entry().position();
+        boolean drops = fileBytesBelow(Math.min(lowest, nextPosition)) > 0;
+        if (drops) {
+            database.flushRows();
+        }
+        sync.run();
         long before = fileBytes();
-        if (lowest > 0) {
+        if (drops) {
             dropFilesBelow(Math.min(lowest, nextPosition));
         }
         database.tablesRemoved();
         long left = fileBytes();
         long live = liveBytes();
         if (left > 2 * live + toleratedBytes) {
-            moveUntilFreed((left - live) / 2, oldest, nextPosition);
+            relocate((left - live) / 2, oldest, nextPosition);
         }
         return Math.max(0, before - left);
+    }
+
+    /**
+     * Moves batches and puts the copies into tables at once. A replay ends at the first damaged frame, so in the
+     * journal one flipped bit of any log would cost all copies after it once their index rows are flushed.
+     */
+    private void relocate(long wantedBytes, NavigableSet<Batch> oldest, long nextPosition) {
+        try {
+            moveUntilFreed(wantedBytes, oldest, nextPosition);
+        } catch (LogDamage damage) {
+            ingestCopies();
+            throw damage;
+        }
+        ingestCopies();
+    }
+
+    private void ingestCopies() {
+        if (hasCopiesInJournal) {
+            writer.rollJournal();
+            database.ingestFullFiles();
+            hasCopiesInJournal = false;
+        }
     }
 
     /** Each step is synced, so that no producer's sync has more than one of them to wait for. */
@@ -107,6 +135,7 @@ final class SpaceReclaimer {
                 long bytes = writer.move(batch.log(), batch.entry());
                 if (bytes > 0) {
                     runs.moved(batch);
+                    hasCopiesInJournal = true;
                     moved += bytes;
                 }
                 IndexEntry next = cursor.ceiling(batch.log(), batch.entry().nextOffset());

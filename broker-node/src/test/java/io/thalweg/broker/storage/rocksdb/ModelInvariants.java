@@ -43,16 +43,16 @@ final class ModelInvariants {
     }
 
     /**
-     * After a bit of one batch was flipped, every batch is served as it was written or its loss is reported. Unless the
-     * journal is damaged, no other log is affected.
+     * After a bit of one batch was flipped, every batch is served as it was written or its loss is reported. Batches of
+     * earlier writes are never lost, and other logs are affected only if the journal is damaged.
      */
-    static void servesNothingAltered(OpenStore opened, List<ModelLog> logs, ModelLog flippedLog) {
+    static void servesNothingAltered(OpenStore opened, List<ModelLog> logs, ModelLog flippedLog, long flippedWrite) {
         boolean journalDamaged = opened.store().journalDamage().isPresent();
         for (int index = 0; index < logs.size(); index++) {
             ModelLog log = logs.get(index);
             boolean truncated = opened.recovered().get(index).damage() != null;
             for (ModelLog.Batch batch : log.batches().values()) {
-                boolean mayBeLost = journalDamaged || log.id().equals(flippedLog.id());
+                boolean mayBeLost = batch.write() >= flippedWrite && (journalDamaged || log.id().equals(flippedLog.id()));
                 if (!isServed(opened.store(), log, batch.content(), truncated)) {
                     assertThat(mayBeLost)
                             .as("%s of log %s is lost", batch.content(), log.id())

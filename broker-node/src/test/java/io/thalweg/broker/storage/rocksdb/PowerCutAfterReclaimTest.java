@@ -70,17 +70,25 @@ class PowerCutAfterReclaimTest {
         Database database = new Database(live, StorageSettings.defaults(), PowerCutAfterReclaimTest::unexpected);
         Runnable sync = () -> {
             database.sync();
+            pauseBackgroundWork(database);
             copy(DatabaseJournal.folderIn(live), DatabaseJournal.folderIn(cut));
             lost.accept(log[0]);
         };
         try (RocksDbLogStore store = new RocksDbLogStore(database, SMALL, sync, database::freeBytes)) {
             store.recover();
-            database.rocks().pauseBackgroundWork();
             log[0] = TestLog.existing(store, TestLog.ID);
             log[0].state(SYNCED_START, BATCHES, BATCHES);
             assertThat(store.reclaim()).as("bytes removed").isPositive();
             copy(live, cut);
             database.rocks().continueBackgroundWork();
+        }
+    }
+
+    private static void pauseBackgroundWork(Database database) {
+        try {
+            database.rocks().pauseBackgroundWork();
+        } catch (RocksDBException e) {
+            throw new AssertionError(e);
         }
     }
 

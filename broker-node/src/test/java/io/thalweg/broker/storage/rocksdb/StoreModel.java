@@ -128,7 +128,7 @@ final class StoreModel implements AutoCloseable {
             if (damaged.store().journalDamage().isEmpty()) {
                 assertThat(sequence).isEqualTo(workload.sequence());
             }
-            ModelInvariants.servesNothingAltered(damaged, workload.logsAfter(sequence), log);
+            ModelInvariants.servesNothingAltered(damaged, workload.logsAfter(sequence), log, flipped.write());
         }
         CrashImage.delete(image.directory());
     }
