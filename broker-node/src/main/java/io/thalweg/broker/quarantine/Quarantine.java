@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 
 /**
  * The quarantine of a broker's data folder, whether the broker runs or not: a part that is whole never changes. Every
@@ -54,12 +55,15 @@ public final class Quarantine {
         }
     }
 
-    /** Visits the records of a part in order, without what brokers wrote to each other. */
+    /**
+     * Visits the records of a part, without control records. The older records that compaction has copied into the part
+     * come first, so the last record of a key is its newest.
+     */
     public void read(QuarantineFile part, Consumer<QuarantinedRecord> visitor) throws IOException {
         try {
             for (QuarantinedPart found : folder.parts()) {
                 if (kept(found).equals(part)) {
-                    folder.read(found, batch -> visit(found, batch, visitor));
+                    readRecords(found, visitor);
                 }
             }
         } catch (QuarantineFailure | MalformedBatchException e) {
@@ -67,13 +71,24 @@ public final class Quarantine {
         }
     }
 
-    private static void visit(QuarantinedPart part, RecordBatch batch, Consumer<QuarantinedRecord> visitor) {
+    private void readRecords(QuarantinedPart part, Consumer<QuarantinedRecord> visitor) {
+        CompactedRecords compacted = new CompactedRecords(part.from());
+        try {
+            folder.read(part, batch -> compacted.visit(batch, visitor));
+        } finally {
+            // Also in a damaged file: the records before the damage are intact.
+            folder.read(part, batch -> visit(batch, offset -> offset >= part.from(), visitor));
+        }
+    }
+
+    /** Visits the records of a client's batch that have wanted offsets. */
+    static void visit(RecordBatch batch, LongPredicate wanted, Consumer<QuarantinedRecord> visitor) {
         if (batch.isControl()) {
             return;
         }
         try (RecordWalk walk = RecordWalk.of(batch)) {
             while (walk.next()) {
-                if (walk.offset() >= part.from()) {
+                if (wanted.test(walk.offset())) {
                     visitor.accept(quarantined(batch, walk.offset(), walk.toPlain()));
                 }
             }

@@ -1,0 +1,70 @@
+package io.thalweg.broker.quarantine;
+
+import io.thalweg.broker.record.CompactionRecords;
+import io.thalweg.broker.record.RecordBatch;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Extracts the records that compaction has copied into control batches, for one quarantine file. Several cleanings can
+ * copy the same record; it is passed on once. Not thread-safe.
+ */
+final class CompactedRecords {
+    private final long endOffsetExclusive;
+
+    /** Disjoint offset ranges of the control batches seen so far: first offset to end offset. */
+    private final NavigableMap<Long, Long> seen = new TreeMap<>();
+
+    /** @param endOffsetExclusive records from this offset on are left out, because the file has their originals */
+    CompactedRecords(long endOffsetExclusive) {
+        this.endOffsetExclusive = endOffsetExclusive;
+    }
+
+    /** Visits the records inside a batch of the file, if it is a part of a cleaning. */
+    void visit(RecordBatch batch, Consumer<QuarantinedRecord> visitor) {
+        List<RecordBatch> survivors = survivors(batch);
+        for (RecordBatch survivor : survivors) {
+            Quarantine.visit(survivor, offset -> offset < endOffsetExclusive && !wasSeen(offset), visitor);
+        }
+        if (!survivors.isEmpty()) {
+            // A later cleaning keeps no record in this range that this one has removed.
+            markSeen(
+                    survivors.get(0).baseOffset(),
+                    survivors.get(survivors.size() - 1).nextOffset());
+        }
+    }
+
+    private static List<RecordBatch> survivors(RecordBatch batch) {
+        List<RecordBatch> survivors = new ArrayList<>();
+        ByteBuffer content = CompactionRecords.content(batch, CompactionRecords.Kind.PART);
+        while (content != null && content.hasRemaining()) {
+            RecordBatch survivor = RecordBatch.wrap(content);
+            content.position(content.position() + survivor.length());
+            survivors.add(survivor);
+        }
+        return survivors;
+    }
+
+    private boolean wasSeen(long offset) {
+        Map.Entry<Long, Long> range = seen.floorEntry(offset);
+        return range != null && offset < range.getValue();
+    }
+
+    private void markSeen(long from, long to) {
+        long first = from;
+        long end = to;
+        Map.Entry<Long, Long> range = seen.floorEntry(end);
+        while (range != null && range.getValue() >= first) {
+            first = Math.min(first, range.getKey());
+            end = Math.max(end, range.getValue());
+            seen.remove(range.getKey());
+            range = seen.floorEntry(end);
+        }
+        seen.put(first, end);
+    }
+}
