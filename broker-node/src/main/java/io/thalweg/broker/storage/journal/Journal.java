@@ -376,6 +376,11 @@ public final class Journal implements AutoCloseable {
         }
     }
 
+    /** Makes the removal of the released files durable, so that none of them returns after a power loss. */
+    public void syncReleases() throws IOException {
+        SegmentFile.syncDirectory(folder);
+    }
+
     private boolean isReleasable(long flushed) {
         synchronized (lock) {
             return segments.size() > 1

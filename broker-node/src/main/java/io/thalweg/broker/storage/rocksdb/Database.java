@@ -188,6 +188,12 @@ final class Database implements AutoCloseable {
             throw fail("a flush failed", e);
         }
         ingestFullFiles();
+        try {
+            // A replay begins after the newest table. Once that is deleted, it would begin in a file that came back.
+            journal.syncReleases();
+        } catch (IOException e) {
+            throw fail("sync of the journal's directory failed", e);
+        }
     }
 
     /** Returns the sequence of the last journal frame that a power loss cannot take. */

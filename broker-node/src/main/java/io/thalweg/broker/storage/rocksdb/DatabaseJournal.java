@@ -190,6 +190,11 @@ final class DatabaseJournal implements AutoCloseable {
         CompletableFuture.runAsync(this::tidy, tidying).join();
     }
 
+    /** {@link Journal#syncReleases}. */
+    void syncReleases() throws IOException {
+        begun().syncReleases();
+    }
+
     /** {@link Journal#durableSequence}. */
     long durableSequence() {
         return begun().durableSequence();

@@ -2,11 +2,14 @@ package io.thalweg.broker.storage.rocksdb;
 
 import io.thalweg.broker.log.LogHead;
 import io.thalweg.broker.record.LogId;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
@@ -26,6 +29,9 @@ final class LiveRuns {
 
     /** A live batch. */
     record Batch(LogId log, IndexEntry entry) {}
+
+    /** Consecutive live batches of a log whose positions ascend. */
+    record Run(LogId log, IndexEntry first, IndexEntry last) {}
 
     LiveRuns(Database database, Heads heads) {
         this.database = database;
@@ -53,6 +59,33 @@ final class LiveRuns {
             }
         }
         return first;
+    }
+
+    /**
+     * Returns the runs of the logs that {@link #firstBatches} has seen. They begin with the oldest, whose batches are
+     * likely to stay the longest.
+     */
+    List<Run> all(IndexCursor cursor) {
+        List<Run> runs = new ArrayList<>();
+        starts.forEach((log, offsets) -> {
+            LogHead head = heads.head(log);
+            if (head != null && head.state().logStart() < head.end().offset()) {
+                addRuns(runs, cursor, log, head.state().logStart(), offsets);
+            }
+        });
+        runs.sort(Comparator.comparingLong(run -> run.first().position()));
+        return runs;
+    }
+
+    private static void addRuns(List<Run> runs, IndexCursor cursor, LogId log, long logStart, Set<Long> offsets) {
+        NavigableSet<Long> ends = new TreeSet<>(offsets);
+        IndexEntry first = LogReader.firstLive(cursor, log, logStart);
+        while (first != null) {
+            Long end = ends.higher(first.baseOffset());
+            IndexEntry last = Objects.requireNonNull(cursor.floor(log, end == null ? Long.MAX_VALUE : end - 1));
+            runs.add(new Run(log, first, last));
+            first = end == null ? null : cursor.ceiling(log, end);
+        }
     }
 
     private static void add(Set<Batch> batches, LogId log, @Nullable IndexEntry entry) {

@@ -3,18 +3,20 @@ package io.thalweg.broker.storage.rocksdb;
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogHead;
 import io.thalweg.broker.storage.rocksdb.LiveRuns.Batch;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.function.LongSupplier;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.Range;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
 
 /**
- * Gives dead space back. Files below the lowest live batch are dropped whole. When what is left is mostly dead, because
- * a quiet log keeps old batches among those of busy ones, the oldest live batches are moved to the front, step by step,
- * until half of the dead bytes lie below them; those files go with the next call. For one thread at a time.
+ * Gives dead space back. A table without a live batch is deleted, wherever it lies. When what is left is mostly dead,
+ * because a quiet log keeps old batches among those of busy ones, the oldest live batches are moved to the front, step
+ * by step, until half of the dead bytes lie below them; those files go with the next call. For one thread at a time.
  */
 final class SpaceReclaimer {
     private static final int TOLERATED_BUFFERS = 4;
@@ -26,6 +28,7 @@ final class SpaceReclaimer {
     private final Database database;
     private final Heads heads;
     private final LiveRuns runs;
+    private final DeadTables deadTables;
     private final SerialWriter writer;
     private final Runnable sync;
     private final LongSupplier freeBytes;
@@ -50,6 +53,7 @@ final class SpaceReclaimer {
         this.database = database;
         this.heads = heads;
         this.runs = new LiveRuns(database, heads);
+        this.deadTables = new DeadTables(database, heads, runs);
         this.writer = writer;
         this.sync = sync;
         this.freeBytes = freeBytes;
@@ -64,22 +68,22 @@ final class SpaceReclaimer {
 
     /** @return bytes of files removed */
     long reclaim() {
-        // In this order: a log start that moves after the sync may be lost with the power, and then its log needs these
-        // files.
+        // Decide first, make durable second, delete last. A log start that moves after the flush may be lost with the
+        // power, and then its log needs its tables.
         long nextPosition = writer.nextPosition();
         NavigableSet<Batch> oldest = runs.firstBatches(() -> stopped);
         if (oldest == null) {
             return 0;
         }
-        long lowest = oldest.isEmpty() ? nextPosition : oldest.first().entry().position();
-        boolean drops = fileBytesBelow(Math.min(lowest, nextPosition)) > 0;
-        if (drops) {
+        List<DataTable> dead = deadTables.find(nextPosition, () -> stopped);
+        if (!dead.isEmpty()) {
+            dead.stream().filter(table -> table.level() == 0).forEach(this::moveOutOfLevelZero);
             database.flushRows();
         }
         sync.run();
         long before = fileBytes();
-        if (drops) {
-            dropFilesBelow(Math.min(lowest, nextPosition));
+        if (!dead.isEmpty()) {
+            delete(dead);
         }
         database.tablesRemoved();
         long left = fileBytes();
@@ -151,10 +155,29 @@ final class SpaceReclaimer {
         return heads.all().values().stream().mapToLong(LogHead::sizeBytes).sum();
     }
 
-    private void dropFilesBelow(long position) {
-        try {
+    /** RocksDB deletes no file in level 0. The table overlaps no other, so it is not copied to change its level. */
+    private void moveOutOfLevelZero(DataTable table) {
+        try (CompactRangeOptions options = new CompactRangeOptions()) {
+            options.setExclusiveManualCompaction(false)
+                    .setAllowWriteStall(true)
+                    .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kSkip);
             database.rocks()
-                    .deleteFilesInRanges(database.data(), List.of(DataReader.key(0), DataReader.key(position)), false);
+                    .compactRange(
+                            database.data(), DataReader.key(table.first()), DataReader.key(table.last()), options);
+        } catch (RocksDBException e) {
+            throw database.fail("moving a table out of level 0", e);
+        }
+    }
+
+    /** Deletes only files that lie entirely within the positions of a dead table. */
+    private void delete(List<DataTable> dead) {
+        List<byte[]> ranges = new ArrayList<>();
+        for (DataTable table : dead) {
+            ranges.add(DataReader.key(table.first()));
+            ranges.add(DataReader.key(table.last()));
+        }
+        try {
+            database.rocks().deleteFilesInRanges(database.data(), ranges, true);
         } catch (RocksDBException e) {
             throw database.fail("deleting files", e);
         }

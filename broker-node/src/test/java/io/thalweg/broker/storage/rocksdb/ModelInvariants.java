@@ -7,7 +7,9 @@ import io.thalweg.broker.log.LogStore;
 import io.thalweg.broker.log.StoredLog;
 import io.thalweg.broker.record.RecordBatch;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** The rules that {@link StoreModel} checks between its steps. */
 final class ModelInvariants {
@@ -25,6 +27,28 @@ final class ModelInvariants {
             assertThat(store.read(log.id(), log.end(), Long.MAX_VALUE, 1).isEmpty())
                     .isTrue();
         }
+    }
+
+    /** Returns the tables without a live batch, found by reading the index row of every live batch. */
+    static List<DataTable> deadTables(Database database, List<ModelLog> logs) {
+        List<DataTable> dead = new ArrayList<>(DataTable.list(database));
+        try (IndexCursor cursor = IndexCursor.over(database)) {
+            for (ModelLog log : logs) {
+                for (long offset : log.batches().keySet()) {
+                    long position = Objects.requireNonNull(cursor.floor(log.id(), offset))
+                            .position();
+                    dead.removeIf(table -> table.contains(position));
+                }
+            }
+        }
+        return dead;
+    }
+
+    /** A pass deletes every table that was dead when it began. */
+    static void hasDeleted(Database database, List<DataTable> dead) {
+        assertThat(DataTable.list(database))
+                .as("tables after a pass")
+                .noneMatch(table -> dead.stream().anyMatch(gone -> gone.first() == table.first()));
     }
 
     /** A start without damage reports the logs with their positions. */
@@ -52,7 +76,8 @@ final class ModelInvariants {
             ModelLog log = logs.get(index);
             boolean truncated = opened.recovered().get(index).damage() != null;
             for (ModelLog.Batch batch : log.batches().values()) {
-                boolean mayBeLost = batch.write() >= flippedWrite && (journalDamaged || log.id().equals(flippedLog.id()));
+                boolean mayBeLost = batch.write() >= flippedWrite
+                        && (journalDamaged || log.id().equals(flippedLog.id()));
                 if (!isServed(opened.store(), log, batch.content(), truncated)) {
                     assertThat(mayBeLost)
                             .as("%s of log %s is lost", batch.content(), log.id())

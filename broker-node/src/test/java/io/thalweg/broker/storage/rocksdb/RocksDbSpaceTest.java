@@ -37,6 +37,7 @@ class RocksDbSpaceTest {
             new StorageSettings(MEBIBYTE, 2, MEBIBYTE, 8 * MEBIBYTE, MEBIBYTE, 8 * MEBIBYTE, 2);
     private static final int BATCHES_OF_STEP = 8;
     private static final LogId QUIET = new LogId(3);
+    private static final LogId PINS = new LogId(4);
 
     @TempDir
     Path folder;
@@ -198,7 +199,7 @@ class RocksDbSpaceTest {
         assertThat(store.read(log, start, end, 16 << 20).nextOffset()).isEqualTo(end);
     }
 
-    /** Opens the store anew, and writes live batches before and behind 20 MiB of dead ones. */
+    /** Reopens the store, and writes live batches around 20 MiB of dead ones, whose tables a third log pins. */
     @CanIgnoreReturnValue
     private TestLog pinDeadFiles(long freeBytes, int before, int behind) {
         store.close();
@@ -208,16 +209,28 @@ class RocksDbSpaceTest {
         quiet.valueBytes(64 << 10);
         busy.valueBytes(64 << 10);
         fill(quiet, before);
-        fill(busy, 320);
+        TestLog pins = TestLog.created(store, PINS);
+        for (int i = 0; i < 40; i++) {
+            pins.append(1);
+            fill(busy, 8);
+        }
         fill(quiet, behind);
         busy.state(busy.end(), busy.end(), busy.end());
+        database.ingestFullFiles();
         return quiet;
     }
 
+    /** Counts the batches of the quiet log only. */
     private long movedByOneCall() {
         long before = database.counters().nextPosition();
         store.reclaim();
-        return database.counters().nextPosition() - before;
+        long moved = 0;
+        try (IndexCursor cursor = IndexCursor.over(database)) {
+            for (IndexEntry entry = cursor.ceiling(QUIET, 0); entry != null; entry = cursor.next(QUIET)) {
+                moved += entry.position() >= before ? 1 : 0;
+            }
+        }
+        return moved;
     }
 
     @Test

@@ -83,7 +83,9 @@ final class StoreModel implements AutoCloseable {
     }
 
     private void reclaim() {
+        List<DataTable> dead = ModelInvariants.deadTables(current.database(), workload.logs());
         current.store().reclaim();
+        ModelInvariants.hasDeleted(current.database(), dead);
         ModelInvariants.holdsExactly(current.store(), workload.logs());
     }
 
@@ -118,8 +120,11 @@ final class StoreModel implements AutoCloseable {
         if (batches.isEmpty()) {
             return;
         }
-        ModelLog.Batch flipped = batches.get(random.nextBoolean() ? batches.size() - 1 : random.nextInt(batches.size()));
-        int bytes = random.nextBoolean() ? RecordBatch.HEADER_BYTES : flipped.content().length();
+        ModelLog.Batch flipped =
+                batches.get(random.nextBoolean() ? batches.size() - 1 : random.nextInt(batches.size()));
+        int bytes = random.nextBoolean()
+                ? RecordBatch.HEADER_BYTES
+                : flipped.content().length();
         int bit = random.nextInt(bytes * Byte.SIZE);
         CrashImage image = image();
         image.flipBit(flipped.content(), bit);
