@@ -188,16 +188,11 @@
             <id>declared-is-used</id>
             <configuration>
               <!-- The shaded codecs use these libraries. Released programs have them in the compile scope. -->
-              <usedDependencies>
+              <ignoredDependencies>
                 <dependency>at.yawk.lz4:lz4-java</dependency>
                 <dependency>com.github.luben:zstd-jni</dependency>
                 <dependency>org.xerial.snappy:snappy-java</dependency>
-              </usedDependencies>
-              <ignoredNonTestScopedDependencies>
-                <dependency>at.yawk.lz4:lz4-java</dependency>
-                <dependency>com.github.luben:zstd-jni</dependency>
-                <dependency>org.xerial.snappy:snappy-java</dependency>
-              </ignoredNonTestScopedDependencies>
+              </ignoredDependencies>
             </configuration>
           </execution>
         </executions>
