@@ -188,6 +188,16 @@ final class Database implements AutoCloseable {
             throw fail("a flush failed", e);
         }
         ingestFullFiles();
+    }
+
+    /**
+     * Flushes the rows, so that damage to the journal cannot restore index rows that point into a deleted table. A disk
+     * without room for the flush must still get its space back, so there the caller's sync of the journal has to do.
+     */
+    void prepareToDeleteTables() {
+        if (freeBytes() > writeBufferBytes()) {
+            flushRows();
+        }
         try {
             // A replay begins after the newest table. Once that is deleted, it would begin in a file that came back.
             journal.syncReleases();
@@ -221,10 +231,18 @@ final class Database implements AutoCloseable {
     /** Bytes of the block cache and of all write buffers. */
     long memoryBytes() {
         try {
-            return files.rocks().getLongProperty(data(), "rocksdb.block-cache-usage")
-                    + files.rocks().getAggregatedLongProperty("rocksdb.size-all-mem-tables");
+            return files.rocks().getLongProperty(data(), "rocksdb.block-cache-usage") + writeBufferBytes();
         } catch (RocksDBException e) {
             throw new IllegalStateException("RocksDB does not tell the size of its cache", e);
+        }
+    }
+
+    /** More than a flush writes, because tables store rows more compactly than buffers do. */
+    private long writeBufferBytes() {
+        try {
+            return files.rocks().getAggregatedLongProperty("rocksdb.size-all-mem-tables");
+        } catch (RocksDBException e) {
+            throw new IllegalStateException("RocksDB does not report the size of its write buffers", e);
         }
     }
 

@@ -78,7 +78,7 @@ final class SpaceReclaimer {
         List<DataTable> dead = deadTables.find(nextPosition, () -> stopped);
         if (!dead.isEmpty()) {
             dead.stream().filter(table -> table.level() == 0).forEach(this::moveOutOfLevelZero);
-            database.flushRows();
+            database.prepareToDeleteTables();
         }
         sync.run();
         long before = fileBytes();

@@ -2,7 +2,6 @@ package io.thalweg.broker.storage.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,19 +18,14 @@ final class JournalOnAFullDiskTest {
     @TempDir
     private Path folder;
 
-    private boolean mounted;
-
     @BeforeEach
     void mount() throws Exception {
-        mounted = run("mount", "-t", "tmpfs", "-o", "size=1m", "thalweg-test", folder.toString());
-        assumeTrue(mounted, "a small file system needs Linux and the right to mount (root)");
+        SmallFileSystem.mount(folder, 1);
     }
 
     @AfterEach
     void unmount() throws Exception {
-        if (mounted) {
-            assertThat(run("umount", folder.toString())).isTrue();
-        }
+        SmallFileSystem.unmount(folder);
     }
 
     @Test
@@ -77,18 +71,5 @@ final class JournalOnAFullDiskTest {
             }
         }
         throw new AssertionError("there was room for everything");
-    }
-
-    private static boolean run(String... command) throws IOException, InterruptedException {
-        try {
-            return new ProcessBuilder(command)
-                            .redirectErrorStream(true)
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .start()
-                            .waitFor()
-                    == 0;
-        } catch (IOException e) {
-            return false;
-        }
     }
 }

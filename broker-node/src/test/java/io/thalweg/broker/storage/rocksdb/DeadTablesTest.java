@@ -16,7 +16,7 @@ import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
-/** One pass deletes a table without a live batch, wherever it lies, and copies nothing. The disk reports no space. */
+/** One pass deletes a table without a live batch, wherever it lies, and copies nothing. */
 class DeadTablesTest {
     private static final int MEBIBYTE = OpenStore.MEBIBYTE;
     private static final LogId KEPT = new LogId(1);
