@@ -2,12 +2,12 @@ package io.thalweg.broker.app;
 
 import io.grpc.BindableService;
 import io.grpc.Server;
-import io.thalweg.broker.app.security.CredentialFiles;
 import io.thalweg.broker.app.security.NodeSecurity;
 import io.thalweg.broker.app.security.OwnSecurity;
 import io.thalweg.broker.compaction.CleanerSettings;
 import io.thalweg.broker.config.ServerSettings;
 import io.thalweg.broker.config.SettingsException;
+import io.thalweg.broker.credential.CredentialFiles;
 import io.thalweg.broker.membership.MetadataSession;
 import io.thalweg.broker.membership.ProcessClock;
 import io.thalweg.broker.metrics.DirectMemory;

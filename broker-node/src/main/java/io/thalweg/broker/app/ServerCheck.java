@@ -1,6 +1,5 @@
 package io.thalweg.broker.app;
 
-import io.thalweg.broker.app.security.CredentialFiles;
 import io.thalweg.broker.check.AddressCheck;
 import io.thalweg.broker.check.Finding;
 import io.thalweg.broker.check.FolderCheck;
@@ -8,6 +7,7 @@ import io.thalweg.broker.check.HostCheck;
 import io.thalweg.broker.config.NodeSettings;
 import io.thalweg.broker.config.ServerSettings;
 import io.thalweg.broker.config.SettingsException;
+import io.thalweg.broker.credential.CredentialFiles;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Instant;

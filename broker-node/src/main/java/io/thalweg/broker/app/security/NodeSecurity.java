@@ -3,6 +3,7 @@ package io.thalweg.broker.app.security;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptor;
 import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.credential.CredentialFiles;
 import io.thalweg.broker.membership.ProcessClock;
 import io.thalweg.broker.metrics.AuthenticationMeters;
 import io.thalweg.broker.metrics.MetricsRegistry;

@@ -1,6 +1,6 @@
 /**
- * Wires authentication, authorization, quotas and the audit log of one broker, and gives them files, threads and
- * random numbers. Imported by {@code app} only.
+ * Wires authentication, authorization, quotas and the audit log of one broker, and gives them threads and random
+ * numbers. Imported by {@code app} only.
  */
 @NullMarked
 package io.thalweg.broker.app.security;

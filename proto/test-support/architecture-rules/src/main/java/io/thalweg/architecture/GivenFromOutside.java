@@ -33,6 +33,7 @@ final class GivenFromOutside extends ArchCondition<JavaClass> {
     private static final List<String> WIRING = List.of(
             "..app..",
             "io.thalweg.broker.check",
+            "io.thalweg.broker.credential",
             "io.thalweg.broker.kafka.socket",
             "io.thalweg.broker.net",
             "io.thalweg.broker.net.certificate",

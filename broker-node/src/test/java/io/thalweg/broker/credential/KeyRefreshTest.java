@@ -1,4 +1,4 @@
-package io.thalweg.broker.app.security;
+package io.thalweg.broker.credential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.thalweg.broker.app.security;
+package io.thalweg.broker.credential;
 
 import java.io.FileNotFoundException;
 import java.io.IOException;

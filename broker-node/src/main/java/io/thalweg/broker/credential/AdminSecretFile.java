@@ -1,4 +1,4 @@
-package io.thalweg.broker.app.security;
+package io.thalweg.broker.credential;
 
 import io.thalweg.broker.config.SettingsException;
 import io.thalweg.broker.security.authentication.AdminSecret;

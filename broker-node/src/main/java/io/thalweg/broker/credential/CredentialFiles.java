@@ -1,4 +1,4 @@
-package io.thalweg.broker.app.security;
+package io.thalweg.broker.credential;
 
 import io.thalweg.broker.config.SecuritySettings;
 import io.thalweg.broker.config.SettingsException;
@@ -35,7 +35,7 @@ public final class CredentialFiles {
     }
 
     /** Reloads each on a thread of its own, so that a slow key server does not keep a replaced secret alive. */
-    void schedule(Function<String, ScheduledExecutorService> timers, AuthenticationMeters meters) {
+    public void schedule(Function<String, ScheduledExecutorService> timers, AuthenticationMeters meters) {
         if (secretFile != null) {
             timers.apply("admin-secret")
                     .scheduleWithFixedDelay(secretFile::reload, 0, RELOAD_MILLIS, TimeUnit.MILLISECONDS);
@@ -47,7 +47,8 @@ public final class CredentialFiles {
         }
     }
 
-    BearerTokens bearerTokens(SessionTokens sessions) {
+    /** Returns the verifier of bearer tokens, which follows these files. */
+    public BearerTokens bearerTokens(SessionTokens sessions) {
         return new BearerTokens(secret, sessions, keys == null ? null : keys.verifier());
     }
 }

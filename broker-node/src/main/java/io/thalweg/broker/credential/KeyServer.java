@@ -1,4 +1,4 @@
-package io.thalweg.broker.app.security;
+package io.thalweg.broker.credential;
 
 import io.thalweg.broker.config.OidcSettings;
 import java.io.ByteArrayInputStream;
