@@ -21,7 +21,7 @@ final class FetchedBatchFuzzTest implements FuzzRules {
     private static final BatchSeed SEED =
             new BatchSeed(UUID.fromString("00112233-4455-6677-8899-aabbccddeeff"), PARTITION.partition());
     /** The largest section that is accepted, twice while it grows, and the buffers of the codecs. */
-    private static final long MOST_ALLOCATED = 4L * FetchedBatch.MAX_SECTION_BYTES;
+    private static final long MAX_ALLOCATED = 4L * FetchedBatch.MAX_SECTION_BYTES;
 
     private static final long PER_BYTE = 256;
 
@@ -39,7 +39,7 @@ final class FetchedBatchFuzzTest implements FuzzRules {
         }
         try {
             FetchedBatch batch = FetchedBatch.at(input, 0, input.length, PARTITION);
-            Allocation.within(MOST_ALLOCATED + PER_BYTE * input.length, () -> read(batch));
+            Allocation.within(MAX_ALLOCATED + PER_BYTE * input.length, () -> read(batch));
         } catch (ThalwegException e) {
             assertThat(e.reason()).isEqualTo(ErrorReason.CORRUPT_BATCH);
         }
