@@ -28,7 +28,7 @@ public interface ArchitectureRules {
             .haveNameMatching(".*(Impl|Manager|Util|Utils|Helper|Common|Base)")
             .allowEmptyShould(true);
 
-    /** Words that a reader of Kafka or Raft code does not know, and that the glossary does not have. */
+    /** Words that a reader of Kafka or Raft code does not know. */
     ArchRule PLAIN_WORDS = ArchRuleDefinition.noMembers()
             .should()
             .haveNameMatching(".*([cC]rowd|CROWD|[sS]ettl|SETTL).*")
