@@ -43,8 +43,16 @@ final class RegressionCommand implements Callable<Integer> {
             names = "--seconds",
             paramLabel = "N",
             defaultValue = "10",
-            description = "of each measurement (default: 10)")
+            description = "duration of each measurement (default: 10)")
     private int seconds = 10;
+
+    // With a shorter warm-up the JIT compilers of three brokers are still running, and their CPU time is measured.
+    @Option(
+            names = "--warmup",
+            paramLabel = "N",
+            defaultValue = "40",
+            description = "seconds of load before each measurement (default: 40)")
+    private int warmup = 40;
 
     @Option(
             names = "--baseline",
@@ -65,7 +73,7 @@ final class RegressionCommand implements Callable<Integer> {
                 List.of(new ThalwegSystem()),
                 new Catalogue(true).named(Regression.scenarios()),
                 1);
-        boolean whole = options.rounds(folder, new Span(seconds, seconds), false, results)
+        boolean whole = options.rounds(folder, new Span(warmup, seconds), false, results)
                 .all(rounds);
         double after = new Yardstick(folder).cpuSecondsPerGigabyte(YARDSTICK);
         System.out.printf("# yardstick %.2f CPU-s/GB before, %.2f after%n", before, after);
