@@ -1,6 +1,6 @@
 package io.thalweg.metadata.model;
 
-/** The feature levels, by what they bring. */
+/** The feature levels, by what they bring. Release 0.1.0 supports level 1, 0.2.0 level 2, and 0.3.0 level 3. */
 public final class FeatureLevel {
 
     /** Users, tokens, rules, quotas, the access mode, and how brokers are secured. */
@@ -18,8 +18,8 @@ public final class FeatureLevel {
     /** Batches whose records are encoded as Kafka's clients write them. */
     public static final int KAFKA_RECORDS = 2;
 
-    /** The highest that this software has. */
-    public static final int SUPPORTED = ACCESS;
+    /** The highest level that this software supports. A new cluster starts at it. */
+    public static final int SUPPORTED = 3;
 
     private FeatureLevel() {}
 }

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.model.BrokerRegistration;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.RestartKind;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class FinaliseFeaturesTest {
 
@@ -65,6 +68,22 @@ final class FinaliseFeaturesTest {
 
         assertThat(cluster.reject(life(1, 5, 1))).isEqualTo(RejectionReason.FEATURE_LEVEL_UNSUPPORTED);
         assertThat(cluster.reject(life(2, 1, 1))).isEqualTo(RejectionReason.FEATURE_LEVEL_UNSUPPORTED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void shouldRunBesideAReleaseUntilTheCurrentLevelIsFinalised(int released) {
+        var finalise = new Command.FinaliseFeatures(FeatureLevel.SUPPORTED);
+        cluster.accept(life(1, 1, released));
+        cluster.accept(life(2, 1, FeatureLevel.SUPPORTED));
+        assertThat(level()).isEqualTo(released);
+        assertThat(cluster.reject(finalise)).isEqualTo(RejectionReason.FEATURE_LEVEL_UNSUPPORTED);
+
+        cluster.accept(life(1, 2, FeatureLevel.SUPPORTED));
+        cluster.accept(finalise);
+
+        assertThat(level()).isEqualTo(FeatureLevel.SUPPORTED);
+        assertThat(cluster.reject(life(1, 3, released))).isEqualTo(RejectionReason.FEATURE_LEVEL_UNSUPPORTED);
     }
 
     @Test
