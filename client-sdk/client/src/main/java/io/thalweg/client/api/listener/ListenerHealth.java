@@ -23,7 +23,9 @@ public interface ListenerHealth {
         /** It was closed. */
         STOPPED,
         /** It has ended because it could not go on. */
-        FAILED
+        FAILED,
+        /** One of its topics does not exist. It reads the others, and that topic too once it is created. */
+        WAITING_FOR_TOPIC
     }
 
     State state();
@@ -31,7 +33,7 @@ public interface ListenerHealth {
     /** When the state began. */
     Instant since();
 
-    /** Why it has failed or is disconnected. */
+    /** Why it has failed, is disconnected or waits for a topic. Empty if the listener is healthy. */
     Optional<ThalwegException> problem();
 
     /** The partitions that it owns. */

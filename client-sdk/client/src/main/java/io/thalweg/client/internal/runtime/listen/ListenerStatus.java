@@ -8,6 +8,8 @@ import io.thalweg.client.internal.runtime.cluster.Clocks;
 import io.thalweg.client.internal.scheduling.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,6 +23,7 @@ final class ListenerStatus {
 
     private final ClientCore core;
     private final String group;
+    private final List<String> topics;
     private final long drainNanos;
     private final long joinByNanos;
     private final WorkQueue queue;
@@ -40,6 +43,7 @@ final class ListenerStatus {
     ListenerStatus(ClientCore core, ListenerSettings<?, ?> settings, WorkQueue queue, BooleanSupplier surelyMember) {
         this.core = core;
         this.group = settings.group();
+        this.topics = settings.topics().stream().sorted().toList();
         this.drainNanos = Clocks.nanosOf(settings.drain());
         this.joinByNanos =
                 core.clocks().nowNanos() + Clocks.nanosOf(settings.membership().sessionTimeout());
@@ -125,6 +129,10 @@ final class ListenerStatus {
         joined |= member;
         ThalwegException problem = stopping ? failure : obstacle(member);
         State state = stateWith(problem != null);
+        if (problem == null && !stopping && !ended) {
+            problem = missingTopics();
+            state = problem == null || state == State.PAUSED ? state : State.WAITING_FOR_TOPIC;
+        }
         Instant since = state == phase.state()
                 ? phase.since()
                 : Instant.ofEpochMilli(core.clocks().nowMillis());
@@ -157,5 +165,21 @@ final class ListenerStatus {
         }
         ThalwegException commit = commitProblem;
         return commit != null ? commit : sendProblem;
+    }
+
+    private @Nullable ThalwegException missingTopics() {
+        List<String> missing =
+                topics.stream().filter(core.watch().view()::isMissing).toList();
+        if (missing.isEmpty()) {
+            return null;
+        }
+        String which = missing.size() == 1
+                ? "topic " + missing.get(0) + ", which does not exist"
+                : "topics " + String.join(", ", missing) + ", which do not exist";
+        return ThalwegException.of(
+                ErrorReason.TOPIC_NOT_FOUND,
+                "group " + group + " waits for " + which,
+                Map.of("topic", missing.get(0)),
+                null);
     }
 }
