@@ -135,7 +135,7 @@ final class PodLifecycleIT {
 
         apply(Overlays.onPage("kubernetes/upgrade.md", "../../base"));
 
-        assertThat(thalweg("cluster features --finalise 3")).contains("feature level 3");
+        assertThat(thalweg("cluster features --finalise 2")).contains("feature level 2");
         startApplication("elsewhere", kubelet.dns().seenFrom("shop"), "thalweg.default.svc:7400", Map.of());
         finish();
     }
