@@ -22,7 +22,7 @@ final class BatchFilter {
     private static final int PIECE_BYTES = 1 << 20;
 
     private final BatchSeed seed;
-    private final KeyMap newest;
+    private final Deduplication duplicates;
     private final long cleanedTo;
     private final long recordsEnd;
     private final TombstoneAges ages;
@@ -33,14 +33,19 @@ final class BatchFilter {
     private int unreadableBatches;
 
     /**
-     * @param newest the keys of all that was dirty below {@code cleanedTo}
+     * @param duplicates has processed all that was dirty below {@code cleanedTo}
      * @param recordsEnd the end of the log's last batch, whose last record always stays: the end of the records must
      *     not go back, and consumers must be able to reach it
      */
     BatchFilter(
-            BatchSeed seed, KeyMap newest, long cleanedTo, long recordsEnd, TombstoneAges ages, CleaningRules rules) {
+            BatchSeed seed,
+            Deduplication duplicates,
+            long cleanedTo,
+            long recordsEnd,
+            TombstoneAges ages,
+            CleaningRules rules) {
         this.seed = seed;
-        this.newest = newest;
+        this.duplicates = duplicates;
         this.cleanedTo = cleanedTo;
         this.recordsEnd = recordsEnd;
         this.ages = ages;
@@ -62,10 +67,10 @@ final class BatchFilter {
     }
 
     /** Hands on what is left of a batch: itself if that is all, or if it is unreadable. */
-    void filter(RecordBatch batch, long logStart, Consumer<RecordBatch> kept) {
+    void filter(RecordBatch batch, long firstPosition, long logStart, Consumer<RecordBatch> kept) {
         if (batch.baseOffset() >= cleanedTo) {
             kept.accept(batch);
-        } else if (!choose(batch, logStart)) {
+        } else if (!choose(batch, firstPosition, logStart)) {
             unreadableBatches++;
             kept.accept(batch);
         } else if (survivors.cardinality() == batch.recordCount()) {
@@ -79,7 +84,7 @@ final class BatchFilter {
     }
 
     /** @return whether the batch is readable */
-    private boolean choose(RecordBatch batch, long logStart) {
+    private boolean choose(RecordBatch batch, long firstPosition, long logStart) {
         survivors.clear();
         long usedBefore = usedAges;
         try (RecordWalk walk = RecordWalk.of(batch)) {
@@ -88,7 +93,7 @@ final class BatchFilter {
                     throw new MalformedBatchException("a record of " + walk.recordBytes() + " bytes");
                 }
                 boolean last = batch.nextOffset() == recordsEnd && index == batch.recordCount() - 1;
-                survivors.set(index, last || (walk.offset() >= logStart && survives(walk)));
+                survivors.set(index, last || (walk.offset() >= logStart && survives(walk, firstPosition + index)));
             }
             return true;
         } catch (MalformedBatchException e) {
@@ -97,13 +102,13 @@ final class BatchFilter {
         }
     }
 
-    private boolean survives(RecordWalk walk) {
+    private boolean survives(RecordWalk walk, long position) {
         ByteBuffer key = walk.key();
         long offset = walk.offset();
         if (key == null || offset >= cleanedTo) {
             return true;
         }
-        if (newest.get(key) > offset) {
+        if (duplicates.isSuperseded(key, position)) {
             return false;
         }
         // Behind an unreadable batch tombstones stay: it may hold a value that one of them deletes.

@@ -4,7 +4,8 @@ package io.thalweg.broker.compaction;
  * What the cleaner of a broker may cost.
  *
  * @param bytesPerSecond bound on what it reads and appends, together
- * @param keyMapBytes bound on the keys of one cleaning; a log with more takes several
+ * @param keyMapBytes bound on the key map, and again on the bits of superseded records; a log with more keys is read
+ *     several times
  * @param partBytes the usual size of a part, which is what a reader of the clean section reads at once
  * @param leastDirtyBytes a log with less to gain is not cleaned for its dirty ratio, unless
  * @param leastDirtyMillis its oldest dirty record is so old; else a small log would be cleaned after every write

@@ -1,26 +1,19 @@
 package io.thalweg.broker.compaction;
 
-import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.RecordBatch;
-import io.thalweg.broker.record.RecordBatches;
-import io.thalweg.broker.record.RecordWalk;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One cleaning of one log: maps the keys of its dirty records, copies the survivors of all below a cut into parts, and
+ * One cleaning of one log: finds the superseded records, copies the survivors of all below a cut into parts, and
  * closes them as the new clean section. Until that is committed nothing has changed for readers. Appends, trims and
  * retention go on meanwhile. Use once, on one thread.
  */
 public final class Cleaning {
-
-    private static final int READ_BYTES = 256 << 10;
 
     /** Parts grow with the log, so that the directory fits a batch: at most 131 072 of them, each half full. */
     private static final int USUAL_MOST_PARTS = 1 << 15;
@@ -61,27 +54,28 @@ public final class Cleaning {
     private final Leader leader;
     private final BatchSeed seed;
     private final CleaningRules rules;
-    private final KeyMap newest;
+    private final LogScan scan;
+    private final Deduplication duplicates;
     private final LogLayout began;
     private final Directory before;
     private long cleanedTo;
     private long cut;
-    private long logStart;
 
     /** @param chance any number that producers cannot know */
     public Cleaning(Leader leader, BatchSeed seed, CleaningRules rules, long chance) {
         this.leader = leader;
         this.seed = seed;
         this.rules = rules;
-        this.newest = new KeyMap(rules.settings().keyMapBytes(), chance);
         LogicalLog log = leader.log();
         this.began = log.layout();
-        this.before = log.directory();
+        this.scan = new LogScan(leader, log);
+        this.before = scan.directory();
+        this.duplicates = new Deduplication(scan, rules, began.highWatermark(), chance);
     }
 
     /** @param copyBytes as {@link Backlog.Finding#copyBytes} */
     public Result run(long copyBytes) {
-        mapKeys();
+        deduplicate();
         long room = Math.min(leader.room(), MOST_CLEAN_SECTION_BYTES);
         if (copyBytes > room) {
             requireRoom(room);
@@ -103,39 +97,14 @@ public final class Cleaning {
     }
 
     /**
-     * Goes as far as the records are old enough and their keys fit. The cut also passes the last clean section:
-     * otherwise that would stay on the disk, with records that are deleted by now.
+     * Goes as far as the records are old enough. The cut also passes the last clean section: otherwise that would stay
+     * on the disk, with records that are deleted by now.
      */
-    private void mapKeys() {
-        cleanedTo = began.highWatermark();
-        cut = began.highWatermark();
-        walk(before.cleanedTo(), began.highWatermark(), this::map);
+    private void deduplicate() {
+        long end = duplicates.run();
+        cleanedTo = Math.max(before.cleanedTo(), end);
         CleanSection last = began.cleanSection();
-        cut = last == null ? cut : Math.max(cut, last.offset() + 1);
-    }
-
-    /** @return whether to go on */
-    private boolean map(RecordBatch batch) {
-        if (rules.isYoung(batch.appendTimeMillis())) {
-            cleanedTo = Math.max(before.cleanedTo(), batch.baseOffset());
-            cut = batch.baseOffset();
-            return false;
-        }
-        if (!BatchFilter.isReadable(batch)) {
-            return true;
-        }
-        try (RecordWalk walk = RecordWalk.of(batch)) {
-            while (walk.next()) {
-                ByteBuffer key = walk.key();
-                boolean dirty = walk.offset() >= Math.max(before.cleanedTo(), logStart);
-                if (dirty && key != null && !newest.put(key, walk.offset())) {
-                    cleanedTo = walk.offset();
-                    cut = batch.nextOffset();
-                    return false;
-                }
-            }
-        }
-        return true;
+        cut = last == null ? end : Math.max(end, last.offset() + 1);
     }
 
     /** Counts the survivors first: parts that cannot be closed would only fill the disk further. */
@@ -149,36 +118,12 @@ public final class Cleaning {
     }
 
     private BatchFilter copy(Consumer<RecordBatch> kept) {
-        BatchFilter filter = new BatchFilter(seed, newest, cleanedTo, began.recordsEnd(), before.tombstones(), rules);
-        walk(0, cut, batch -> {
-            filter.filter(batch, logStart, kept);
+        BatchFilter filter =
+                new BatchFilter(seed, duplicates, cleanedTo, began.recordsEnd(), before.tombstones(), rules);
+        scan.visit(0, cut, (batch, position) -> {
+            filter.filter(batch, position, scan.logStart(), kept);
             return true;
         });
         return filter;
-    }
-
-    /** Visits the batches of clients between two offsets, but for those that the log start passes meanwhile. */
-    private void walk(long from, long to, Predicate<RecordBatch> visitor) {
-        long offset = from;
-        while (true) {
-            LogicalLog log = leader.log();
-            logStart = log.layout().logStart();
-            offset = Math.max(offset, logStart);
-            if (offset >= to) {
-                return;
-            }
-            LogSlice slice = log.read(offset, READ_BYTES, ByteBuffer::allocate);
-            if (slice.nextOffset() == slice.baseOffset()
-                    && leader.log().layout().logStart() == logStart) {
-                throw new CleaningAborted("the log changed while it was read");
-            }
-            for (RecordBatch batch : RecordBatches.of(slice.batches())) {
-                if (batch.baseOffset() >= to || (!batch.isControl() && !visitor.test(batch))) {
-                    return;
-                }
-            }
-            offset = slice.nextOffset() == slice.baseOffset() ? offset : slice.nextOffset();
-            leader.pace(slice.batches().remaining());
-        }
     }
 }

@@ -8,13 +8,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The newest offset of each key, in bounded memory that grows as it is needed. Keys of up to 32 bytes are held as they
- * are, longer ones by their SHA-256. The hash of the table only says where to look, so its collisions lose no key. Not
- * thread-safe.
+ * A hash table of the newest position of each key, in bounded memory that grows as it is needed. Keys of up to 32 bytes
+ * are held as they are, longer ones by their SHA-256. The hash of the table only says where to look, so its collisions
+ * lose no key. Not thread-safe.
  */
 final class KeyMap {
 
     static final long ABSENT = -1;
+    static final long FULL = -2;
 
     private static final int MOST_PLAIN_BYTES = 32;
     private static final int DIGEST_TAG = MOST_PLAIN_BYTES + 1;
@@ -26,7 +27,7 @@ final class KeyMap {
     private final long seed;
     private final MessageDigest sha256 = sha256();
 
-    /** Entries: the length of the key or {@link #DIGEST_TAG} (1), key or digest, offset (8). */
+    /** Entries: the length of the key or {@link #DIGEST_TAG} (1), key or digest, position (8). */
     private final List<ByteBuffer> pages = new ArrayList<>();
 
     /** The key in question, as an entry begins. */
@@ -46,24 +47,33 @@ final class KeyMap {
         this.seed = seed;
     }
 
-    /** @return false if the key is new and there is no room for it; there always is for the first */
-    boolean put(ByteBuffer key, long offset) {
+    /**
+     * Returns the position that the key had, or {@link #ABSENT}. Returns {@link #FULL} if the key is new and there is
+     * no room for it; there always is for the first.
+     */
+    long put(ByteBuffer key, long position) {
         int slot = find(key);
         if (slots[slot] != 0) {
-            pageOf(slots[slot]).putLong(indexOf(slots[slot]) + probeBytes, offset);
-            return true;
+            ByteBuffer page = pageOf(slots[slot]);
+            long replaced = page.getLong(indexOf(slots[slot]) + probeBytes);
+            page.putLong(indexOf(slots[slot]) + probeBytes, position);
+            return replaced;
         }
         boolean grows = size + 1 > slots.length / 4 * 3;
         long slotBytes = (long) Integer.BYTES * slots.length * (grows ? 3 : 1);
         if (size > 0 && usedBytes + probeBytes + Long.BYTES + slotBytes > mostBytes) {
-            return false;
+            return FULL;
         }
-        slots[slot] = store(offset);
+        slots[slot] = store(position);
         size++;
         if (grows) {
             grow();
         }
-        return true;
+        return ABSENT;
+    }
+
+    int size() {
+        return size;
     }
 
     /** @return {@link #ABSENT} for a key that was not put */
@@ -97,13 +107,13 @@ final class KeyMap {
         return page[at] == probe[0] && Arrays.equals(page, at, at + probeBytes, probe, 0, probeBytes);
     }
 
-    private int store(long offset) {
+    private int store(long position) {
         if (pages.isEmpty() || pages.get(pages.size() - 1).remaining() < probeBytes + Long.BYTES) {
             pages.add(ByteBuffer.allocate(PAGE_BYTES));
         }
         ByteBuffer page = pages.get(pages.size() - 1);
         int place = ((pages.size() - 1) << PAGE_BITS) + page.position() + 1;
-        page.put(probe, 0, probeBytes).putLong(offset);
+        page.put(probe, 0, probeBytes).putLong(position);
         usedBytes += probeBytes + Long.BYTES;
         return place;
     }

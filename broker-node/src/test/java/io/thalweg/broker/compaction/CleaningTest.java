@@ -148,10 +148,7 @@ final class CleaningTest {
         write("a=1", "b=1", "a=2", "c=1", "b=2", "a=3");
         partition.nowMillis++;
 
-        for (int cleanings = 0; cleanings < 6; cleanings++) {
-            assertThat(partition.look().due()).isTrue();
-            partition.clean();
-        }
+        partition.clean();
 
         assertThat(partition.look().due()).isFalse();
         assertThat(read()).containsExactly("4:c=1", "5:b=2", "6:a=3");

@@ -30,13 +30,13 @@ final class KeyMapTest {
         KeyMap map = new KeyMap(100_000, 1);
 
         int taken = 0;
-        while (map.put(key(taken), taken)) {
+        while (map.put(key(taken), taken) != KeyMap.FULL) {
             taken++;
         }
 
         assertThat(taken).isBetween(100_000 / 70, 100_000 / 30);
         assertThat(map.get(key(taken))).isEqualTo(KeyMap.ABSENT);
-        assertThat(map.put(key(0), 77)).isTrue();
+        assertThat(map.put(key(0), 77)).isZero();
         assertThat(map.get(key(0))).isEqualTo(77);
     }
 

@@ -32,6 +32,9 @@ final class ModelPartition {
     CleanerSettings settings = new CleanerSettings(1, 1 << 20, 1 << 10, 0, 0);
     long room = Long.MAX_VALUE;
 
+    /** What cleanings have read. */
+    long readBytes;
+
     /** Runs between the steps of a cleaning. */
     Runnable meanwhile = () -> {};
 
@@ -205,6 +208,7 @@ final class ModelPartition {
 
         @Override
         public void pace(int bytes) {
+            readBytes += bytes;
             step();
         }
 
