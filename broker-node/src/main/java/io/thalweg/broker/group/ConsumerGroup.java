@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -169,14 +170,32 @@ final class ConsumerGroup {
     }
 
     /**
-     * A topic that the group reads got more partitions than it had: it begins with the new ones at their start, even
-     * where its consumers begin at the end of what they don't know.
+     * A topic that the group reads was created or got more partitions. The group reads the new partitions from their
+     * start, even if its consumers would start at the latest offset.
      */
     void grown(TopicShape topic, int before, DecisionBuilder decision) {
 
         topic.partitionIds()
                 .skip(before)
                 .filter(partition -> !offsets.containsKey(partition))
+                .forEach(partition -> commit(partition, START, decision));
+    }
+
+    /**
+     * As {@link #grown}, for a new coordinator, which has no earlier catalog to compare with. Members hold every
+     * subscribed partition that its predecessor knew, so the others were created during the failover.
+     */
+    void startUnassignedPartitions(Collection<TopicShape> catalog, DecisionBuilder decision) {
+        Set<PartitionId> held = new HashSet<>();
+        for (GroupMember member : members.values()) {
+            held.addAll(member.assigned().keySet());
+            held.addAll(member.revoking());
+        }
+        members.values().stream()
+                .flatMap(member -> member.wanted(catalog, rights).stream())
+                .distinct()
+                .flatMap(TopicShape::partitionIds)
+                .filter(partition -> !held.contains(partition) && !offsets.containsKey(partition))
                 .forEach(partition -> commit(partition, START, decision));
     }
 

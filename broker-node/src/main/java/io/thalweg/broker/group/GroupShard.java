@@ -37,6 +37,7 @@ public final class GroupShard {
     private Map<TopicId, TopicShape> catalog = Map.of();
 
     private Map<String, TopicShape> topicsByName = Map.of();
+    private boolean hasCatalog;
     private long lastTickMillis = NEVER;
 
     /** @param rights asked for each assignment; call {@link #onCatalog} when they have changed */
@@ -65,22 +66,29 @@ public final class GroupShard {
         });
     }
 
-    /** The topics that exist now. Assignments follow; partitions added to a topic are read from their start. */
+    /** The topics that exist now. Assignments follow; new topics and added partitions are read from their start. */
     public GroupDecision onCatalog(List<TopicShape> topics) {
         Map<TopicId, TopicShape> before = catalog;
         catalog = new LinkedHashMap<>();
         topicsByName = new HashMap<>();
-        List<TopicShape> grown = new ArrayList<>();
         for (TopicShape topic : topics) {
             catalog.put(topic.id(), topic);
             topicsByName.put(topic.name(), topic);
-            if (topic.partitions() > before.getOrDefault(topic.id(), topic).partitions()) {
-                grown.add(topic);
-            }
         }
         var decision = new DecisionBuilder();
-        for (TopicShape topic : grown) {
-            int had = before.getOrDefault(topic.id(), topic).partitions();
+        if (hasCatalog) {
+            topics.forEach(topic -> startAddedPartitions(topic, before.get(topic.id()), decision));
+        } else {
+            groups.values().forEach(group -> group.startUnassignedPartitions(topics, decision));
+        }
+        hasCatalog = true;
+        groups.values().forEach(group -> group.reconcile(catalog, decision));
+        return decision.build();
+    }
+
+    private void startAddedPartitions(TopicShape topic, @Nullable TopicShape before, DecisionBuilder decision) {
+        int had = before == null ? 0 : before.partitions();
+        if (topic.partitions() > had) {
             classic.ids().stream()
                     .filter(id -> classic.subscribed(id).orElse(Set.of()).contains(topic.name()))
                     .forEach(id -> group(id).grown(topic, had, decision));
@@ -88,8 +96,6 @@ public final class GroupShard {
                     .filter(group -> group.reads(topic))
                     .forEach(group -> group.grown(topic, had, decision));
         }
-        groups.values().forEach(group -> group.reconcile(catalog, decision));
-        return decision.build();
     }
 
     /** Forgets the offsets of topics that are deleted for certain (a tombstone, not mere absence). */

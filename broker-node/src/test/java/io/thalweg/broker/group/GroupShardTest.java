@@ -296,8 +296,9 @@ class GroupShardTest {
         // then
         assertThat(old.rejection()).isNull();
         assertThat(reasonOf(named)).isEqualTo(Reason.FENCED_MEMBER);
-        assertThat(shard.offsets(GROUP, Set.of())).isEmpty();
-        assertThat(table.restore(now).offsets(GROUP, Set.of())).isEmpty();
+        var start = new CommittedOffset(0, -1, "");
+        assertThat(shard.offsets(GROUP, Set.of()).values()).containsOnly(start);
+        assertThat(table.restore(now).offsets(GROUP, Set.of()).values()).containsOnly(start);
     }
 
     @Test

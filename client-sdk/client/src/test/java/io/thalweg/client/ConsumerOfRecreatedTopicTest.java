@@ -168,4 +168,21 @@ final class ConsumerOfRecreatedTopicTest {
             assertThat(read(consumer, 30)).isEqualTo(fresh(30));
         }
     }
+
+    @Test
+    void shouldReadATopicFromItsStartIfItIsCreatedBeforeTheMemberHasJoined() {
+        cluster.deleteTopic("orders");
+        cluster.holdUpCoordinator(true);
+        try (Consumer<String, String> consumer =
+                consumer().reset(OffsetReset.LATEST).build()) {
+            consumer.subscribe(List.of("orders"));
+            assertThatThrownBy(() -> consumer.committed(List.of(P0))).hasMessage("there is no topic orders");
+
+            renew();
+            send("new", 5);
+            cluster.holdUpCoordinator(false);
+
+            assertThat(read(consumer, 5)).isEqualTo(fresh(5));
+        }
+    }
 }

@@ -4,7 +4,7 @@ package io.thalweg.client.api.consumer;
 public enum OffsetReset {
     /** At the first record that is still there: nothing is missed. The default. */
     EARLIEST,
-    /** Behind the last record: only what comes from now on. */
+    /** Behind the last record. Partitions that are created while a group subscribes to them are read from the start. */
     LATEST,
     /** Nowhere: polling throws {@code OFFSET_OUT_OF_RANGE}, and the application seeks. */
     FAIL

@@ -17,6 +17,7 @@ import io.thalweg.client.internal.runtime.group.GroupOffsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -40,6 +41,7 @@ final class FetchSession {
     private final Consumer<ClusterView> viewListener = this::viewChanged;
     private final Map<String, FetchMeters> meters = new ConcurrentHashMap<>();
     private final AtomicLong buffered = new AtomicLong();
+    private final LateTopics lateTopics = new LateTopics();
     private volatile boolean subscribed;
     private boolean closed;
 
@@ -90,6 +92,11 @@ final class FetchSession {
         });
     }
 
+    /** The consumer subscribes to these topics by name from now on. */
+    void expect(Set<String> topics) {
+        core.loop().execute(() -> lateTopics.expect(topics, view()));
+    }
+
     /** Whether the partitions are the group's choice: then it also deals with those whose topic is gone. */
     void subscribed(boolean byGroup) {
         subscribed = byGroup;
@@ -131,7 +138,12 @@ final class FetchSession {
 
     // --- Called on the loop. ---
 
+    LateTopics lateTopics() {
+        return lateTopics;
+    }
+
     private void viewChanged(ClusterView view) {
+        lateTopics.observe(view);
         List.copyOf(fetches.values()).forEach(fetch -> fetch.viewChanged(view));
     }
 

@@ -138,7 +138,8 @@ final class PartitionFetch {
     private void askCommitted(UUID id) {
         then(session.committed(partition, id), known -> {
             if (known == null) {
-                reset("the group has no committed offset", start instanceof StartAt.Renewed);
+                boolean late = session.isSubscribed() && session.lateTopics().contains(partition.topic());
+                reset("the group has no committed offset", late || start instanceof StartAt.Renewed);
             } else {
                 positionEpoch = known.leaderEpoch();
                 located(known.offset());

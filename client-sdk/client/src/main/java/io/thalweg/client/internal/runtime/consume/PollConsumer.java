@@ -103,6 +103,7 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
             GroupCoordination coordination = requireGroup("subscribe");
             leaveGroup();
             reader.own(Set.of());
+            session.expect(topics);
             coordination.join(topics, pattern, listener);
         } finally {
             exit();
