@@ -51,6 +51,8 @@ abstract class ClientContract {
 
     abstract void create(String name, int partitions);
 
+    abstract void createCompacted(String name);
+
     abstract Producer<String, String> producer(
             Serializer<String> values, UnaryOperator<ProducerBuilder<String, String>> settings);
 
@@ -372,5 +374,39 @@ abstract class ClientContract {
         consumer.seek(first, Position.time(start.plusMillis(1)));
 
         assertThat(consumer.position(first)).isEqualTo(2);
+    }
+
+    @Test
+    void shouldFailOnlyTheRecordsThatACompactedTopicRejects() {
+        createCompacted(topic);
+        List<CompletableFuture<RecordMetadata>> sends;
+        try (var producer = producer(Serdes.string(), settings -> settings.linger(Duration.ofMinutes(1)))) {
+            sends = List.of(
+                    producer.send(topic, "ann", "a"),
+                    producer.send(topic, null, "keyless"),
+                    producer.send(ProducerRecord.of(topic, "ann", "old").header("thalweg.redelivery", topic + "/g")),
+                    producer.send(ProducerRecord.of(topic, "bob", "b").header("thalweg.redelivery", "other/g")));
+        }
+
+        assertFails(ErrorReason.INVALID_REQUEST, sends.get(1)::join);
+        assertFails(ErrorReason.INVALID_REQUEST, sends.get(2)::join);
+        assertThat(sends.get(3).join().offset()).isEqualTo(sends.get(0).join().offset() + 1);
+    }
+
+    @Test
+    void shouldReadATopicFromItsStartIfItIsCreatedAfterTheSubscription() {
+        create(topic + ".old", 1);
+        var consumer =
+                consumer(Serdes.string(), settings -> settings.group(topic).reset(OffsetReset.LATEST));
+        consumer.subscribe(Pattern.compile(topic + "([.]old)?"), new RebalanceListener() {});
+        Awaitility.await()
+                .pollInSameThread()
+                .forever()
+                .until(() -> consumer.poll(MOMENT).isEmpty()
+                        && !consumer.assignment().isEmpty());
+
+        createWith("a", "b");
+
+        assertThat(values(consumer, 2)).containsExactly("a", "b");
     }
 }

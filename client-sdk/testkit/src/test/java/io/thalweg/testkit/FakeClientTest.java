@@ -19,6 +19,11 @@ final class FakeClientTest extends ClientContract {
     }
 
     @Override
+    void createCompacted(String name) {
+        topics.createCompacted(name, 1);
+    }
+
+    @Override
     Producer<String, String> producer(
             Serializer<String> values, UnaryOperator<ProducerBuilder<String, String>> settings) {
         return topics.producer(Serdes.string(), values, settings);

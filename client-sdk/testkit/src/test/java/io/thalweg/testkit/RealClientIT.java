@@ -36,6 +36,13 @@ final class RealClientIT extends ClientContract {
     }
 
     @Override
+    void createCompacted(String name) {
+        client.admin()
+                .createTopic(NewTopic.named(name).partitions(1).config("cleanup.policy", "compact"))
+                .join();
+    }
+
+    @Override
     Producer<String, String> producer(
             Serializer<String> values, UnaryOperator<ProducerBuilder<String, String>> settings) {
         return settings.apply(client.producer(Serdes.string(), values)).build();

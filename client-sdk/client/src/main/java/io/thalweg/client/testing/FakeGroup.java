@@ -38,6 +38,13 @@ final class FakeGroup {
         owners.values().removeIf(member::equals);
     }
 
+    /** As on a broker, the group reads a topic from its start if it is created while a member subscribes to it. */
+    synchronized void topicCreated(String topic, List<FakeLog> logs) {
+        if (members.values().stream().anyMatch(subscription -> subscription.test(topic))) {
+            logs.forEach(log -> committed.putIfAbsent(log.partition(), CommittedOffset.of(0)));
+        }
+    }
+
     /** What the member is to own. Equal partition numbers of several topics meet at one member. */
     synchronized Set<TopicPartition> share(Consumer<?, ?> member) {
         Set<TopicPartition> share = new TreeSet<>();

@@ -8,6 +8,7 @@ import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.producer.ProducerSettings;
 import io.thalweg.client.api.producer.RecordMetadata;
 import io.thalweg.client.api.serde.Serializer;
+import io.thalweg.client.internal.batching.CompactedTopicRule;
 import io.thalweg.client.internal.batching.RawRecord;
 import io.thalweg.client.internal.batching.RecordSerializer;
 import java.time.Duration;
@@ -112,6 +113,9 @@ public final class FakeProducer<K, V> implements Producer<K, V> {
     }
 
     private FakeLog route(ProducerRecord<K, V> record, RawRecord raw) {
+        if (topics.isCompacted(record.topic()) && !CompactedTopicRule.accepts(raw)) {
+            throw CompactedTopicRule.rejection(record.topic(), raw);
+        }
         if (record.partition() != ProducerRecord.ANY_PARTITION) {
             return topics.log(record.topic(), record.partition());
         }

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.UnaryOperator;
@@ -26,6 +27,7 @@ public final class FakeTopics {
     private final ManualClock clock;
     private final boolean createsTopics;
     private final Map<String, List<FakeLog>> topics = new ConcurrentSkipListMap<>();
+    private final Set<String> compacted = ConcurrentHashMap.newKeySet();
     private final Map<String, FakeGroup> groups = new ConcurrentHashMap<>();
 
     public FakeTopics() {
@@ -48,12 +50,28 @@ public final class FakeTopics {
 
     /** Adds a topic; one that exists is refused with {@code TOPIC_EXISTS}. */
     public FakeTopics create(String topic, int partitions) {
+        return add(topic, partitions, false);
+    }
+
+    /** Adds a topic that rejects records without a key, as a compacted topic does. It keeps superseded records. */
+    public FakeTopics createCompacted(String topic, int partitions) {
+        return add(topic, partitions, true);
+    }
+
+    private synchronized FakeTopics add(String topic, int partitions, boolean compacts) {
         if (partitions < 1) {
             throw new IllegalArgumentException("partitions must be positive, but is " + partitions);
         }
-        if (topics.putIfAbsent(topic, emptyLogs(topic, partitions)) != null) {
+        if (topics.containsKey(topic)) {
             throw ThalwegException.of(ErrorReason.TOPIC_EXISTS, "there is a topic " + topic + " already");
         }
+        List<FakeLog> logs = emptyLogs(topic, partitions);
+        // Before the topic is visible, or a member could start at its end.
+        groups.values().forEach(group -> group.topicCreated(topic, logs));
+        if (compacts) {
+            compacted.add(topic);
+        }
+        topics.put(topic, logs);
         return this;
     }
 
@@ -96,6 +114,10 @@ public final class FakeTopics {
     /** Leaves a gap in the offsets of a partition, as each change of its leader does. */
     public void changeLeader(TopicPartition partition) {
         log(partition).changeLeader();
+    }
+
+    boolean isCompacted(String topic) {
+        return compacted.contains(topic);
     }
 
     FakeGroup group(String name) {

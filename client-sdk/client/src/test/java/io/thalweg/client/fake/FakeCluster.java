@@ -78,6 +78,14 @@ public final class FakeCluster implements AutoCloseable {
         changed();
     }
 
+    /** Replaces all settings of the topic. */
+    public void configure(String topic, Map<String, String> config) {
+        synchronized (this) {
+            Objects.requireNonNull(topics.get(topic)).configure(config);
+        }
+        changed();
+    }
+
     /** The next changes of topics take effect, but their answers get lost with the connection. */
     public synchronized void loseAnswers(int count) {
         lostAnswers = count;

@@ -14,7 +14,7 @@ import java.util.UUID;
 final class FakeTopic {
     private final String name;
     private final UUID id;
-    private final Map<String, String> config;
+    private volatile Map<String, String> config;
     private final List<FakePartition> partitions = new ArrayList<>();
 
     FakeTopic(String name, UUID id, int partitions, int brokers, Map<String, String> config) {
@@ -28,6 +28,10 @@ final class FakeTopic {
 
     String name() {
         return name;
+    }
+
+    void configure(Map<String, String> settings) {
+        config = settings;
     }
 
     ByteString idBytes() {

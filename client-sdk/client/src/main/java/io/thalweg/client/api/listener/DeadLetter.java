@@ -5,12 +5,17 @@ import io.thalweg.client.api.Headers;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.producer.ProducerRecord;
-import java.io.PrintWriter;
-import java.io.StringWriter;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A record that a listener gave up, as it lies in the dead-letter topic: key, value and headers as they came, followed
@@ -22,15 +27,18 @@ public final class DeadLetter {
     public static final String HANDLER = "handler";
     /** The key or the value could not be deserialized. */
     public static final String DESERIALIZATION = "deserialization";
-    /** A record that the handler sent was too large or could not be serialized. */
+    /** A record that the handler sent was invalid: too large, not serializable, or otherwise rejected. */
     public static final String OUTPUT = "output";
 
     private static final String PREFIX = "thalweg.dead.";
     /** Its value is {@code TOPIC/GROUP}, so that it means nothing where somebody copies it into another topic. */
     private static final String REDELIVERY = "thalweg.redelivery";
 
-    private static final int LONGEST_MESSAGE = 1_000;
-    private static final int LONGEST_TRACE = 8_000;
+    private static final String DIGEST = PREFIX + "digest";
+    private static final int MAX_MESSAGE_CHARS = 1_000;
+    private static final int MAX_SHORT_MESSAGE_CHARS = 120;
+    private static final int MAX_TRACE_CHARS = 8_000;
+    private static final int MAX_REFERENCE_KEY_BYTES = 128;
 
     private final ConsumerRecord<byte[], byte[]> stored;
     private final TopicPartition source;
@@ -42,7 +50,7 @@ public final class DeadLetter {
         this.stored = stored;
         source = new TopicPartition(text("topic"), Integer.parseInt(text("partition")));
         sourceOffset = Long.parseLong(text("offset"));
-        sourceTimestamp = Long.parseLong(text("timestamp"));
+        sourceTimestamp = isReference() ? ProducerRecord.NOW : Long.parseLong(text("timestamp"));
         attempts = Integer.parseInt(text("attempts"));
     }
 
@@ -65,8 +73,6 @@ public final class DeadLetter {
             String reason,
             int attempts,
             Throwable cause) {
-        StringWriter trace = new StringWriter();
-        cause.printStackTrace(new PrintWriter(trace));
         return ProducerRecord.of(topic, failed.key(), failed.value())
                 .headers(withoutRedelivery(failed.headers()))
                 .header(PREFIX + "topic", failed.topic())
@@ -77,8 +83,51 @@ public final class DeadLetter {
                 .header(PREFIX + "reason", reason)
                 .header(PREFIX + "attempts", Integer.toString(attempts))
                 .header(PREFIX + "exception", cause.getClass().getName())
-                .header(PREFIX + "message", cut(Objects.toString(cause.getMessage(), ""), LONGEST_MESSAGE))
-                .header(PREFIX + "trace", cut(trace.toString(), LONGEST_TRACE));
+                .header(PREFIX + "message", FailureText.truncate(FailureText.message(cause), MAX_MESSAGE_CHARS))
+                .header(PREFIX + "cause", FailureText.truncate(FailureText.rootCause(cause), MAX_MESSAGE_CHARS))
+                .header(PREFIX + "trace", FailureText.trace(cause, MAX_TRACE_CHARS));
+    }
+
+    /**
+     * A smaller form of a letter from {@link #write} that its topic has rejected. The first step removes the stack
+     * trace and shortens the messages. The second makes it a {@linkplain #isReference reference}, which always has a
+     * key. Empty if the letter is a reference already.
+     */
+    public static Optional<ProducerRecord<byte[], byte[]>> shrink(ProducerRecord<byte[], byte[]> letter) {
+        List<Header> headers = letter.headers().asList();
+        int first = firstOwnHeader(letter.headers());
+        Headers own = Headers.of(headers.subList(first, headers.size()));
+        if (own.last(DIGEST) != null) {
+            return Optional.empty();
+        }
+        if (!text(own, "trace").isEmpty()) {
+            List<Header> all = new ArrayList<>(headers.subList(0, first));
+            own.forEach(header -> all.add(shortened(header)));
+            return Optional.of(letter.headers(Headers.of(all)));
+        }
+        byte[] key = letter.key();
+        if (key == null || key.length > MAX_REFERENCE_KEY_BYTES) {
+            key = (text(own, "partition") + ":" + text(own, "offset")).getBytes(StandardCharsets.UTF_8);
+        }
+        // Without a timestamp, release 0.2.0 does not take it for a dead letter, and cannot redeliver its empty value.
+        return Optional.of(ProducerRecord.of(letter.topic(), key, new byte[0])
+                .headers(own.without(PREFIX + "timestamp").with(DIGEST, digest(letter.key(), letter.value()))));
+    }
+
+    private static Header shortened(Header header) {
+        int maxChars = switch (header.name()) {
+            case PREFIX + "trace" -> 0;
+            case PREFIX + "message", PREFIX + "cause" -> MAX_SHORT_MESSAGE_CHARS;
+            default -> Integer.MAX_VALUE;
+        };
+        return new Header(
+                header.name(), FailureText.truncate(header.text(), maxChars).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Whether the record is a {@link #redelivery()} on its way to the topic that it came from. */
+    public static boolean isRedelivery(ProducerRecord<?, ?> record) {
+        Header mark = record.headers().last(REDELIVERY);
+        return mark != null && mark.text().startsWith(record.topic() + "/");
     }
 
     /** Whether this record was sent back for another group than this one, which has had it before. */
@@ -98,24 +147,70 @@ public final class DeadLetter {
                         .toList());
     }
 
-    /** The original record for its original partition, marked so that listeners of other groups skip it. */
+    /**
+     * The letter's content for the partition that its headers name, marked so that listeners of other groups skip it.
+     * Anyone who may write to the dead-letter topic can forge those headers: check {@link #source()} first, or use
+     * {@link #redelivery(ConsumerRecord)}. Producers reject a redelivery to a compacted topic.
+     *
+     * @throws IllegalStateException if the letter is a {@linkplain #isReference reference}
+     */
     public ProducerRecord<byte[], byte[]> redelivery() {
-        return ProducerRecord.of(source.topic(), stored.key(), stored.value())
+        if (isReference()) {
+            throw new IllegalStateException("the dead letter only refers to offset " + sourceOffset + " of " + source
+                    + "; read that record and pass it to redelivery(original)");
+        }
+        return marked(stored, headers(), sourceTimestamp);
+    }
+
+    /**
+     * The original record for its own partition, marked so that listeners of other groups skip it.
+     *
+     * @param original the record at {@link #sourceOffset()} of {@link #source()}
+     * @throws IllegalArgumentException if the letter was not {@linkplain #isLetterOf made of} that record
+     */
+    public ProducerRecord<byte[], byte[]> redelivery(ConsumerRecord<byte[], byte[]> original) {
+        if (!isLetterOf(original)) {
+            throw new IllegalArgumentException("the dead letter was not made of the record at offset "
+                    + original.offset() + " of " + original.topicPartition());
+        }
+        return marked(original, withoutRedelivery(original.headers()), original.timestamp());
+    }
+
+    private ProducerRecord<byte[], byte[]> marked(ConsumerRecord<byte[], byte[]> content, Headers headers, long time) {
+        return ProducerRecord.of(source.topic(), content.key(), content.value())
                 .toPartition(source.partition())
-                .createdAt(Instant.ofEpochMilli(sourceTimestamp))
-                .headers(headers())
+                .createdAt(Instant.ofEpochMilli(time))
+                .headers(headers)
                 .header(REDELIVERY, source.topic() + "/" + group());
     }
 
-    /** The record in the dead-letter topic, with the original key and value. */
+    /** Whether the record has the position, key and value that the letter states. */
+    public boolean isLetterOf(ConsumerRecord<byte[], byte[]> record) {
+        if (!record.topicPartition().equals(source) || record.offset() != sourceOffset) {
+            return false;
+        }
+        return isReference()
+                ? ownText("digest").equals(digest(record.key(), record.value()))
+                : Arrays.equals(record.key(), stored.key()) && Arrays.equals(record.value(), stored.value());
+    }
+
+    /**
+     * Whether the letter only refers to the original record, because the dead-letter topic rejected a copy. It has an
+     * empty value and no original headers. A missing key or one of more than 128 bytes is replaced by
+     * {@code PARTITION:OFFSET}.
+     */
+    public boolean isReference() {
+        return !ownText("digest").isEmpty();
+    }
+
+    /** The record in the dead-letter topic, with the original key and value unless it is a reference. */
     public ConsumerRecord<byte[], byte[]> stored() {
         return stored;
     }
 
     /** The original headers. */
     public Headers headers() {
-        List<Header> all = stored.headers().asList();
-        return Headers.of(all.subList(0, all.stream().map(Header::name).toList().lastIndexOf(PREFIX + "topic")));
+        return Headers.of(stored.headers().asList().subList(0, firstOwnHeader(stored.headers())));
     }
 
     public TopicPartition source() {
@@ -154,17 +249,54 @@ public final class DeadLetter {
         return text("message");
     }
 
-    /** Its stack trace, up to 8,000 characters. */
+    /** Class name and message of its root cause, up to 1,000 characters; empty if it has no cause. */
+    public String cause() {
+        return ownText("cause");
+    }
+
+    /** Its stack trace, up to 8,000 characters; empty if the letter would have been too large with it. */
     public String trace() {
         return text("trace");
     }
 
     private String text(String name) {
-        Header header = stored.headers().last(PREFIX + name);
+        return text(stored.headers(), name);
+    }
+
+    /** For headers that not every letter has: the original record may be a dead letter itself. */
+    private String ownText(String name) {
+        List<Header> all = stored.headers().asList();
+        return text(Headers.of(all.subList(firstOwnHeader(stored.headers()), all.size())), name);
+    }
+
+    private static String text(Headers headers, String name) {
+        Header header = headers.last(PREFIX + name);
         return header == null ? "" : header.text();
     }
 
-    private static String cut(String text, int length) {
-        return text.substring(0, Math.min(length, text.length()));
+    private static int firstOwnHeader(Headers headers) {
+        return Math.max(0, headers.asList().stream().map(Header::name).toList().lastIndexOf(PREFIX + "topic"));
+    }
+
+    /** SHA-256 of the key and the value, each after its length, which is -1 for null. */
+    private static String digest(byte @Nullable [] key, byte @Nullable [] value) {
+        MessageDigest sha256;
+        try {
+            sha256 = MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has SHA-256", e);
+        }
+        update(sha256, key);
+        update(sha256, value);
+        return Base64.getEncoder().encodeToString(sha256.digest());
+    }
+
+    private static void update(MessageDigest digest, byte @Nullable [] bytes) {
+        digest.update(ByteBuffer.allocate(Integer.BYTES)
+                .putInt(bytes == null ? -1 : bytes.length)
+                .array());
+        if (bytes != null) {
+            digest.update(bytes);
+        }
     }
 }

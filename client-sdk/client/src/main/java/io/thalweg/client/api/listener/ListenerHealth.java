@@ -16,7 +16,7 @@ public interface ListenerHealth {
         RUNNING,
         /** The application has paused it. */
         PAUSED,
-        /** It does not reach its coordinator, or cannot commit or send. It goes on by itself when it can. */
+        /** It cannot reach its coordinator, authenticate, commit or send. It continues by itself when it can. */
         DISCONNECTED,
         /** It lets running records finish, and then ends. */
         STOPPING,

@@ -15,15 +15,19 @@ public final class RawRecord {
     private final byte @Nullable [] value;
     private final byte[] headers;
     private final long createTime;
+    private final boolean redelivery;
 
     public RawRecord(byte @Nullable [] key, byte @Nullable [] value, Headers headers, long createTime) {
-        this.key = key;
-        this.value = value;
-        this.headers = EncodedHeaders.encode(headers);
-        this.createTime = createTime;
+        this(key, value, EncodedHeaders.encode(headers), createTime);
     }
 
     RawRecord(byte @Nullable [] key, byte @Nullable [] value, byte[] headers, long createTime) {
+        this(key, value, headers, createTime, false);
+    }
+
+    private RawRecord(
+            byte @Nullable [] key, byte @Nullable [] value, byte[] headers, long createTime, boolean redelivery) {
+        this.redelivery = redelivery;
         this.key = key;
         this.value = value;
         this.headers = headers;
@@ -32,7 +36,16 @@ public final class RawRecord {
 
     /** This record in arrays of its own. */
     public RawRecord owned() {
-        return new RawRecord(copy(key), copy(value), headers, createTime);
+        return new RawRecord(copy(key), copy(value), headers, createTime, redelivery);
+    }
+
+    /** This record, marked as a dead letter that returns to its topic. */
+    RawRecord asRedelivery() {
+        return new RawRecord(key, value, headers, createTime, true);
+    }
+
+    boolean isRedelivery() {
+        return redelivery;
     }
 
     private static byte @Nullable [] copy(byte @Nullable [] bytes) {

@@ -3,6 +3,7 @@ package io.thalweg.client.internal.batching;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.Header;
 import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.listener.DeadLetter;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.producer.ProducerSettings;
 import io.thalweg.client.api.serde.Serializer;
@@ -35,7 +36,8 @@ public final class RecordSerializer<K, V> {
             }
         }
         long time = record.timestamp() == ProducerRecord.NOW ? clock.millis() : record.timestamp();
-        return new RawRecord(key, value, record.headers(), time);
+        RawRecord raw = new RawRecord(key, value, record.headers(), time);
+        return DeadLetter.isRedelivery(record) ? raw.asRedelivery() : raw;
     }
 
     /** Serializers belong to the application: whatever they throw, checked or not, is told by the future. */

@@ -85,7 +85,7 @@ public final class ClusterView {
                 routes.set(i, before);
             }
         }
-        return new TopicRoute(reported.name(), reported.id(), reported.maxBatchBytes(), routes);
+        return reported.withPartitions(routes);
     }
 
     /**
@@ -107,7 +107,7 @@ public final class ClusterView {
         List<PartitionRoute> routes = new ArrayList<>(topic.partitions());
         routes.set(partition.partition(), leader);
         Map<String, TopicRoute> nextTopics = new HashMap<>(topics);
-        nextTopics.put(topic.name(), new TopicRoute(topic.name(), topic.id(), topic.maxBatchBytes(), routes));
+        nextTopics.put(topic.name(), topic.withPartitions(routes));
         return new ClusterView(clusterId, index, brokers, nextTopics, missing, forbidden);
     }
 

@@ -12,14 +12,19 @@ import java.util.UUID;
  * @param name its name
  * @param id unique for all time
  * @param maxBatchBytes largest batch that the topic takes
+ * @param compacted whether its cleanup policy includes compaction
  * @param partitions the partitions in order
  */
-public record TopicRoute(String name, UUID id, int maxBatchBytes, List<PartitionRoute> partitions) {
+public record TopicRoute(String name, UUID id, int maxBatchBytes, boolean compacted, List<PartitionRoute> partitions) {
     /** Limit of topics that do not set {@code max.message.bytes}. */
     public static final int DEFAULT_MAX_BATCH_BYTES = 1 << 20;
 
     public TopicRoute {
         partitions = List.copyOf(partitions);
+    }
+
+    TopicRoute withPartitions(List<PartitionRoute> routes) {
+        return new TopicRoute(name, id, maxBatchBytes, compacted, routes);
     }
 
     /** Why nothing can be done with a partition that the topic does not have. */

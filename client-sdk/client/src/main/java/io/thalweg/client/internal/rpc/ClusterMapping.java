@@ -59,6 +59,7 @@ final class ClusterMapping {
         if (configured.matches("[0-9]{1,9}")) {
             limit = Integer.parseInt(configured);
         }
-        return new TopicRoute(topic.getName(), Ids.toId(topic.getTopicId()), limit, partitions);
+        boolean compacted = topic.getConfigOrDefault("cleanup.policy", "").contains("compact");
+        return new TopicRoute(topic.getName(), Ids.toId(topic.getTopicId()), limit, compacted, partitions);
     }
 }

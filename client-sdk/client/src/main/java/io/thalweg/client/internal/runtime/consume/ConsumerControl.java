@@ -39,4 +39,9 @@ public final class ConsumerControl {
     public boolean isSurelyMember() {
         return group.isSurelyMember();
     }
+
+    /** Whether the group has rejected the member, so that it must subscribe again. */
+    public boolean isRefused() {
+        return group.isRefused();
+    }
 }

@@ -89,6 +89,11 @@ final class GroupCoordination {
         return member != null && member.isSure();
     }
 
+    /** Whether the group has rejected the member, so that it must subscribe again. */
+    boolean isRefused() {
+        return refusal != null;
+    }
+
     private @Nullable MemberIdentity identity() {
         GroupMembership member = membership;
         return member == null ? MemberIdentity.OUTSIDE : member.identity();

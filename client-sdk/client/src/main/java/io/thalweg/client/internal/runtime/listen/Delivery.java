@@ -1,6 +1,8 @@
 package io.thalweg.client.internal.runtime.listen;
 
+import io.thalweg.client.api.producer.ProducerRecord;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** How far one record has come. Belongs to whoever has its task. */
 final class Delivery {
@@ -8,6 +10,9 @@ final class Delivery {
     int attempts;
     /** What must be acknowledged before the record is finished. While there is some, the handler is not called. */
     List<Send<?, ?>> unsent = List.of();
-    /** The record was given up: what is unsent is its dead letter. */
-    boolean dead;
+    /** Output records that are acknowledged; they precede {@link #unsent}. */
+    int acknowledged;
+    /** Set when the record is given up; it is then the only unsent record. */
+    @Nullable
+    ProducerRecord<byte[], byte[]> letter;
 }

@@ -57,6 +57,10 @@ final class Intake {
         control.boundPolls(this::demand);
     }
 
+    ConsumerControl control() {
+        return control;
+    }
+
     void assign(Set<TopicPartition> partitions) {
         unopened.addAll(partitions);
         lookup = null;

@@ -57,9 +57,13 @@ public record ListenerSettings<K, V>(
         return membership.group();
     }
 
+    static boolean isTopicName(String name) {
+        return TOPIC.matcher(name).matches();
+    }
+
     private static void requireTopic(String name) {
         require(
-                TOPIC.matcher(name).matches(),
+                isTopicName(name),
                 "'" + name + "' is no name of a topic: use 1 to 249 letters, digits, dots, underscores and dashes");
     }
 

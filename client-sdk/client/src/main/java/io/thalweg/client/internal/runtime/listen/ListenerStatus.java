@@ -5,11 +5,12 @@ import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.listener.ListenerHealth.State;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
-import io.thalweg.client.internal.scheduling.Scheduler;
+import io.thalweg.client.internal.scheduling.Task;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,10 +29,11 @@ final class ListenerStatus {
     private final long joinByNanos;
     private final WorkQueue queue;
     private final BooleanSupplier surelyMember;
+    private final Map<Task<Delivery>, ThalwegException> sendProblems = new ConcurrentHashMap<>();
     private Phase phase;
     private @Nullable ThalwegException failure;
+    private volatile @Nullable ThalwegException pollProblem;
     private volatile @Nullable ThalwegException commitProblem;
-    private volatile @Nullable ThalwegException sendProblem;
     private boolean joined;
     private boolean stopping;
     private boolean ended;
@@ -109,6 +111,13 @@ final class ListenerStatus {
         return refresh().problem();
     }
 
+    void polled(@Nullable ThalwegException problem) {
+        if (problem != null && pollProblem == null) {
+            LOG.warn("the listener of group {} waits for a valid credential: {}", group, problem.getMessage());
+        }
+        pollProblem = problem;
+    }
+
     void committed(@Nullable ThalwegException problem) {
         if (problem != null && commitProblem == null) {
             LOG.warn("a commit of group {} failed; its records may come again: {}", group, problem.getMessage());
@@ -116,11 +125,16 @@ final class ListenerStatus {
         commitProblem = problem;
     }
 
-    void sent(@Nullable ThalwegException problem) {
-        if (problem != null && sendProblem == null) {
-            LOG.warn("output of group {} is not acknowledged, and is sent again: {}", group, problem.getMessage());
+    /** A problem stays until the same record's output is acknowledged, however many other records succeed. */
+    void sent(Task<Delivery> task, @Nullable ThalwegException problem) {
+        if (problem == null) {
+            sendProblems.remove(task);
+            return;
         }
-        sendProblem = problem;
+        if (sendProblems.isEmpty()) {
+            LOG.warn("output is not acknowledged, and is sent again: {}", problem.getMessage());
+        }
+        sendProblems.put(task, problem);
     }
 
     /** Works out the state, and notes the time if it is a new one. */
@@ -154,17 +168,28 @@ final class ListenerStatus {
     }
 
     private @Nullable ThalwegException obstacle(boolean member) {
+        ThalwegException rejected = pollProblem;
+        if (rejected != null) {
+            return rejected;
+        }
         if (!member && (joined || core.clocks().nowNanos() - joinByNanos >= 0)) {
             return ThalwegException.of(
                     ErrorReason.UNREACHABLE,
                     "the coordinator of group " + group
                             + " has not confirmed the membership; no record starts until it does");
         }
-        if (sendProblem != null && queue.ask(Scheduler::unfinished) == 0) {
-            sendProblem = null;
-        }
         ThalwegException commit = commitProblem;
-        return commit != null ? commit : sendProblem;
+        return commit != null ? commit : sendProblem();
+    }
+
+    private @Nullable ThalwegException sendProblem() {
+        for (Map.Entry<Task<Delivery>, ThalwegException> each : sendProblems.entrySet()) {
+            if (!queue.isAbandoned(each.getKey())) {
+                return each.getValue();
+            }
+            sendProblems.remove(each.getKey());
+        }
+        return null;
     }
 
     private @Nullable ThalwegException missingTopics() {

@@ -7,6 +7,7 @@ import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.RebalanceListener;
 import io.thalweg.client.internal.runtime.cluster.Answers;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
+import io.thalweg.client.internal.runtime.consume.ConsumerControl;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -23,9 +24,11 @@ import org.slf4j.LoggerFactory;
 final class PollLoop implements RebalanceListener {
     private static final Logger LOG = LoggerFactory.getLogger(PollLoop.class);
     private static final Duration TICK = Duration.ofMillis(100);
+    private static final Duration CREDENTIAL_BACKOFF = Duration.ofMillis(500);
 
     private final ListenerSettings<?, ?> settings;
     private final Consumer<?, ?> consumer;
+    private final ConsumerControl control;
     private final Intake intake;
     private final Committer committer;
     private final WorkQueue queue;
@@ -42,6 +45,7 @@ final class PollLoop implements RebalanceListener {
             Clocks clocks) {
         this.settings = settings;
         this.consumer = consumer;
+        this.control = intake.control();
         this.intake = intake;
         this.committer = new Committer(consumer, status, clocks, settings.commitInterval());
         this.queue = queue;
@@ -55,7 +59,7 @@ final class PollLoop implements RebalanceListener {
         try {
             consumer.subscribe(settings.topics(), this);
             while (!status.isStopping()) {
-                intake.poll(tick);
+                poll(tick);
                 if (committer.isDue()) {
                     intake.notePositions();
                     committer.commit(intake.finished());
@@ -73,6 +77,25 @@ final class PollLoop implements RebalanceListener {
             onRevoked(Set.copyOf(owned));
         } finally {
             consumer.close(status.timeToEnd());
+        }
+    }
+
+    /** Outlasts a rejected credential: the client recovers when it is renewed, and then the listener rejoins. */
+    private void poll(Duration timeout) {
+        try {
+            intake.poll(timeout);
+            if (control.isSurelyMember()) {
+                status.polled(null);
+            }
+        } catch (ThalwegException e) {
+            if (!Failures.isCredentialFailure(e)) {
+                throw e;
+            }
+            status.polled(e);
+            queue.awaitStop(CREDENTIAL_BACKOFF);
+            if (control.isRefused() && !status.isStopping()) {
+                consumer.subscribe(settings.topics(), this);
+            }
         }
     }
 

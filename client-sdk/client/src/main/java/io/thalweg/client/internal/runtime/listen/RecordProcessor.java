@@ -1,11 +1,11 @@
 package io.thalweg.client.internal.runtime.listen;
 
 import io.thalweg.client.api.ErrorReason;
-import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.listener.DeadLetter;
 import io.thalweg.client.api.observe.Interceptor;
+import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.producer.RecordMetadata;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.scheduling.Task;
@@ -75,20 +75,34 @@ final class RecordProcessor<K, V> {
         ConsumerRecord<K, V> record;
         try {
             record = deserialize(task.record());
-        } catch (Exception | StackOverflowError e) {
+        } catch (Exception e) {
+            giveUp(task, DeadLetter.DESERIALIZATION, e, this::send);
+            return;
+        } catch (Error e) {
+            if (!isFaultOfRecord(e) && !Failures.isOversizedAllocation(e)) {
+                throw e;
+            }
             giveUp(task, DeadLetter.DESERIALIZATION, e, this::send);
             return;
         }
         try (Interceptor.Scope scope = core.interceptors().process(settings.group(), record)) {
             try {
                 task.attachment().unsent = handle(record);
-            } catch (Exception | StackOverflowError e) {
+            } catch (Throwable e) {
+                if (e instanceof Error error && !isFaultOfRecord(error)) {
+                    throw error;
+                }
                 scope.failed(e);
                 retryOrGiveUp(task, e);
                 return;
             }
             send(task);
         }
+    }
+
+    /** An error such as a failed assertion counts as an ordinary exception if there is a dead-letter topic. */
+    private boolean isFaultOfRecord(Error error) {
+        return error instanceof StackOverflowError || (deadLetters != null && !Failures.isFaultOfProcess(error));
     }
 
     private ConsumerRecord<K, V> deserialize(ConsumerRecord<byte[], byte[]> raw) {
@@ -123,7 +137,11 @@ final class RecordProcessor<K, V> {
             giveUp(task, DeadLetter.HANDLER, failure, this::send);
             return;
         }
-        LOG.info("{} failed in attempt {}, and is tried again: {}", describe(task), attempts, failure.toString());
+        LOG.info(
+                "{} failed in attempt {}, and is tried again: {}",
+                describe(task),
+                attempts,
+                Failures.describe(failure));
         meters.retried();
         queue.retry(task, delay.get());
     }
@@ -145,13 +163,18 @@ final class RecordProcessor<K, V> {
                 describe(task),
                 deadLetters.name(),
                 delivery.attempts,
-                cause.toString());
-        delivery.dead = true;
-        delivery.unsent = List.of(new Send<>(
-                deadLetters.producer(),
+                Failures.describe(cause));
+        hold(
+                delivery,
+                deadLetters,
                 DeadLetter.write(
-                        deadLetters.name(), task.record(), settings.group(), reason, delivery.attempts, cause)));
+                        deadLetters.name(), task.record(), settings.group(), reason, delivery.attempts, cause));
         sender.accept(task);
+    }
+
+    private static void hold(Delivery delivery, DeadLetterTopic topic, ProducerRecord<byte[], byte[]> letter) {
+        delivery.letter = letter;
+        delivery.unsent = List.of(new Send<>(topic.producer(), letter));
     }
 
     private void send(Task<Delivery> task) {
@@ -176,34 +199,75 @@ final class RecordProcessor<K, V> {
             } catch (RuntimeException e) {
                 // Those behind it are sent again too, so that the last word on a key stays the last.
                 delivery.unsent = List.copyOf(delivery.unsent.subList(index, outcomes.size()));
+                delivery.acknowledged += index;
                 notSent(task, ThalwegException.from(e));
                 return;
             }
         }
-        status.sent(null);
+        status.sent(task, null);
         finish(task);
     }
 
+    /** This may run on a callback thread, which must not send: all further sends go through the queue. */
     private void notSent(Task<Delivery> task, ThalwegException failure) {
-        ErrorReason reason = failure.reason();
-        boolean dead = task.attachment().dead;
-        if (failure instanceof RetriableException || reason == ErrorReason.SEQUENCE_BROKEN) {
+        ProducerRecord<byte[], byte[]> letter = task.attachment().letter;
+        if (Failures.isTemporary(failure)) {
             resend(task, failure);
-        } else if (dead && deadLetters != null && reason == ErrorReason.TOPIC_NOT_FOUND) {
-            deadLetters.create().whenComplete((done, refusal) -> afterCreation(task, refusal));
-        } else if (!dead && (reason == ErrorReason.SERIALIZATION || reason == ErrorReason.RECORD_TOO_LARGE)) {
-            // This may be a callback thread, which must not send.
-            giveUp(task, DeadLetter.OUTPUT, failure, letter -> queue.retry(letter, Duration.ZERO));
+        } else if (letter != null && deadLetters != null) {
+            letterRejected(task, deadLetters, letter, failure);
         } else {
-            stop(task, reason, dead ? "could not be stored as a dead letter" : "has output that was refused", failure);
+            outputRejected(task, failure);
         }
+    }
+
+    private void outputRejected(Task<Delivery> task, ThalwegException failure) {
+        Delivery delivery = task.attachment();
+        ErrorReason reason = failure.reason();
+        String topic = delivery.unsent.get(0).record().topic();
+        ThalwegException named = ThalwegException.of(
+                reason,
+                "output record " + (delivery.acknowledged + 1) + " for topic " + topic + " was rejected: "
+                        + failure.getMessage(),
+                failure.details(),
+                failure);
+        boolean invalid = deadLetters == null
+                ? reason == ErrorReason.SERIALIZATION || reason == ErrorReason.RECORD_TOO_LARGE
+                : Failures.isInvalidRecord(failure) || !ListenerSettings.isTopicName(topic);
+        if (invalid) {
+            giveUp(task, DeadLetter.OUTPUT, named, given -> queue.retry(given, Duration.ZERO));
+        } else if (deadLetters != null && Failures.needsOperator(failure)) {
+            // A missing topic or permission usually affects every record, and must not turn them into dead letters.
+            resend(task, named);
+        } else {
+            stop(task, reason, "has output that was refused", named);
+        }
+    }
+
+    private void letterRejected(
+            Task<Delivery> task,
+            DeadLetterTopic topic,
+            ProducerRecord<byte[], byte[]> letter,
+            ThalwegException failure) {
+        if (failure.reason() == ErrorReason.TOPIC_NOT_FOUND) {
+            topic.create().whenComplete((done, refusal) -> afterCreation(task, refusal));
+            return;
+        }
+        Optional<ProducerRecord<byte[], byte[]>> smaller =
+                Failures.isInvalidRecord(failure) ? DeadLetter.shrink(letter) : Optional.empty();
+        if (smaller.isEmpty()) {
+            stop(task, failure.reason(), "could not be stored as a dead letter", failure);
+            return;
+        }
+        LOG.warn("{} gets a shorter dead letter: {}", describe(task), failure.getMessage());
+        hold(task.attachment(), topic, smaller.get());
+        queue.retry(task, Duration.ZERO);
     }
 
     private void afterCreation(Task<Delivery> task, @Nullable Throwable refusal) {
         ThalwegException failure = refusal == null ? null : ThalwegException.from(refusal);
         if (failure == null) {
             queue.retry(task, RESEND_DELAY);
-        } else if (failure instanceof RetriableException || failure.reason() == ErrorReason.NOT_ENOUGH_BROKERS) {
+        } else if (Failures.isTemporary(failure) || failure.reason() == ErrorReason.NOT_ENOUGH_BROKERS) {
             resend(task, failure);
         } else {
             stop(task, failure.reason(), "needs a dead-letter topic that is missing and cannot be created", failure);
@@ -211,12 +275,13 @@ final class RecordProcessor<K, V> {
     }
 
     private void resend(Task<Delivery> task, ThalwegException failure) {
-        status.sent(failure);
+        String message = describe(task) + " is not finished: " + failure.getMessage();
+        status.sent(task, ThalwegException.of(failure.reason(), message, failure.details(), failure));
         queue.retry(task, RESEND_DELAY);
     }
 
     private void finish(Task<Delivery> task) {
-        meters.finished(task.attachment().dead);
+        meters.finished(task.attachment().letter != null);
         queue.finish(task);
     }
 
@@ -231,7 +296,8 @@ final class RecordProcessor<K, V> {
                     Integer.toString(record.partition()),
                     "offset",
                     Long.toString(record.offset()));
-            status.fail(ThalwegException.of(reason, describe(task) + " " + what + ": " + cause, details, cause));
+            String message = describe(task) + " " + what + ": " + Failures.describe(cause);
+            status.fail(ThalwegException.of(reason, message, details, cause));
         }
         queue.retry(task, Duration.ZERO);
     }

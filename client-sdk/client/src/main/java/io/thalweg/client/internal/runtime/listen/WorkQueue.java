@@ -102,6 +102,21 @@ final class WorkQueue {
         });
     }
 
+    /** Waits this long, or until the listener stops or the thread is interrupted. */
+    void awaitStop(Duration timeout) {
+        long deadline = clocks.nowNanos() + Clocks.nanosOf(timeout);
+        lock.lock();
+        try {
+            while (!stopped
+                    && deadline - clocks.nowNanos() > 0
+                    && !Thread.currentThread().isInterrupted()) {
+                waitFor(changed, deadline - clocks.nowNanos());
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
     @SuppressWarnings("WaitNotInLoop") // The callers loop.
     private static void waitFor(Condition condition, long nanos) {
         try {

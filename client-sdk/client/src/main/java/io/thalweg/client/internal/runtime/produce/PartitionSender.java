@@ -157,7 +157,7 @@ final class PartitionSender implements PartialBatchLimiter.Sender {
         }
         BrokerConnection leader = followLeader();
         if (!outstanding.isRewinding() || resend(leader)) {
-            sendNew(leader);
+            sendNew(topic, leader);
         }
     }
 
@@ -179,7 +179,7 @@ final class PartitionSender implements PartialBatchLimiter.Sender {
         return true;
     }
 
-    private void sendNew(@Nullable BrokerConnection leader) {
+    private void sendNew(TopicRoute topic, @Nullable BrokerConnection leader) {
         while (outstanding.hasRoom()) {
             if (queue.isEmpty()) {
                 flushing = false;
@@ -194,7 +194,9 @@ final class PartitionSender implements PartialBatchLimiter.Sender {
             if (batch == null) {
                 return;
             }
-            if (seal(batch)) {
+            if (batch.isOutdated(topic)) {
+                queue.putBack(batch.rebatch(topic, loop::refuse));
+            } else if (seal(batch)) {
                 sendFirst(leader, batch, !full);
             }
         }

@@ -6,9 +6,11 @@ import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.producer.RecordMetadata;
 import io.thalweg.client.internal.batching.BatchEncoder;
 import io.thalweg.client.internal.batching.BatchSeed;
+import io.thalweg.client.internal.batching.CompactedTopicRule;
 import io.thalweg.client.internal.batching.ProducerStamp;
 import io.thalweg.client.internal.batching.RawRecord;
 import io.thalweg.client.internal.batching.SealedBatch;
+import io.thalweg.client.internal.routing.TopicRoute;
 import io.thalweg.client.internal.runtime.cluster.Completion;
 import io.thalweg.codec.compression.Codec;
 import java.util.ArrayList;
@@ -41,6 +43,7 @@ final class ProducerBatch {
     private ProducerStamp stamp = ProducerStamp.NONE;
     private long attempt = -1;
     private boolean maybeStored;
+    private boolean hasKeyless;
     /** Records at the beginning whose futures have failed already. */
     private int expired;
 
@@ -72,6 +75,7 @@ final class ProducerBatch {
         sentNanos[index] = entry.createdNanos();
         named[index] = entry.partition();
         encoder.append(record);
+        hasKeyless |= record.key() == null;
         futures.add(entry.future());
         reservedBytes += record.maxSize();
     }
@@ -143,6 +147,29 @@ final class ProducerBatch {
         ProducerBatch rest = new ProducerBatch(limit, entries.get(first).createdNanos(), done);
         entries.subList(first, entries.size()).forEach(rest::append);
         return rest;
+    }
+
+    /** Whether the topic was altered after the batch began, so that the leader would reject all of it. */
+    boolean isOutdated(TopicRoute topic) {
+        return (hasKeyless && topic.compacted()) || (count() > 1 && size() > topic.maxBatchBytes());
+    }
+
+    /** Dissolves the batch. Returns the records that the topic accepts now, in batches that it accepts. */
+    List<ProducerBatch> rebatch(TopicRoute topic, TopicQueue.Refusal rejected) {
+        List<TopicQueue.Waiting> entries = entries();
+        dissolve();
+        List<ProducerBatch> batches = new ArrayList<>();
+        for (TopicQueue.Waiting entry : entries) {
+            if (topic.compacted() && !CompactedTopicRule.accepts(entry.record())) {
+                rejected.refuse(entry, CompactedTopicRule.rejection(topic.name(), entry.record()));
+                continue;
+            }
+            if (batches.isEmpty() || !batches.get(batches.size() - 1).hasRoomFor(entry.record())) {
+                batches.add(new ProducerBatch(Math.min(limit, topic.maxBatchBytes()), entry.createdNanos()));
+            }
+            batches.get(batches.size() - 1).append(entry);
+        }
+        return batches;
     }
 
     /** Its records go other ways; {@link #done} still tells when all of them have their outcome. */

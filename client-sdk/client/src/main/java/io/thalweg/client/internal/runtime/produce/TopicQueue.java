@@ -6,6 +6,7 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.producer.Partitioner;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.producer.RecordMetadata;
+import io.thalweg.client.internal.batching.CompactedTopicRule;
 import io.thalweg.client.internal.batching.CompressionRatio;
 import io.thalweg.client.internal.batching.RawRecord;
 import io.thalweg.client.internal.routing.ClusterView;
@@ -37,6 +38,7 @@ final class TopicQueue {
     private volatile @Nullable UUID topicId;
     private final CompressionRatio compressed;
     private volatile int mostBytes;
+    private volatile boolean compacted;
     private volatile int sticky;
 
     /** @param mostRoom most bytes of records in a batch before they are compressed, at least {@code batchSize} */
@@ -94,6 +96,9 @@ final class TopicQueue {
     }
 
     private @Nullable PartitionQueue append(Waiting entry, PartitionQueue[] known) {
+        if (compacted && !CompactedTopicRule.accepts(entry.record)) {
+            throw CompactedTopicRule.rejection(topic, entry.record);
+        }
         int chosen = entry.partition;
         if (chosen == ProducerRecord.ANY_PARTITION) {
             chosen = choose(entry.record.key(), known.length);
@@ -177,6 +182,7 @@ final class TopicQueue {
      */
     List<PartitionQueue> known(TopicRoute route, Refusal refused) {
         mostBytes = Math.min(mostRoom, route.maxBatchBytes());
+        compacted = route.compacted();
         List<PartitionQueue> fresh = new ArrayList<>();
         synchronized (lock) {
             PartitionQueue[] before = partitions;
