@@ -271,6 +271,14 @@ final class OneBrokerIT extends ClusterCommands {
     }
 
     @Nested
+    final class ConsumeInAGroup implements ConsumeGroupCases {
+        @Override
+        public String bootstrap() {
+            return broker.bootstrap();
+        }
+    }
+
+    @Nested
     final class DeadLetters implements DeadLetterCases {
         @Override
         public String bootstrap() {

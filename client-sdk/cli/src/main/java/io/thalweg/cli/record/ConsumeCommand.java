@@ -89,8 +89,11 @@ final class ConsumeCommand implements Callable<Integer> {
             TopicDescription described = cluster.await(client.admin().describeTopic(topic));
             List<TopicPartition> wanted = TopicPartitions.select(
                     topic, partition, described.partitions().size());
-            UntilEnd end =
-                    untilEnd ? new UntilEnd(ends(client, wanted), cluster.deliveryTimeout(), System.nanoTime()) : null;
+            var progress = new GroupProgress(
+                    wanted, from, asked -> cluster.await(client.admin().backlog(asked)));
+            UntilEnd end = untilEnd
+                    ? new UntilEnd(ends(client, wanted), progress, cluster.deliveryTimeout(), System.nanoTime())
+                    : null;
             ConsumerBuilder<byte[], byte[]> builder = client.<byte[], byte[]>consumer(Serdes.bytes(), Serdes.bytes())
                     .reset(reset);
             if (group != null) {
@@ -106,6 +109,9 @@ final class ConsumeCommand implements Callable<Integer> {
             try (var interruption = Interruption.install();
                     Consumer<byte[], byte[]> consumer = builder.build()) {
                 interruption.onRequest(consumer::wakeup);
+                if (group != null && reset == OffsetReset.LATEST) {
+                    progress.commitStart(consumer);
+                }
                 Predicate<ConsumerRecord<byte[], byte[]>> prints = start(client, consumer, wanted);
                 long limit = max == null ? Long.MAX_VALUE : max;
                 new ConsumeLoop(consumer, writer, terminal, prints, group != null, limit).run(end, watch, interruption);

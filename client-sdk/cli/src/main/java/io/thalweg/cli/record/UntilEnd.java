@@ -3,7 +3,6 @@ package io.thalweg.cli.record;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
-import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.consumer.Consumer;
 import java.time.Duration;
 import java.util.HashMap;
@@ -12,20 +11,23 @@ import java.util.Set;
 
 /**
  * Whether a consumer has reached what was the end when it started. A member of a group looks at the partitions it owns;
- * without any, at what the others committed. Not thread-safe.
+ * without any, at how far the group has come. Not thread-safe.
  */
 final class UntilEnd {
     private final Map<TopicPartition, Long> ends;
     private final Map<TopicPartition, Long> open;
+    private final GroupProgress group;
     private final Duration limit;
     private final Silence silence;
     private Map<TopicPartition, Long> places = Map.of();
 
     /**
      * @param ends high watermark of every partition
+     * @param group asked while the consumer owns no partition
      * @param limit how long nothing may move before the end
      */
-    UntilEnd(Map<TopicPartition, Long> ends, Duration limit, long nowNanos) {
+    UntilEnd(Map<TopicPartition, Long> ends, GroupProgress group, Duration limit, long nowNanos) {
+        this.group = group;
         this.ends = ends;
         this.open = new HashMap<>(ends);
         this.limit = limit;
@@ -35,7 +37,7 @@ final class UntilEnd {
     /** @throws ThalwegException if nothing has moved for too long */
     boolean reached(Consumer<byte[], byte[]> consumer, long nowNanos) {
         Set<TopicPartition> owned = consumer.assignment();
-        Map<TopicPartition, Long> seen = owned.isEmpty() ? committed(consumer) : positions(consumer, owned);
+        Map<TopicPartition, Long> seen = owned.isEmpty() ? group.positions(consumer) : positions(consumer, owned);
         if (!seen.equals(places)) {
             places = seen;
             silence.end(nowNanos);
@@ -64,14 +66,5 @@ final class UntilEnd {
                 .filter(owned::contains)
                 .forEach(partition -> positions.put(partition, consumer.position(partition)));
         return positions;
-    }
-
-    private Map<TopicPartition, Long> committed(Consumer<byte[], byte[]> consumer) {
-        Map<TopicPartition, Long> offsets = new HashMap<>();
-        for (Map.Entry<TopicPartition, CommittedOffset> each :
-                consumer.committed(ends.keySet()).entrySet()) {
-            offsets.put(each.getKey(), each.getValue().offset());
-        }
-        return offsets;
     }
 }

@@ -3,10 +3,12 @@ package io.thalweg.cli.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.thalweg.client.api.Position;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.Consumer;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -17,7 +19,11 @@ final class UntilEndTest {
 
     private long position;
     private final Consumer<byte[], byte[]> consumer = consumer();
-    private final UntilEnd end = new UntilEnd(Map.of(PARTITION, 10L), Duration.ofSeconds(5), 0);
+    private final UntilEnd end = new UntilEnd(
+            Map.of(PARTITION, 10L),
+            new GroupProgress(List.of(PARTITION), Position.earliest(), asked -> Map.of()),
+            Duration.ofSeconds(5),
+            0);
 
     /** Owns the partition and has read up to {@link #position}. */
     @SuppressWarnings("unchecked")

@@ -1,0 +1,66 @@
+package io.thalweg.cli.record;
+
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.Position;
+import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.admin.Backlog;
+import io.thalweg.client.api.consumer.CommittedOffset;
+import io.thalweg.client.api.consumer.Consumer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * How far a group has come in some partitions.
+ *
+ * @param start where the group starts in a partition without a committed offset
+ * @param backlogs asks the leaders for the records that follow some positions
+ */
+record GroupProgress(
+        List<TopicPartition> partitions,
+        Position start,
+        Function<Map<TopicPartition, Position>, Map<TopicPartition, Backlog>> backlogs) {
+
+    /**
+     * The group's position in each partition. It is the high watermark if no record is left: nobody commits past
+     * control records or deleted records.
+     */
+    Map<TopicPartition, Long> positions(Consumer<?, ?> member) {
+        Map<TopicPartition, Position> asked = new HashMap<>();
+        partitions.forEach(partition -> asked.put(partition, start));
+        member.committed(partitions)
+                .forEach((partition, commit) -> asked.put(partition, Position.offset(commit.offset())));
+        Map<TopicPartition, Long> positions = new HashMap<>();
+        backlogs.apply(asked)
+                .forEach((partition, backlog) -> positions.put(
+                        partition,
+                        backlog.records() == 0
+                                ? backlog.listed().highWatermark()
+                                : backlog.listed().offset()));
+        return positions;
+    }
+
+    /**
+     * Commits the start of partitions without an offset, before the consumer joins. Otherwise a run from the latest
+     * offset that prints nothing leaves no offset, and the next run skips what was written in between.
+     */
+    void commitStart(Consumer<?, ?> consumer) {
+        Map<TopicPartition, Position> unstarted = new HashMap<>();
+        partitions.forEach(partition -> unstarted.put(partition, start));
+        unstarted.keySet().removeAll(consumer.committed(partitions).keySet());
+        Map<TopicPartition, CommittedOffset> starts = new HashMap<>();
+        backlogs.apply(unstarted)
+                .forEach((partition, backlog) -> starts.put(
+                        partition, CommittedOffset.of(backlog.listed().offset())));
+        try {
+            consumer.commit(starts);
+        } catch (ThalwegException e) {
+            // A group that has members has started already.
+            if (e.reason() != ErrorReason.GROUP_NOT_EMPTY) {
+                throw e;
+            }
+        }
+    }
+}
