@@ -1,10 +1,16 @@
 package io.thalweg.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.Headers;
+import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.NewTopic;
+import io.thalweg.client.api.consumer.ConsumerRecord;
+import io.thalweg.client.api.consumer.RecordOrigin;
+import io.thalweg.client.api.listener.DeadLetter;
 import io.thalweg.client.api.listener.Listener;
 import io.thalweg.client.api.listener.ListenerBuilder;
 import io.thalweg.client.api.listener.Retry;
@@ -76,6 +82,101 @@ interface DeadLetterCases {
             assertThat(shipped).containsExactly("c[shop=north]", "a[shop=north]", "d[shop=north]", "end[]");
             assertThat(audited).hasSize(5);
         }
+    }
+
+    @Test
+    default void shouldLeaveTheLettersOfACompactedTopicWaitingAndSendTheOthers() {
+        try (ThalwegClient client = ThalwegClient.connect(bootstrap())) {
+            run("topic create balances --partitions 1 --config cleanup.policy=compact")
+                    .ended(0);
+            run("topic create transfers --partitions 1").ended(0);
+            var old = store(client, "balances", "old");
+            store(client, "balances", "new");
+            storeLetters(client, "bank.dead", List.of(old, store(client, "transfers", "t1")));
+
+            run("dead-letter redeliver bank.dead").ended(0, "0:1 cannot be redelivered");
+            run("dead-letter redeliver bank.dead --yes").ended(4, "1 sent back", "TOPIC_COMPACTED");
+            run("dead-letter redeliver bank.dead --yes --to balances").ended(4, "0 sent back", "TOPIC_COMPACTED");
+
+            assertThat(run("consume balances --until-end").lines()).containsExactly("old", "new");
+            assertThat(run("consume transfers --until-end").lines()).containsExactly("t1", "t1");
+            assertThat(run("dead-letter list bank.dead -o json").json()).hasSize(1);
+        }
+    }
+
+    @Test
+    default void shouldSendALetterWithoutAMatchingOriginalOnlyToANamedTopic() {
+        try (ThalwegClient client = ThalwegClient.connect(bootstrap())) {
+            run("topic create payroll --partitions 1").ended(0);
+            long offset = store(client, "payroll", "100").offset();
+            storeLetters(
+                    client,
+                    "wages.dead",
+                    List.of(
+                            record("payroll", offset, "999"),
+                            record("payroll", 1_000, "998"),
+                            record("no such topic", 1, "997"),
+                            record("__coordinator", 1, "996")));
+
+            JsonNode result = run("dead-letter redeliver wages.dead --yes -o json")
+                    .ended(4)
+                    .json();
+            assertThat(result.findValuesAsString("reason"))
+                    .containsExactly(
+                            "ORIGINAL_NOT_FOUND", "ORIGINAL_NOT_FOUND", "SOURCE_NOT_FOUND", "SOURCE_NOT_FOUND");
+            assertThat(run("consume payroll --until-end").lines()).containsExactly("100");
+
+            run("dead-letter redeliver wages.dead 0:2 --yes --to payroll").ended(0, "1 sent back");
+            assertThat(run("consume payroll --until-end").lines()).containsExactly("100", "998");
+        }
+    }
+
+    @Test
+    default void shouldRedeliverTheOriginalOfAReference() {
+        try (ThalwegClient client = ThalwegClient.connect(bootstrap());
+                var producer = client.producer(Serdes.bytes(), Serdes.bytes()).build()) {
+            run("topic create scans --partitions 1").ended(0);
+            run("topic create scans.dead --partitions 1").ended(0);
+            var letter = letter("scans.dead", store(client, "scans", "image"));
+            producer.sendAndWait(
+                    DeadLetter.shrink(letter).flatMap(DeadLetter::shrink).orElseThrow());
+
+            run("dead-letter show scans.dead 0:1").ended(0, "not stored", "cause     java.io.IOException: disk");
+            run("dead-letter redeliver scans.dead --error disk --yes --to scans")
+                    .ended(0, "1 sent back");
+
+            assertThat(run("consume scans --until-end").lines()).containsExactly("image", "image");
+        }
+    }
+
+    private static ConsumerRecord<byte[], byte[]> store(ThalwegClient client, String topic, String value) {
+        try (var producer = client.producer(Serdes.string(), Serdes.string()).build()) {
+            return record(
+                    topic,
+                    producer.sendAndWait(ProducerRecord.of(topic, "k", value)).offset(),
+                    value);
+        }
+    }
+
+    private static ConsumerRecord<byte[], byte[]> record(String topic, long offset, String value) {
+        var origin = new RecordOrigin(new TopicPartition(topic, 0), 1, 0);
+        return new ConsumerRecord<>(origin, offset, 0, "k".getBytes(UTF_8), value.getBytes(UTF_8), Headers.empty());
+    }
+
+    private static ProducerRecord<byte[], byte[]> letter(String topic, ConsumerRecord<byte[], byte[]> failed) {
+        var failure = new IllegalStateException("failed", new IOException("disk"));
+        return DeadLetter.write(topic, failed, "workers", DeadLetter.HANDLER, 1, failure);
+    }
+
+    private void storeLetters(ThalwegClient client, String topic, List<ConsumerRecord<byte[], byte[]>> failed) {
+        run("topic create " + topic + " --partitions 1").ended(0);
+        try (var producer = client.producer(Serdes.bytes(), Serdes.bytes()).build()) {
+            failed.forEach(record -> producer.sendAndWait(letter(topic, record)));
+        }
+    }
+
+    private CommandRun run(String words) {
+        return CommandRun.of((words + " --bootstrap " + bootstrap()).split(" "));
     }
 
     private List<String> waiting() {

@@ -36,7 +36,8 @@ final class DeadLetterRightsIT {
             assertThat(asAnn(cluster, "list dead").ended(0).json()).hasSize(1);
 
             cluster.run("acl allow ann --topic parcels --operation write").ended(0);
-            asAnn(cluster, "redeliver dead --yes").ended(0);
+            asAnn(cluster, "redeliver dead --yes").ended(4, "FORBIDDEN", "--to TOPIC");
+            asAnn(cluster, "redeliver dead --yes --to parcels").ended(0);
             assertThat(asAnn(cluster, "list dead").ended(0).json()).isEmpty();
             assertThat(cluster.run("consume parcels --from earliest --until-end")
                             .ended(0)

@@ -1,20 +1,20 @@
 package io.thalweg.cli.deadletter;
 
+import io.thalweg.cli.deadletter.RedeliveryCheck.Allowed;
+import io.thalweg.cli.deadletter.RedeliveryCheck.Rejected;
+import io.thalweg.cli.deadletter.RedeliveryCheck.Verdict;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
-import io.thalweg.cli.terminal.Json;
-import io.thalweg.cli.terminal.Table;
 import io.thalweg.cli.terminal.Terminal;
+import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
-import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.listener.DeadLetter;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.serde.Serdes;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +23,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -62,8 +64,20 @@ abstract class DeadLetterResolve implements Callable<Integer> {
             name = "redeliver",
             description = "Show which dead letters would go back to their topics; with --yes, send them.")
     static final class Redeliver extends DeadLetterResolve {
+        @Option(
+                names = "--to",
+                paramLabel = "TOPIC",
+                description = "only the letters of this topic, without comparing them with their originals")
+        private @Nullable String to;
+
         Redeliver(Terminal terminal) {
             super(terminal, true);
+        }
+
+        @Override
+        @Nullable
+        String destination() {
+            return to;
         }
     }
 
@@ -74,46 +88,60 @@ abstract class DeadLetterResolve implements Callable<Integer> {
         }
     }
 
-    private record Source(String topic, String group) {}
+    /** What a run works with. */
+    private record Run(LetterLog log, RedeliveryCheck check, Producer<byte[], byte[]> producer) {}
 
     private DeadLetterResolve(Terminal terminal, boolean sends) {
         this.terminal = terminal;
         this.sends = sends;
     }
 
+    /** The topic that the operator has named as the only destination, if any. */
+    @Nullable
+    String destination() {
+        return null;
+    }
+
     @Override
     public Integer call() {
         try (var client = cluster.connect("dead-letter");
                 var log = new LetterLog(client, cluster, topic);
+                var check = new RedeliveryCheck(client, cluster, destination());
                 var producer = client.producer(Serdes.bytes(), Serdes.bytes())
                         .deliveryTimeout(cluster.deliveryTimeout())
                         .build()) {
-            Map<Source, Long> plan = plan(log);
-            if (yes && !plan.isEmpty()) {
-                log.resolved().forEach((partition, resolved) -> resolve(log, partition, resolved, producer));
+            Run run = new Run(log, check, producer);
+            ResolveReport plan = plan(run);
+            ResolveReport report = yes && plan.letters() > 0 ? apply(run) : plan;
+            print(report);
+            if (yes) {
+                report.requireNoRejection();
             }
-            print(plan);
         }
         return 0;
     }
 
     private Optional<DeadLetter> chosen(ConsumerRecord<byte[], byte[]> record, ResolvedLetters resolved) {
         boolean named = ids.isEmpty() || ids.contains(LetterId.of(record));
-        return named && !resolved.contains(record) ? DeadLetter.read(record).filter(filter::accepts) : Optional.empty();
+        if (!named || resolved.contains(record)) {
+            return Optional.empty();
+        }
+        String to = destination();
+        return DeadLetter.read(record)
+                .filter(filter::accepts)
+                .filter(letter -> to == null || to.equals(letter.source().topic()));
     }
 
-    private Map<Source, Long> plan(LetterLog log) {
-        Map<Source, Long> plan = new LinkedHashMap<>();
+    private ResolveReport plan(Run run) {
+        ResolveReport plan = new ResolveReport();
         Set<LetterId> missing = new HashSet<>(ids);
-        log.resolved()
-                .forEach((partition, resolved) -> log.read(partition, resolved.firstWaiting(), records -> {
+        run.log()
+                .resolved()
+                .forEach((partition, resolved) -> run.log().read(partition, resolved.firstWaiting(), records -> {
                     for (ConsumerRecord<byte[], byte[]> record : records) {
                         Optional<DeadLetter> letter = chosen(record, resolved);
-                        resolved.pass(record, letter.isPresent());
-                        letter.ifPresent(found -> {
-                            missing.remove(LetterId.of(record));
-                            plan.merge(new Source(found.source().topic(), found.group()), 1L, Long::sum);
-                        });
+                        letter.ifPresent(found -> missing.remove(LetterId.of(record)));
+                        resolved.pass(record, letter.isPresent() && addToPlan(run, letter.get(), plan));
                     }
                     if (!resolved.fits()) {
                         throw new CommandFailure(
@@ -131,47 +159,80 @@ abstract class DeadLetterResolve implements Callable<Integer> {
         return plan;
     }
 
-    private void resolve(
-            LetterLog log, TopicPartition partition, ResolvedLetters resolved, Producer<byte[], byte[]> producer) {
-        log.store(partition, resolved.commit()); // Who may not mark letters learns it before any is sent.
-        log.read(partition, resolved.firstWaiting(), records -> {
-            Map<Long, CompletableFuture<?>> outcomes = new HashMap<>();
-            records.forEach(record -> chosen(record, resolved)
-                    .ifPresent(letter -> outcomes.put(
-                            record.offset(), sends ? producer.send(letter.redelivery()) : CompletableFuture.allOf())));
-            Optional<Throwable> failure = CompletableFuture.allOf(
-                            outcomes.values().toArray(CompletableFuture<?>[]::new))
-                    .handle((done, thrown) -> Optional.ofNullable(thrown))
-                    .join();
-            for (ConsumerRecord<byte[], byte[]> record : records) {
-                CompletableFuture<?> outcome = outcomes.get(record.offset());
-                resolved.pass(record, outcome != null && !outcome.isCompletedExceptionally());
-            }
-            log.store(partition, resolved.commit());
-            if (failure.isPresent()) {
-                throw ThalwegException.from(failure.get());
-            }
-            return true;
-        });
+    /** Returns whether the letter would be resolved. */
+    private boolean addToPlan(Run run, DeadLetter letter, ResolveReport plan) {
+        if (sends && run.check().of(letter) instanceof Rejected why) {
+            plan.reject(letter, why);
+            return false;
+        }
+        plan.resolve(letter);
+        return true;
     }
 
-    private void print(Map<Source, Long> plan) {
-        Table table = Table.of("TOPIC", "GROUP", "LETTERS");
-        List<Object> sources = new ArrayList<>();
-        plan.forEach((source, letters) -> {
-            table.row(source.topic(), source.group(), letters);
-            sources.add(Json.object("topic", source.topic(), "group", source.group(), "letters", letters));
+    private ResolveReport apply(Run run) {
+        ResolveReport report = new ResolveReport();
+        run.log().resolved().forEach((partition, resolved) -> {
+            run.log().store(partition, resolved.commit()); // Who may not mark letters learns it before any is sent.
+            run.log().read(partition, resolved.firstWaiting(), records -> {
+                Optional<ThalwegException> failure = resolve(run, records, resolved, report);
+                run.log().store(partition, resolved.commit());
+                if (failure.isPresent()) {
+                    throw failure.get();
+                }
+                return true;
+            });
         });
-        long letters = plan.values().stream().mapToLong(Long::longValue).sum();
-        output.print(
-                terminal,
-                () -> Json.object("applied", yes, "letters", letters, "sources", sources),
-                () -> LetterView.printable(table.text()));
+        return report;
+    }
+
+    /** Resolves the chosen letters among the records. Returns the first failure that later letters would share. */
+    private Optional<ThalwegException> resolve(
+            Run run, List<ConsumerRecord<byte[], byte[]>> records, ResolvedLetters resolved, ResolveReport report) {
+        Map<DeadLetter, CompletableFuture<?>> outcomes = new LinkedHashMap<>();
+        for (DeadLetter letter : records.stream()
+                .flatMap(record -> chosen(record, resolved).stream())
+                .toList()) {
+            Verdict verdict = sends ? run.check().of(letter) : null;
+            if (verdict instanceof Rejected why) {
+                report.reject(letter, why);
+            } else {
+                outcomes.put(
+                        letter,
+                        verdict instanceof Allowed allowed
+                                ? run.producer().send(allowed.record())
+                                : CompletableFuture.allOf());
+            }
+        }
+        Set<Long> done = new HashSet<>();
+        List<ThalwegException> failures = new ArrayList<>();
+        outcomes.forEach((letter, outcome) -> {
+            try {
+                outcome.join();
+                done.add(letter.stored().offset());
+                report.resolve(letter);
+            } catch (CompletionException e) {
+                ThalwegException failure = ThalwegException.from(e);
+                if (failure.reason() == ErrorReason.RECORD_TOO_LARGE) {
+                    report.reject(
+                            letter,
+                            new Rejected(
+                                    failure.reason().name(), String.valueOf(failure.getMessage()), failure.remedy()));
+                } else {
+                    failures.add(failure);
+                }
+            }
+        });
+        records.forEach(record -> resolved.pass(record, done.contains(record.offset())));
+        return failures.stream().findFirst();
+    }
+
+    private void print(ResolveReport report) {
+        output.print(terminal, () -> report.json(yes), report::text);
         if (!output.json()) {
             terminal.err()
                     .println(
                             yes
-                                    ? letters + (sends ? " sent back" : " discarded")
+                                    ? report.letters() + (sends ? " sent back" : " discarded")
                                     : "nothing was changed; --yes applies this");
         }
     }

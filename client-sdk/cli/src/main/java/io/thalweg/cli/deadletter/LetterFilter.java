@@ -9,11 +9,12 @@ final class LetterFilter {
     @Option(names = "--group", paramLabel = "GROUP", description = "only those that this group gave up")
     private @Nullable String group;
 
-    @Option(names = "--error", paramLabel = "TEXT", description = "only those whose exception or message has this text")
+    @Option(names = "--error", paramLabel = "TEXT", description = "only those whose exception or cause has this text")
     private String error = "";
 
     boolean accepts(DeadLetter letter) {
         return (group == null || group.equals(letter.group()))
-                && (letter.exception() + ": " + letter.message()).contains(error);
+                && ((letter.exception() + ": " + letter.message()).contains(error)
+                        || letter.cause().contains(error));
     }
 }

@@ -29,7 +29,9 @@ final class LetterView {
                 "reason", letter.reason(),
                 "attempts", letter.attempts(),
                 "exception", letter.exception(),
-                "message", letter.message());
+                "message", letter.message(),
+                "cause", letter.cause(),
+                "reference", letter.isReference());
         return withBytes(json, "key", letter.stored().key());
     }
 
@@ -68,10 +70,17 @@ final class LetterView {
         text.append("failed    " + letter.failedAt() + "\n");
         text.append("reason    " + letter.reason() + "\n");
         text.append("attempts  " + letter.attempts() + "\n");
+        text.append("error     " + letter.exception() + ": " + letter.message() + "\n");
+        if (!letter.cause().isEmpty()) {
+            text.append("cause     " + letter.cause() + "\n");
+        }
         letter.headers()
                 .forEach(header -> text.append("header    " + header.name() + "=" + shown(header.value()) + "\n"));
         text.append("key       " + shown(letter.stored().key()) + "\n");
-        text.append("value     " + shown(letter.stored().value()) + "\n");
+        String value = letter.isReference()
+                ? "(not stored; read the original record)"
+                : shown(letter.stored().value());
+        text.append("value     " + value + "\n");
         return printable(text + "\n" + letter.trace().stripTrailing() + "\n");
     }
 

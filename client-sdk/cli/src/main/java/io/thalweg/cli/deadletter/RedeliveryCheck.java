@@ -1,0 +1,123 @@
+package io.thalweg.cli.deadletter;
+
+import io.thalweg.cli.option.ClusterOptions;
+import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.admin.TopicDescription;
+import io.thalweg.client.api.listener.DeadLetter;
+import io.thalweg.client.api.producer.ProducerRecord;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a dead letter may be redelivered, and which record is sent for it.
+ *
+ * <ul>
+ *   <li>A compacted topic gets no redelivery. The record would replace a newer value of its key, or replace the
+ *       original with a copy that other groups skip.
+ *   <li>Anyone who may write to the dead-letter topic can forge a letter. So the record that is sent is read from the
+ *       source topic, and must match the letter. The letter's own content is sent only to a topic that the operator has
+ *       named.
+ * </ul>
+ */
+final class RedeliveryCheck implements AutoCloseable {
+    private final ThalwegClient client;
+    private final ClusterOptions cluster;
+    private final @Nullable String namedTopic;
+    private final SourceRecords originals;
+    private final Map<String, Optional<TopicDescription>> topics = new HashMap<>();
+    private final Map<String, Rejected> forbiddenTopics = new HashMap<>();
+
+    sealed interface Verdict {}
+
+    record Allowed(ProducerRecord<byte[], byte[]> record) implements Verdict {}
+
+    /** The reason is a stable code for scripts. */
+    record Rejected(String reason, String message, String remedy) implements Verdict {}
+
+    RedeliveryCheck(ThalwegClient client, ClusterOptions cluster, @Nullable String namedTopic) {
+        this.client = client;
+        this.cluster = cluster;
+        this.namedTopic = namedTopic;
+        this.originals = new SourceRecords(client, cluster);
+    }
+
+    Verdict of(DeadLetter letter) {
+        String topic = letter.source().topic();
+        Rejected known = forbiddenTopics.get(topic);
+        if (known != null && (letter.isReference() || !topic.equals(namedTopic))) {
+            return known;
+        }
+        try {
+            return check(letter);
+        } catch (ThalwegException e) {
+            if (e.reason() != ErrorReason.FORBIDDEN) {
+                throw e;
+            }
+            Rejected forbidden = new Rejected(
+                    e.reason().name(),
+                    "it cannot be compared with its original: " + e.getMessage(),
+                    "get READ on the topic, or confirm the destination with --to TOPIC");
+            forbiddenTopics.put(topic, forbidden);
+            return forbidden;
+        }
+    }
+
+    private Verdict check(DeadLetter letter) {
+        String name = letter.source().topic();
+        TopicDescription topic = topics.computeIfAbsent(name, this::describe).orElse(null);
+        if (topic == null
+                || topic.internal()
+                || letter.source().partition() >= topic.partitions().size()) {
+            return new Rejected(
+                    "SOURCE_NOT_FOUND",
+                    "there is no partition " + letter.source() + " that clients can write to",
+                    "create the topic, or discard the letter");
+        }
+        if (topic.config().getOrDefault("cleanup.policy", "").contains("compact")) {
+            return new Rejected(
+                    "TOPIC_COMPACTED",
+                    "topic " + name + " is compacted, so the record would replace the current value of its key",
+                    "produce the key's current value again if the group still needs it, then discard the letter");
+        }
+        if (name.equals(namedTopic) && !letter.isReference()) {
+            return new Allowed(letter.redelivery());
+        }
+        return originals
+                .at(letter.source(), letter.sourceOffset())
+                .filter(letter::isLetterOf)
+                .<Verdict>map(original -> new Allowed(letter.redelivery(original)))
+                .orElseGet(() -> withoutOriginal(letter));
+    }
+
+    private static Rejected withoutOriginal(DeadLetter letter) {
+        return new Rejected(
+                "ORIGINAL_NOT_FOUND",
+                letter.source() + " has no matching record at offset " + letter.sourceOffset(),
+                letter.isReference()
+                        ? "discard the letter; it has no copy of the record"
+                        : "check the letter with `thalweg dead-letter show`; if retention deleted the original,"
+                                + " confirm the destination with --to TOPIC");
+    }
+
+    private Optional<TopicDescription> describe(String topic) {
+        try {
+            return Optional.of(cluster.await(client.admin().describeTopic(topic)));
+        } catch (IllegalArgumentException invalidName) {
+            return Optional.empty();
+        } catch (ThalwegException e) {
+            return switch (e.reason()) {
+                case TOPIC_NOT_FOUND, INVALID_NAME, INVALID_REQUEST -> Optional.empty();
+                default -> throw e;
+            };
+        }
+    }
+
+    @Override
+    public void close() {
+        originals.close();
+    }
+}
