@@ -25,6 +25,11 @@ final class SecurityUsageTest {
             acl allow a --group g --consumer                 | need --topic
             acl allow a --topic t --group g --producer       | no operation is named for --group
             acl deny a --topic pay* --operation read         | with --prefix
+            acl deny a --topic a,b --operation read          | repeat --topic
+            acl deny a --topic a/ --prefix --operation read  | can match no topic
+            acl deny a --topic .. --operation all --dry-run  | can match no topic
+            acl deny a --group a,b --operation read          | one name, not a list
+            acl deny a,b --topic t --operation read          | one user name, not a list
             acl allow a --cluster --operation cluster-action | is none of
             acl remove a --all --topic t                     | --all is every rule
             acl remove User: --all                           | must not be empty

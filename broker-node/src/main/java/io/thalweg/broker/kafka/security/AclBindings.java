@@ -1,5 +1,6 @@
 package io.thalweg.broker.kafka.security;
 
+import io.thalweg.broker.rpc.access.RuleValidator;
 import io.thalweg.metadata.model.access.AccessRule;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.metadata.model.access.PatternType;
@@ -36,7 +37,7 @@ final class AclBindings {
                         AclPermissionType.valueOf(rule.permission().name())));
     }
 
-    /** @throws IllegalArgumentException with the reason, if no rule says the same */
+    /** @throws IllegalArgumentException with the reason, if the ACL is unsupported or can match no name */
     static AccessRule rule(AclBinding acl) {
         AccessControlEntry entry = acl.entry();
         if (!entry.host().equals(ANY_HOST)) {
@@ -52,13 +53,13 @@ final class AclBindings {
                     "No rule applies to a client without a credential. Give it one, and name that user.");
         }
         ResourceType type = constant(ResourceType.values(), acl.pattern().resourceType(), "resource type");
-        return new AccessRule(
+        return RuleValidator.requireMatchable(new AccessRule(
                 user,
                 type,
                 constant(PatternType.values(), acl.pattern().patternType(), "pattern type"),
                 resourceName(type, acl.pattern().name()),
                 constant(Operation.values(), entry.operation(), "operation"),
-                constant(Permission.values(), entry.permissionType(), "permission"));
+                constant(Permission.values(), entry.permissionType(), "permission")));
     }
 
     private static String resourceName(ResourceType type, String name) {

@@ -145,7 +145,7 @@ public final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBas
 
     @Override
     public void addRules(ChangeRulesRequest request, StreamObserver<ChangeRulesResponse> client) {
-        answerRules(change(call("AddRules"), () -> new AccessChange.AddRules(AccessReader.rules(request))), client);
+        answerRules(change(call("AddRules"), () -> new AccessChange.AddRules(RuleValidator.readNew(request))), client);
     }
 
     @Override

@@ -18,9 +18,11 @@ import io.thalweg.broker.rpc.ScriptedClient;
 import io.thalweg.broker.security.audit.Actor;
 import io.thalweg.broker.security.audit.AuditEvent;
 import io.thalweg.broker.security.authentication.CredentialKind;
+import io.thalweg.metadata.codec.access.AccessReader;
 import io.thalweg.metadata.command.AccessChange;
 import io.thalweg.metadata.model.access.User;
 import io.thalweg.proto.v1.AccessChangeResponse;
+import io.thalweg.proto.v1.ChangeRulesRequest;
 import io.thalweg.proto.v1.ChangeRulesResponse;
 import io.thalweg.proto.v1.DecidedBy;
 import io.thalweg.proto.v1.ListRulesRequest;
@@ -224,6 +226,44 @@ final class AccessEndpointTest {
                         service::addRules,
                         rules(0, 1).toBuilder().addRules(bad).build()))
                 .containsOnly("INVALID_REQUEST");
+        assertThat(broker.access().ruleCount()).isZero();
+    }
+
+    @Test
+    void shouldProposeNoRuleIfOneCanMatchNoName() {
+        var good = rules(1, 2).getRules(0);
+        assertThat(List.of(
+                        good.toBuilder().setResourceName("payroll,salaries"),
+                        good.toBuilder().setResourceName("pay*"),
+                        good.toBuilder().setResourceName(".."),
+                        good.toBuilder().setResourceName("t".repeat(250)),
+                        good.toBuilder().setResourceName("pay ").setPatternType(PatternType.PATTERN_TYPE_PREFIXED),
+                        good.toBuilder()
+                                .setResourceName("ä".repeat(125))
+                                .setResourceType(ResourceType.RESOURCE_TYPE_GROUP),
+                        good.toBuilder().setUser("User:bob"),
+                        good.toBuilder().setUser("bob "),
+                        good.toBuilder().setUser("admin")))
+                .map(bad -> broker.outcome(
+                        ROOT,
+                        service::addRules,
+                        rules(0, 1).toBuilder().addRules(bad).build()))
+                .containsOnly("INVALID_REQUEST");
+        assertThat(broker.metadata.proposed).isEmpty();
+    }
+
+    @Test
+    void shouldApplyListAndRemoveAnUnmatchableRuleThatAnEarlierReleaseProposed() {
+        var stored = ChangeRulesRequest.newBuilder()
+                .addRules(rules(0, 1).getRules(0).toBuilder().setResourceName("payroll,salaries"))
+                .build();
+        broker.metadata.elsewhere(broker.command(new AccessChange.AddRules(AccessReader.rules(stored))));
+
+        assertThat(broker.answer(ROOT, service::listRules, ListRulesRequest.getDefaultInstance())
+                        .getRulesList())
+                .isEqualTo(stored.getRulesList());
+        assertThat(broker.answer(ROOT, service::removeRules, stored).getChangedList())
+                .isEqualTo(stored.getRulesList());
         assertThat(broker.access().ruleCount()).isZero();
     }
 

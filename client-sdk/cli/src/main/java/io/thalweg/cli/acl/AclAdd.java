@@ -47,6 +47,11 @@ final class AclAdd implements Callable<Integer> {
     public Integer call() {
         List<AccessRule> rules = options.rules(user, permission);
         options.refuseWildcards();
+        options.rejectUnmatchable();
+        options.listWarnings().forEach(terminal::note);
+        if (looksLikeSeveralUsers()) {
+            terminal.note("'" + user + "' is one user name, not a list or a pattern; run the command for each user");
+        }
         try (var client = cluster.connect("acl-" + Words.of(permission))) {
             List<AccessRule> added = dryRun
                     ? missing(client.access(), rules)
@@ -62,6 +67,11 @@ final class AclAdd implements Callable<Integer> {
             terminal.note("to read as a member of a group, the user needs --group as well");
         }
         return 0;
+    }
+
+    /** Such a name is valid. A distinguished name, such as {@code CN=shop,O=example}, usually has commas. */
+    private boolean looksLikeSeveralUsers() {
+        return (user.contains(",") && !user.contains("=")) || (user.contains("*") && !user.equals(AccessRule.ANY_USER));
     }
 
     private List<AccessRule> missing(AccessAdmin access, List<AccessRule> rules) {

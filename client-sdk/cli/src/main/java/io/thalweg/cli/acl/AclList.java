@@ -46,6 +46,9 @@ final class AclList implements Callable<Integer> {
             }
             rules.addAll(cluster.await(user == null ? access.listRules() : access.listRules(user)));
             output.print(terminal, () -> RuleView.json(rules), () -> RuleView.table(rules));
+            rules.stream()
+                    .filter(rule -> rule.resource().whyUnmatchable().isPresent())
+                    .forEach(rule -> terminal.note(RuleView.withoutEffect(rule)));
         }
         return 0;
     }

@@ -96,6 +96,27 @@ final class RuleOptions {
         }
     }
 
+    /** Throws {@code IllegalArgumentException} if a name can match no topic or group. */
+    void rejectUnmatchable() {
+        for (Resource resource : resources()) {
+            resource.whyUnmatchable().ifPresent(problem -> {
+                throw new IllegalArgumentException(
+                        resource.name().contains(",")
+                                ? problem + "; repeat --" + Words.of(resource.type()) + " for each name"
+                                : problem);
+            });
+        }
+    }
+
+    /** Returns warnings about names that are valid, but look like lists. */
+    List<String> listWarnings() {
+        return resources().stream()
+                .filter(resource -> resource.name().contains(","))
+                .map(resource -> "'" + resource.name() + "' is one name, not a list; repeat --"
+                        + Words.of(resource.type()) + " for each name")
+                .toList();
+    }
+
     private boolean hasOperations() {
         return producer || consumer || !operations.isEmpty();
     }

@@ -17,6 +17,13 @@ public final class RuleView {
         return Words.of(resource.type()) + (resource.type() == ResourceType.CLUSTER ? "" : ":" + resource.name());
     }
 
+    /** Describes a stored rule that can match no name. */
+    public static String withoutEffect(AccessRule rule) {
+        return "the ACL `" + Words.of(rule.permission()) + " " + rule.user() + " " + Words.of(rule.operation()) + " "
+                + name(rule.resource()) + "` has no effect: "
+                + rule.resource().whyUnmatchable().orElseThrow();
+    }
+
     static List<Object> json(List<AccessRule> rules) {
         return rules.stream().map(RuleView::json).toList();
     }

@@ -1,11 +1,13 @@
 package io.thalweg.cli.copy;
 
+import io.thalweg.cli.acl.RuleView;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.access.AccessMode;
 import io.thalweg.client.api.access.Identity;
+import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.copy.ExportedAccess;
 
 /** Brings users, tokens, rules and quotas into the target. */
@@ -43,6 +45,9 @@ public final class TargetAccess {
         for (String user : target.copying().importAccess(access)) {
             terminal.note(
                     "user " + user + " exists in the target: it gets the rules, but keeps its password and tokens");
+        }
+        for (AccessRule rule : target.copying().skippedRules(access)) {
+            terminal.note("not copied: " + RuleView.withoutEffect(rule));
         }
     }
 }

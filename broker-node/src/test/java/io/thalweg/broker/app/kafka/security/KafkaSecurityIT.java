@@ -393,6 +393,19 @@ final class KafkaSecurityIT {
     }
 
     @Test
+    void shouldRejectAnAclThatCanMatchNoTopicAndCreateTheOthers() throws Exception {
+        AclBinding valid = allow("listed", AclOperation.READ, ResourceType.TOPIC, "payroll");
+        AclBinding list = allow("listed", AclOperation.READ, ResourceType.TOPIC, "payroll,salaries");
+
+        var created = admin.createAcls(List.of(valid, list));
+
+        assertThatThrownBy(() -> created.all().get())
+                .hasCauseInstanceOf(InvalidRequestException.class)
+                .hasMessageContaining("can match no topic");
+        assertThat(admin.describeAcls(rulesOf("listed")).values().get()).containsOnly(valid);
+    }
+
+    @Test
     void shouldSetAndDeleteThePasswordOfEachMechanismByItself() throws Exception {
         alter(password("bob", ScramMechanism.SCRAM_SHA_256, "first"));
         alter(password("bob", ScramMechanism.SCRAM_SHA_512, "second"));

@@ -54,7 +54,10 @@ public interface AccessAdmin {
 
     CompletableFuture<List<TokenDescription>> listTokens(String user);
 
-    /** Adds all or none of at most 500 rules. Completes with those that were not there. */
+    /**
+     * Adds all or none of at most 500 rules. Completes with those that were not there. Fails with {@code
+     * INVALID_REQUEST} if a rule {@linkplain Resource#whyUnmatchable can match no name}.
+     */
     CompletableFuture<List<AccessRule>> addRules(Collection<AccessRule> rules);
 
     /** Removes exactly these rules, at most 500. Completes with those that were there. */

@@ -1,6 +1,7 @@
 package io.thalweg.client.api.copy;
 
 import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import java.util.List;
@@ -34,4 +35,9 @@ public interface Copying extends StoredLogs {
      * @return users who exist here with another password or standing; they stay as they are, and get no tokens
      */
     List<String> importAccess(ExportedAccess access);
+
+    /** Returns the rules that {@link #importAccess} skips: they can match no valid name, and so have no effect. */
+    default List<AccessRule> skippedRules(ExportedAccess access) {
+        return List.of();
+    }
 }

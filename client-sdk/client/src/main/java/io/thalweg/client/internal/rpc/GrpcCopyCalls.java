@@ -9,13 +9,13 @@ import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.access.AccessMode;
+import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.copy.ExportedAccess;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
 import io.thalweg.client.internal.runtime.port.CopyCalls;
 import io.thalweg.proto.v1.AccessChangeResponse;
-import io.thalweg.proto.v1.AccessRule;
 import io.thalweg.proto.v1.AccessServiceGrpc;
 import io.thalweg.proto.v1.ChangeRulesRequest;
 import io.thalweg.proto.v1.ChangeRulesResponse;
@@ -172,7 +172,8 @@ final class GrpcCopyCalls implements CopyCalls {
     public List<ImportStep> importSteps(ExportedAccess access) {
         ExportAccessResponse all = decode(access);
         List<ImportStep> steps = new ArrayList<>();
-        List<AccessRule> rules = all.getRulesList().stream()
+        var rules = all.getRulesList().stream()
+                .filter(rule -> isMatchable(AccessMapping.toRule(rule)))
                 .sorted(Comparator.comparing(rule -> rule.getPermission() != Permission.PERMISSION_DENY))
                 .toList();
         // Users first: a certificate proves a name without an entry, and it is the entry that disables it.
@@ -199,6 +200,18 @@ final class GrpcCopyCalls implements CopyCalls {
             steps.add(step(token.getUser(), token.getExpiresMillis(), AccessServiceGrpc.getCreateTokenMethod(), token));
         }
         return steps;
+    }
+
+    @Override
+    public List<AccessRule> skippedRules(ExportedAccess access) {
+        return decode(access).getRulesList().stream()
+                .map(AccessMapping::toRule)
+                .filter(rule -> !isMatchable(rule))
+                .toList();
+    }
+
+    private static boolean isMatchable(AccessRule rule) {
+        return rule.resource().whyUnmatchable().isEmpty();
     }
 
     private <Q> ImportStep step(

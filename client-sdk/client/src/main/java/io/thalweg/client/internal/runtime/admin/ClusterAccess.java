@@ -1,6 +1,8 @@
 package io.thalweg.client.internal.runtime.admin;
 
 import io.thalweg.client.api.BrokerAddress;
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.access.AccessAdmin;
 import io.thalweg.client.api.access.AccessDecision;
 import io.thalweg.client.api.access.AccessMode;
@@ -31,6 +33,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -137,6 +140,13 @@ public final class ClusterAccess implements AccessAdmin {
     @Override
     public CompletableFuture<List<AccessRule>> addRules(Collection<AccessRule> rules) {
         List<AccessRule> copy = List.copyOf(rules);
+        // Brokers of releases before 0.3.0 would store such an ACL.
+        Optional<String> problem = copy.stream()
+                .flatMap(rule -> rule.resource().whyUnmatchable().stream())
+                .findFirst();
+        if (problem.isPresent()) {
+            return CompletableFuture.failedFuture(ThalwegException.of(ErrorReason.INVALID_REQUEST, problem.get()));
+        }
         return handOver(change(broker -> calls().addRules(broker, copy)));
     }
 

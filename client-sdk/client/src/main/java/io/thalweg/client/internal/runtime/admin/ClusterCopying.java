@@ -5,6 +5,7 @@ import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.Position;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.admin.group.GroupSummary;
@@ -187,6 +188,11 @@ public final class ClusterCopying implements Copying {
             }
         }
         return List.copyOf(kept);
+    }
+
+    @Override
+    public List<AccessRule> skippedRules(ExportedAccess access) {
+        return calls.skippedRules(access);
     }
 
     private <T> T onLeader(LogName log, Function<BrokerAddress, CompletableFuture<T>> call) {

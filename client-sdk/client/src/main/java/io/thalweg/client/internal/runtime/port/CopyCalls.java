@@ -1,6 +1,7 @@
 package io.thalweg.client.internal.runtime.port;
 
 import io.thalweg.client.api.BrokerAddress;
+import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.copy.ExportedAccess;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.StoredBatch;
@@ -36,4 +37,7 @@ public interface CopyCalls {
 
     /** In an order in which nobody may ever do more than in the end. */
     List<ImportStep> importSteps(ExportedAccess access);
+
+    /** The rules that {@link #importSteps} omits, because brokers reject them. */
+    List<AccessRule> skippedRules(ExportedAccess access);
 }
