@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.text.ParseException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +25,8 @@ final class KeyRefresh {
     private static final long USUAL_SECONDS = 300;
     /** After a failure, or for a token with an unknown key. Anybody can send one, so this bounds the server's load. */
     private static final long EARLY_SECONDS = 10;
+
+    private static final int MAX_LISTED_ENTRIES = 10;
 
     private final OidcSettings settings;
     private final JwtVerifier verifier;
@@ -93,8 +96,16 @@ final class KeyRefresh {
     private void read() throws IOException, ParseException {
         String text = server == null ? SmallFile.read(Path.of(settings.keys()), "oidc.keys") : server.fetch();
         if (!text.equals(lastText)) {
-            verifier.use(IssuerKeys.parse(text));
+            IssuerKeys keys = IssuerKeys.parse(text);
+            if (server == null && lastText == null && keys.size() == 0 && keys.hasMalformedEntry()) {
+                // Only at startup. Later, keys that the issuer withdrew must not stay valid.
+                throw new ParseException("It has no usable key: " + ignored(keys) + ".", 0);
+            }
+            verifier.use(keys);
             lastText = text;
+            if (!keys.ignored().isEmpty()) {
+                LOG.warn("Ignoring {} entries of oidc.keys: {}", keys.ignored().size(), ignored(keys));
+            }
             if (verifier.keyCount() == 0) {
                 LOG.warn(
                         "No JWT is accepted: oidc.keys has no signing key with RSA of 2048 bits or more, or with ECDSA.");
@@ -103,6 +114,10 @@ final class KeyRefresh {
             }
         }
         readNanos = nanos.getAsLong();
+    }
+
+    private static String ignored(IssuerKeys keys) {
+        return keys.ignored().stream().limit(MAX_LISTED_ENTRIES).collect(Collectors.joining("; "));
     }
 
     private void warn(String problem) {

@@ -140,6 +140,26 @@ final class KeyRefreshTest {
     }
 
     @Test
+    void shouldFollowARotationPastAnUnusableKeyButNotStartWithThatKeyAlone() throws Exception {
+        String odd = "{\"kty\":\"EC\",\"crv\":\"BP-256\",\"kid\":\"odd\",\"x\":\"AA\",\"y\":\"AA\"}";
+        Path file = Files.writeString(folder.resolve("keys"), keySet);
+        OidcSettings settings = new OidcSettings(TestIssuer.ISSUER, "thalweg", "sub", file.toUri(), null, null);
+        KeyRefresh keys = KeyRefresh.open(settings, () -> 0);
+
+        Files.writeString(file, TestIssuer.SECOND.keySet().replace("[", "[" + odd + ","));
+        keys.refresh();
+        assertThat(judge(keys, TestIssuer.SECOND)).isEqualTo(Verdict.Outcome.ACCEPTED);
+        assertThat(judge(keys, TestIssuer.FIRST)).isEqualTo(Verdict.Outcome.INVALID);
+
+        Files.writeString(file, "{\"keys\":[" + odd + "]}");
+        keys.refresh();
+        assertThat(judge(keys, TestIssuer.SECOND)).isEqualTo(Verdict.Outcome.INVALID);
+        assertThatThrownBy(() -> KeyRefresh.open(settings, () -> 0))
+                .isInstanceOfSatisfying(
+                        SettingsException.class, e -> assertThat(e.why()).contains("keys[0] (kid odd)"));
+    }
+
+    @Test
     void shouldKeepItsKeysOverABrokenFileButNotStartWithOne() throws Exception {
         Path file = Files.writeString(folder.resolve("keys"), keySet);
         OidcSettings settings = new OidcSettings(TestIssuer.ISSUER, "thalweg", "sub", file.toUri(), null, null);

@@ -9,12 +9,13 @@ import com.nimbusds.jose.crypto.RSASSAVerifier;
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWK;
-import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.KeyOperation;
 import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.jwk.RSAKey;
+import com.nimbusds.jose.util.JSONObjectUtils;
 import java.text.ParseException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class IssuerKeys {
 
     private static final int FEWEST_RSA_BITS = 2_048;
+    private static final int MAX_SHOWN_ID_CHARS = 100;
     /** Bounds what one token costs that does not name its key. */
     private static final int MOST_TRIED = 4;
 
@@ -43,33 +45,76 @@ public final class IssuerKeys {
 
     private final List<Key> keys;
     private final Set<String> thumbprints;
+    private final List<String> ignored;
+    private final boolean hasMalformedEntry;
 
-    private IssuerKeys(List<Key> keys) {
+    private IssuerKeys(List<Key> keys, List<String> ignored, boolean hasMalformedEntry) {
         this.keys = List.copyOf(keys);
         this.thumbprints = keys.stream().map(Key::thumbprint).collect(Collectors.toUnmodifiableSet());
+        this.ignored = List.copyOf(ignored);
+        this.hasMalformedEntry = hasMalformedEntry;
     }
 
     /**
-     * Reads a JSON Web Key Set, and leaves out the keys that may not sign.
+     * Reads a JSON Web Key Set. As RFC 7517, section 5, recommends, an entry that is malformed or unsupported is
+     * ignored, and the other keys are used.
      *
-     * @throws ParseException if the text is none; the message does not repeat it
+     * @throws ParseException if the text is not a key set; the message does not repeat it
      */
     public static IssuerKeys parse(String json) throws ParseException {
-        try {
-            List<Key> keys = new ArrayList<>();
-            for (JWK key : JWKSet.parse(json).getKeys()) {
+        List<Key> keys = new ArrayList<>();
+        List<String> ignored = new ArrayList<>();
+        boolean malformed = false;
+        List<?> entries = entries(json);
+        for (int index = 0; index < entries.size(); index++) {
+            Object entry = entries.get(index);
+            try {
+                JWK key = JWK.parse(members(entry));
                 Set<JWSAlgorithm> algorithms = algorithms(key);
-                if (!algorithms.isEmpty() && isForSignatures(key)) {
+                if (isForSignatures(key) && algorithms.isEmpty()) {
+                    ignored.add(label(index, entry) + " has an unsupported type, size, curve or algorithm");
+                } else if (isForSignatures(key)) {
                     JWSVerifier verifier =
                             key instanceof RSAKey rsa ? new RSASSAVerifier(rsa) : new ECDSAVerifier(key.toECKey());
                     keys.add(new Key(key.getKeyID(), key.computeThumbprint().toString(), algorithms, verifier));
                 }
+            } catch (ParseException | JOSEException | RuntimeException e) {
+                // The library reports some malformed input unchecked, and its messages may repeat key material.
+                ignored.add(label(index, entry) + " is malformed, or has an unknown type or curve");
+                malformed = true;
             }
-            return new IssuerKeys(keys);
-        } catch (ParseException | JOSEException | RuntimeException e) {
-            throw new ParseException(
-                    "It is no JSON Web Key Set, {\"keys\":[...]}, or one of its keys is malformed.", 0);
         }
+        return new IssuerKeys(keys, ignored, malformed);
+    }
+
+    private static List<?> entries(String json) throws ParseException {
+        String problem = "It is not a JSON Web Key Set, {\"keys\":[...]}.";
+        Object entries;
+        try {
+            entries = JSONObjectUtils.parse(json).get("keys");
+        } catch (ParseException | RuntimeException e) {
+            throw new ParseException(problem, 0);
+        }
+        if (entries instanceof List<?> list) {
+            return list;
+        }
+        throw new ParseException(problem, 0);
+    }
+
+    /** Empty if the entry is not a JSON object. */
+    private static Map<String, Object> members(@Nullable Object entry) {
+        Map<String, Object> members = new HashMap<>();
+        if (entry instanceof Map<?, ?> object) {
+            object.forEach((name, value) -> members.put(String.valueOf(name), value));
+        }
+        return members;
+    }
+
+    private static String label(int index, @Nullable Object entry) {
+        return "keys[" + index + "]"
+                + (members(entry).get("kid") instanceof String id && id.length() <= MAX_SHOWN_ID_CHARS
+                        ? " (kid " + id + ")"
+                        : "");
     }
 
     private static boolean isForSignatures(JWK key) {
@@ -93,6 +138,16 @@ public final class IssuerKeys {
     /** How many keys may sign. */
     public int size() {
         return keys.size();
+    }
+
+    /** Describes each entry that cannot be used. Encryption keys are expected in a set, and are not listed. */
+    public List<String> ignored() {
+        return ignored;
+    }
+
+    /** Whether an entry could not be read as a key at all. */
+    public boolean hasMalformedEntry() {
+        return hasMalformedEntry;
     }
 
     static boolean allows(JWSAlgorithm algorithm) {
