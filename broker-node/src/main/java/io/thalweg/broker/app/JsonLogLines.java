@@ -6,6 +6,7 @@ import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.EncoderBase;
 import ch.qos.logback.core.encoder.JsonEscapeUtil;
+import io.thalweg.broker.security.audit.LogText;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.StringJoiner;
@@ -34,13 +35,13 @@ final class JsonLogLines extends EncoderBase<ILoggingEvent> {
                 .add(field("logger", event.getLoggerName()))
                 .add(field("message", String.valueOf(event.getFormattedMessage())));
         if (event.getThrowableProxy() != null) {
-            json.add(field("exception", ThrowableProxyUtil.asString(event.getThrowableProxy())));
+            json.add(field("exception", ThrowableProxyUtil.asString(LogEscaping.escaped(event.getThrowableProxy()))));
         }
         return json.toString().getBytes(StandardCharsets.UTF_8);
     }
 
     private static String field(String name, String value) {
-        return "\"" + name + "\":\"" + JsonEscapeUtil.jsonEscapeString(value) + "\"";
+        return "\"" + name + "\":\"" + LogText.escape(JsonEscapeUtil.jsonEscapeString(value)) + "\"";
     }
 
     @Override

@@ -99,6 +99,7 @@ public final class ServerMain {
 
     /** Warnings about the settings wait until the form of the log is known. */
     private static ServerSettings readAndStartLog(CommandLine line) throws SettingsException {
+        LogEscaping.install();
         List<String> warnings = new ArrayList<>();
         try {
             ServerSettings settings = line.settings(System.getenv(), warnings::add);

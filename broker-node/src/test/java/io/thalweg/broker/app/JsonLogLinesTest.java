@@ -15,7 +15,7 @@ final class JsonLogLinesTest {
 
     @Test
     void shouldKeepAnyMessageAndItsExceptionOnOneLine() throws ParseException {
-        String text = "\"ä\" \\ \n\t" + (char) 1;
+        String text = "\"ä\" \\ \n\t" + (char) 1 + "\u0085\u2028\u202e";
         var event = new LoggingEvent(
                 "", new LoggerContext().getLogger("store"), Level.WARN, "of {}", new IOException("full"), new Object[] {
                     text
@@ -24,7 +24,7 @@ final class JsonLogLinesTest {
 
         String line = new String(new JsonLogLines().encode(event), StandardCharsets.UTF_8);
 
-        assertThat(line).hasLineCount(1).endsWith("\n");
+        assertThat(line).hasLineCount(1).endsWith("\n").doesNotContain("\u0085", "\u2028", "\u202e");
         assertThat(JSONObjectUtils.parse(line))
                 .containsEntry("time", "1970-01-01T00:00:01.500Z")
                 .containsEntry("level", "WARN")
