@@ -19,6 +19,7 @@ import io.thalweg.broker.net.FreePorts;
 import io.thalweg.broker.net.GrpcPorts;
 import io.thalweg.broker.net.OpenFiles;
 import io.thalweg.broker.net.PeerDialler;
+import io.thalweg.broker.net.http.AllowedHosts;
 import io.thalweg.broker.net.http.ConsoleHost;
 import io.thalweg.broker.net.http.HttpEndpoints;
 import io.thalweg.broker.net.http.WebConsole;
@@ -227,7 +228,8 @@ final class Listeners {
                     tls.httpPort(),
                     state::readiness,
                     metrics::scrape,
-                    ConsoleHost.of(console));
+                    ConsoleHost.of(console),
+                    AllowedHosts.of(console.settings()));
             return assembly.add("http port", http, http::close);
         } catch (IOException e) {
             throw refusal("http.bind", bind, e);

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param enabled whether it is served
  * @param changes who may change something through it
- * @param hosts names under which browsers call it, beside addresses and the advertised names; in lower case
+ * @param hosts names that the HTTP port accepts, besides addresses and the advertised names; in lower case
  * @param authorities who signs the brokers' client ports; null for {@code tls.authorities}
  */
 public record ConsoleSettings(
@@ -37,7 +37,7 @@ public record ConsoleSettings(
                     HOSTS,
                     "",
                     "host names without ports, separated by commas",
-                    "Names under which browsers may call the console without http.tls, beside the advertised ones."),
+                    "Host names, besides the advertised ones, that the console, metrics and health accept without http.tls."),
             new Setting(
                     AUTHORITIES,
                     "",

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -67,18 +68,19 @@ public final class HttpEndpoints implements AutoCloseable {
     public static HttpEndpoints start(
             InetSocketAddress bind, @Nullable ServerTls tls, Supplier<Readiness> readiness, Supplier<String> metrics)
             throws IOException {
-        return start(bind, tls, readiness, metrics, ConsoleHost.off());
+        return start(bind, tls, readiness, metrics, ConsoleHost.off(), new AllowedHosts(Set.of()));
     }
 
-    /** As above, with a console, which is closed with the port. */
+    /** As above, with the broker's host names and a console, which is closed with the port. */
     public static HttpEndpoints start(
             InetSocketAddress bind,
             @Nullable ServerTls tls,
             Supplier<Readiness> readiness,
             Supplier<String> metrics,
-            ConsoleHost console)
+            ConsoleHost console,
+            AllowedHosts hosts)
             throws IOException {
-        return start(bind, tls, pages(readiness, metrics), console, MOST_CONNECTIONS, LONGEST_CONNECTION_MILLIS);
+        return start(bind, tls, pages(readiness, metrics), console, hosts, MOST_CONNECTIONS, LONGEST_CONNECTION_MILLIS);
     }
 
     /** As above, with other bounds on connections. */
@@ -87,6 +89,7 @@ public final class HttpEndpoints implements AutoCloseable {
             @Nullable ServerTls tls,
             Map<String, Page> pages,
             ConsoleHost console,
+            AllowedHosts hosts,
             int mostConnections,
             long longestConnectionMillis)
             throws IOException {
@@ -106,7 +109,7 @@ public final class HttpEndpoints implements AutoCloseable {
                 .childOption(ChannelOption.SO_SNDBUF, SEND_BUFFER_BYTES)
                 .childHandler(connection(
                         new Connections(mostConnections, longestConnectionMillis),
-                        () -> new OneRequest(pages, writer, console, tls != null),
+                        () -> new OneRequest(pages, writer, console, hosts, tls != null),
                         tls))
                 .bind(bind)
                 .awaitUninterruptibly();

@@ -3,6 +3,7 @@ package io.thalweg.broker.net.http;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
@@ -28,9 +29,13 @@ final class OneRequest extends SimpleChannelInboundHandler<HttpObject> {
     /** Such an answer is always sent: it may tell of a change that was made. */
     private static final int SMALL_BYTES = 16 << 10;
 
+    private static final Answer UNKNOWN_HOST = Answer.text(
+            403, "UNKNOWN_HOST: use the broker's IP address or advertised name, or add this name to console.hosts\n");
+
     private final Map<String, Page> pages;
     private final Executor writer;
     private final ConsoleHost console;
+    private final AllowedHosts hosts;
     private final boolean encrypted;
     private @Nullable HttpRequest request;
     private ByteBuffer body = ByteBuffer.allocate(0);
@@ -38,10 +43,11 @@ final class OneRequest extends SimpleChannelInboundHandler<HttpObject> {
     private boolean answered;
 
     /** @param writer makes the pages that take time; may refuse */
-    OneRequest(Map<String, Page> pages, Executor writer, ConsoleHost console, boolean encrypted) {
+    OneRequest(Map<String, Page> pages, Executor writer, ConsoleHost console, AllowedHosts hosts, boolean encrypted) {
         this.pages = pages;
         this.writer = writer;
         this.console = console;
+        this.hosts = hosts;
         this.encrypted = encrypted;
     }
 
@@ -69,7 +75,12 @@ final class OneRequest extends SimpleChannelInboundHandler<HttpObject> {
             return Answer.text(400, "not an HTTP request\n");
         }
         if (!ConsoleHost.serves(path(head.uri()))) {
-            return null;
+            // A request without the header is not from a browser. The console checks its own requests.
+            return encrypted
+                            || head.headers().getAll(HttpHeaderNames.HOST).stream()
+                                    .allMatch(hosts::allowsMonitoring)
+                    ? null
+                    : UNKNOWN_HOST;
         }
         if (HttpUtil.isTransferEncodingChunked(head)) {
             return Answer.text(411, "a request needs a Content-Length\n");

@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -52,7 +53,13 @@ final class ConsoleHostTest {
     @BeforeEach
     void open() throws IOException {
         var bind = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        http = HttpEndpoints.start(bind, null, Readiness::serving, () -> "thalweg_up 1\n", new ConsoleHost(Echo::new));
+        http = HttpEndpoints.start(
+                bind,
+                null,
+                Readiness::serving,
+                () -> "thalweg_up 1\n",
+                new ConsoleHost(Echo::new),
+                new AllowedHosts(Set.of()));
     }
 
     @AfterEach
@@ -107,7 +114,12 @@ final class ConsoleHostTest {
         ConsoleHost off = ConsoleHost.of(new WebConsole.Site(settings, 7400, () -> false, Map.of()));
         http.close();
         http = HttpEndpoints.start(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null, Readiness::serving, () -> "", off);
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                null,
+                Readiness::serving,
+                () -> "",
+                off,
+                AllowedHosts.of(settings));
 
         assertThat(answer(send("/", ""))).contains("turned off");
         assertThat(answer(send("/console/api/ConsoleService/DescribeSession", "{}")))

@@ -9,6 +9,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,6 +39,7 @@ final class HttpConnectionsTest {
                 null,
                 HttpEndpoints.pages(Readiness::serving, () -> LARGE_PAGE),
                 ConsoleHost.off(),
+                new AllowedHosts(Set.of()),
                 16,
                 10L * PROBE_TIMEOUT_MILLIS);
     }
@@ -94,7 +96,13 @@ final class HttpConnectionsTest {
     void shouldCloseAConnectionWhoseTimeIsOver() throws IOException {
         http.close();
         http = HttpEndpoints.start(
-                bind, null, HttpEndpoints.pages(Readiness::serving, () -> ""), ConsoleHost.off(), 2, 50);
+                bind,
+                null,
+                HttpEndpoints.pages(Readiness::serving, () -> ""),
+                ConsoleHost.off(),
+                new AllowedHosts(Set.of()),
+                2,
+                50);
 
         // Bytes that came after the end would be answered with a reset.
         assertThat(answer(send(""))).isEmpty();

@@ -32,6 +32,13 @@ class HttpEndpointsTest {
         }
     }
 
+    @Test
+    void shouldHaveOnlyReadOnlyRoutesBesideTheConsole() {
+        assertThat(HttpEndpoints.pages(readiness::get, () -> ""))
+                .as("a route that changes something must write to the audit log; list others here")
+                .containsOnlyKeys("/metrics", "/health/live", "/health/ready");
+    }
+
     private record Response(int statusCode, String body) {}
 
     private static Response get(HttpEndpoints http, String path) throws IOException {

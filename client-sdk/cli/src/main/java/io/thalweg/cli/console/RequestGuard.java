@@ -1,13 +1,12 @@
 package io.thalweg.cli.console;
 
 import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.net.http.AllowedHosts;
 import io.thalweg.broker.net.http.WebConsole.Request;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * certificate of the broker covers it.
  */
 final class RequestGuard {
-    private static final Pattern ADDRESS = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|\\[[0-9a-f:.]+]");
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[::1]");
     private static final List<String> OF_PROXIES = List.of("forwarded", "x-forwarded-for", "x-real-ip", "via");
     private static final String TUNNEL =
@@ -28,24 +26,21 @@ final class RequestGuard {
 
     private final ServerSettings settings;
     private final BooleanSupplier enforcing;
-    private final Set<String> hosts;
+    private final AllowedHosts hosts;
 
     RequestGuard(ServerSettings settings, BooleanSupplier enforcing) {
         this.settings = settings;
         this.enforcing = enforcing;
-        hosts = new HashSet<>(settings.console().hosts());
-        hosts.add("localhost");
-        hosts.add(settings.listeners().client().advertised().host().toLowerCase(Locale.ROOT));
-        hosts.add(settings.listeners().peer().advertised().host().toLowerCase(Locale.ROOT));
+        hosts = AllowedHosts.of(settings);
     }
 
     /** What every call must pass. */
     void admit(Request request) {
         String host = host(request);
-        if (!request.encrypted() && !ADDRESS.matcher(host).matches() && !hosts.contains(host)) {
+        if (!request.encrypted() && !hosts.isOwn(request.header("host"))) {
             throw refusal(
                     "UNKNOWN_HOST",
-                    "this broker does not know itself by the name " + host,
+                    "Host " + host + " is not allowed",
                     "call it by its address, or add the name to its setting `console.hosts`");
         }
         if (!isFromOwnPage(request)) {
