@@ -4,6 +4,7 @@ import io.thalweg.broker.app.security.NodeSecurity;
 import io.thalweg.broker.config.KafkaSettings;
 import io.thalweg.broker.kafka.AnonymousAnswers;
 import io.thalweg.broker.kafka.ApiTable;
+import io.thalweg.broker.kafka.GroupAudit;
 import io.thalweg.broker.kafka.KafkaAdmission;
 import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.kafka.KafkaService;
@@ -36,6 +37,7 @@ final class NodeKafka {
         ClassicApis.addTo(table, parts);
         GroupApis.addTo(table, parts);
         SecurityApis.addTo(table, parts);
+        GroupAudit.addTo(table, security.authorization().audit());
         var admissions = new KafkaAdmission.Parts(
                 gate,
                 security.connectionLogins(),

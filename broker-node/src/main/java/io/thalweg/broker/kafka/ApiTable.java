@@ -4,6 +4,7 @@ import io.thalweg.broker.rpc.RejectedException;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import thalweg.shaded.kafka.common.protocol.ApiKeys;
@@ -26,6 +27,12 @@ public final class ApiTable {
         CompletableFuture<? extends ApiMessage> answer(Q request, KafkaCall call) throws RejectedException;
     }
 
+    /** Runs on the thread that completed the response, and must not block. */
+    @FunctionalInterface
+    interface Observer<Q, A> {
+        void onResponse(Q request, A response, KafkaCall call);
+    }
+
     /** One API. Both versions are served. */
     public record Api(ApiKeys key, short lowestVersion, short highestVersion, Handler<ApiMessage> handler) {
 
@@ -44,6 +51,18 @@ public final class ApiTable {
         }
         Handler<ApiMessage> typed = (request, call) -> handler.answer(requestType.cast(request), call);
         apis.put(key, new Api(key, (short) lowestVersion, (short) highestVersion, typed));
+    }
+
+    /** Shows an observer each request of an API with its response, before the client receives the response. */
+    <Q extends ApiMessage, A extends ApiMessage> void observe(
+            ApiKeys key, Class<Q> requestType, Class<A> responseType, Observer<Q, A> observer) {
+        Api api = Objects.requireNonNull(apis.get(key), "the API must be added first");
+        Handler<ApiMessage> observed =
+                (request, call) -> api.handler().answer(request, call).thenApply(response -> {
+                    observer.onResponse(requestType.cast(request), responseType.cast(response), call);
+                    return response;
+                });
+        apis.put(key, new Api(key, api.lowestVersion(), api.highestVersion(), observed));
     }
 
     /** All APIs, in the order of their keys. */

@@ -1,16 +1,25 @@
 package io.thalweg.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.thalweg.cli.terminal.Json;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,6 +35,32 @@ import tools.jackson.databind.json.JsonMapper;
 @Timeout(300)
 final class ConsoleIT {
     private static final int LARGE_BYTES = 7 << 20;
+
+    /** These read, plan, log in or append a record. */
+    private static final String OTHER_CALLS = """
+            DescribeSession LogIn LogOut CheckHealth ListTopics ScanRecords PlanReset ProduceRecord DescribeCluster
+            DescribeVoters DescribeTopic ListReassignments DescribeStatistics DescribeLag DescribeGroup ListUsers
+            ListRules""";
+
+    /**
+     * Call, request and the expected audit line. Nobody is logged in, so changes of access are denied;
+     * {@code AuditIT} has their successes.
+     */
+    private static final String CHANGES = """
+            AdminService/CreateTopic        | {"name":"gone"}                    | CreateTopic topic:gone done
+            AdminService/AlterTopic         | {"name":"gone","partitions":64}    | AlterTopic topic:gone done
+            AdminService/DeleteTopic        | {"name":"gone"}                    | DeleteTopic topic:gone done
+            AdminService/DrainBroker        | {"brokerId":1}                     | DrainBroker broker:1 done
+            AdminService/ReassignPartition  | {"topic":"log","replicas":[1]}     | ReassignPartition topic:log done
+            AdminService/CancelReassignment | {"topic":"log"}                    | CancelReassignment topic:log done
+            ConsoleService/EmptyTopic       | {"name":"log","topicId":"$ID"}     | TrimPartition topic:log done
+            ConsoleService/ApplyReset       | {"group":"g","moves":[$MOVE]}      | ResetOffsets group:g done
+            GroupService/DeleteGroup        | {"group":"g"}                      | DeleteGroup group:g done
+            ConsoleService/CreateUser       | {"user":"a"}                       | CreateUser login-failed
+            ConsoleService/SetPassword      | {"user":"a","secret":"a long one"} | AlterUser login-failed
+            AccessService/DeleteUser        | {"name":"a"}                       | DeleteUser login-failed
+            AccessService/AddRules          | {}                                 | AddRules login-failed
+            AccessService/RemoveRules       | {}                                 | RemoveRules login-failed""";
 
     @TempDir
     private static Path folder;
@@ -105,6 +140,84 @@ final class ConsoleIT {
         assertThat(get("health/ready").statusCode()).isEqualTo(200);
     }
 
+    @Test
+    void shouldAuditEveryChange() throws Exception {
+        List<String[]> changes =
+                CHANGES.lines().map(row -> row.split("\\s*\\|\\s*", -1)).toList();
+        assertThat(servedCalls())
+                .as("add a new call to CHANGES or OTHER_CALLS")
+                .containsExactlyInAnyOrderElementsOf(Stream.concat(
+                                changes.stream().map(row -> row[0].replaceFirst(".*/", "")),
+                                Stream.of(OTHER_CALLS.split("\\s+", -1)))
+                        .toList());
+        String id = json(post("AdminService/CreateTopic", Map.of("name", "log", "partitions", 1))
+                        .join())
+                .get("topicId")
+                .asString();
+        json(post("ConsoleService/ProduceRecord", Map.of("topic", "log")).join());
+
+        for (String[] row : changes) {
+            String request = row[1].replace("$ID", id).replace("$MOVE", "{\"topic\":\"log\"}");
+            String response = postText(row[0], request).join().body();
+
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(auditLines()).as(response).contains(row[2]));
+        }
+    }
+
+    @Test
+    void shouldEscapeAGroupNameInTheLog() {
+        String group = "shop\u2028forged\u202e";
+        json(post("AdminService/CreateTopic", Map.of("name", "named", "partitions", 1))
+                .join());
+
+        json(post("ConsoleService/ApplyReset", Map.of("group", group, "moves", List.of(Map.of("topic", "named"))))
+                .join());
+
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(log())
+                        .contains("Group shop\\u2028forged\\u202e: ", "group:shop\\u2028forged\\u202e")
+                        .doesNotContain("\u2028", "\u202e"));
+    }
+
+    /** Tries every method of every service that the protocol defines. */
+    private List<String> servedCalls() throws Exception {
+        List<String> served = new ArrayList<>();
+        var service = Pattern.compile("^service (\\w+)|^\\s*rpc (\\w+)", Pattern.MULTILINE);
+        try (Stream<Path> files = Files.walk(Path.of("../../proto/src/main/proto"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                String name = "";
+                for (MatchResult found :
+                        service.matcher(Files.readString(file)).results().toList()) {
+                    if (found.group(1) != null) {
+                        name = found.group(1);
+                    } else if (!postText(name + "/" + found.group(2), "not JSON")
+                            .join()
+                            .body()
+                            .contains("UNKNOWN_CALL")) {
+                        served.add(found.group(2));
+                    }
+                }
+            }
+        }
+        return served;
+    }
+
+    private static String log() throws IOException {
+        return new String(Files.readAllBytes(folder.resolve("broker-1/server.log")), StandardCharsets.UTF_8);
+    }
+
+    private static List<String> auditLines() throws IOException {
+        return log().lines()
+                .filter(line -> line.startsWith("{\"log\":\"thalweg.audit\"") && line.endsWith("}"))
+                .map(JsonMapper.shared()::readTree)
+                .map(line -> Stream.of("action", "resource", "outcome")
+                        .map(field -> line.get(field).asString())
+                        .filter(value -> !value.isEmpty())
+                        .collect(Collectors.joining(" ")))
+                .toList();
+    }
+
     private HttpResponse<String> get(String path) {
         return browser.sendAsync(
                         HttpRequest.newBuilder(URI.create(address + path)).build(),
@@ -113,9 +226,13 @@ final class ConsoleIT {
     }
 
     private CompletableFuture<HttpResponse<String>> post(String call, Object message) {
+        return postText(call, Json.text(message));
+    }
+
+    private CompletableFuture<HttpResponse<String>> postText(String call, String body) {
         HttpRequest request = HttpRequest.newBuilder(URI.create(address + "console/api/" + call))
                 .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(Json.text(message)))
+                .POST(HttpRequest.BodyPublishers.ofString(body))
                 .build();
         return browser.sendAsync(request, HttpResponse.BodyHandlers.ofString());
     }

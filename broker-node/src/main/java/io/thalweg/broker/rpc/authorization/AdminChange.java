@@ -1,9 +1,11 @@
 package io.thalweg.broker.rpc.authorization;
 
+import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.thalweg.broker.rpc.PartitionLookup;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.security.audit.AuditEvent;
+import io.thalweg.broker.security.audit.AuditLog;
 import io.thalweg.broker.security.authorization.Authorizer;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.proto.v1.AlterTopicRequest;
@@ -12,6 +14,8 @@ import io.thalweg.proto.v1.CancelReassignmentRequest;
 import io.thalweg.proto.v1.CancelReassignmentResponse;
 import io.thalweg.proto.v1.ChangeVotersRequest;
 import io.thalweg.proto.v1.ChangeVotersResponse;
+import io.thalweg.proto.v1.CommitOffsetsRequest;
+import io.thalweg.proto.v1.CopyBatchesRequest;
 import io.thalweg.proto.v1.CreateTopicRequest;
 import io.thalweg.proto.v1.CreateTopicResponse;
 import io.thalweg.proto.v1.DecommissionBrokerRequest;
@@ -38,9 +42,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request that changes topics, brokers or groups, as the audit log tells it. The access service audits its own
  * changes, since their requests hold secrets.
+ *
+ * @param frequent whether applications make this change too; see {@link AuditLog#recordFrequent}
  */
-record AdminChange(String resource, String detail) {
+record AdminChange(String resource, String detail, boolean frequent) {
     private static final int MOST_LISTED = 50;
+
+    private AdminChange(String resource, String detail) {
+        this(resource, detail, false);
+    }
 
     /** Null for a request that only reads, and for a dry run. */
     static @Nullable AdminChange of(String method, Object request, Authorizer names) {
@@ -60,6 +70,8 @@ record AdminChange(String resource, String detail) {
                 new AdminChange("cluster", "level=" + ((FinaliseFeatureLevelRequest) request).getLevel());
             case "DeleteGroup" -> new AdminChange("group:" + ((DeleteGroupRequest) request).getGroup(), "");
             case "ResetOffsets" -> of((ResetOffsetsRequest) request, names);
+            case "CommitOffsets" -> of((CommitOffsetsRequest) request, names);
+            case "CopyBatches" -> of((CopyBatchesRequest) request, names);
             default -> null;
         };
     }
@@ -106,7 +118,14 @@ record AdminChange(String resource, String detail) {
     private static @Nullable AdminChange of(ReassignPartitionsRequest request) {
         return request.getDryRun()
                 ? null
-                : new AdminChange("cluster", "moves=" + request.getMovesCount() + " throttle=" + request.getThrottle());
+                : new AdminChange(
+                        "cluster",
+                        "moves=" + request.getMovesCount() + " throttle=" + request.getThrottle() + " replicas="
+                                + request.getMovesList().stream()
+                                        .limit(MOST_LISTED)
+                                        .map(move -> move.getTopic() + "-" + move.getPartition() + "="
+                                                + listed(move.getToList()))
+                                        .toList());
     }
 
     private static @Nullable AdminChange of(ReassignPartitionRequest request) {
@@ -131,17 +150,37 @@ record AdminChange(String resource, String detail) {
     }
 
     private static AdminChange of(ResetOffsetsRequest request, Authorizer names) {
-        List<String> offsets = request.getOffsetsList().stream()
-                .limit(MOST_LISTED)
-                .map(offset -> topic(offset, names) + "-" + offset.getPartition() + "=" + offset.getOffset())
-                .toList();
-        return new AdminChange(
-                "group:" + request.getGroup(), "partitions=" + request.getOffsetsCount() + " offsets=" + offsets);
+        return new AdminChange("group:" + request.getGroup(), offsets(request.getOffsetsList(), names));
     }
 
-    private static String topic(OffsetCommit offset, Authorizer names) {
+    /** A commit without a member has the effect of a reset. */
+    private static @Nullable AdminChange of(CommitOffsetsRequest request, Authorizer names) {
+        return request.getMemberId().isEmpty()
+                ? new AdminChange("group:" + request.getGroup(), offsets(request.getOffsetsList(), names), true)
+                : null;
+    }
+
+    /** Moving the log start deletes records; the other requests only append. */
+    private static @Nullable AdminChange of(CopyBatchesRequest request, Authorizer names) {
+        return request.getStartLog()
+                ? new AdminChange(
+                        "topic:" + topic(request.getTopicId(), names),
+                        "partition=" + request.getPartition() + " start=" + request.getExpectedLogEnd())
+                : null;
+    }
+
+    private static String offsets(List<OffsetCommit> offsets, Authorizer names) {
+        return "partitions=" + offsets.size() + " offsets="
+                + offsets.stream()
+                        .limit(MOST_LISTED)
+                        .map(each ->
+                                topic(each.getTopicId(), names) + "-" + each.getPartition() + "=" + each.getOffset())
+                        .toList();
+    }
+
+    private static String topic(ByteString topicId, Authorizer names) {
         try {
-            TopicId id = Objects.requireNonNull(PartitionLookup.id(offset.getTopicId(), ""));
+            TopicId id = Objects.requireNonNull(PartitionLookup.id(topicId, ""));
             return Objects.requireNonNullElse(names.topicName(id), id.toString());
         } catch (RejectedException malformed) {
             return "?";
@@ -152,8 +191,18 @@ record AdminChange(String resource, String detail) {
         return values.stream().limit(MOST_LISTED).toList().toString();
     }
 
-    AuditEvent done(Caller caller, Object answer) {
-        return AuditEvent.done(caller.actor(), caller.method(), resource, detail, index(caller.method(), answer));
+    void recordDone(AuditLog audit, Caller caller, Object answer) {
+        write(
+                audit,
+                AuditEvent.done(caller.actor(), caller.method(), resource, detail, index(caller.method(), answer)));
+    }
+
+    private void write(AuditLog audit, AuditEvent event) {
+        if (frequent) {
+            audit.recordFrequent(event);
+        } else {
+            audit.record(event);
+        }
     }
 
     /** Not by reflection: that would load the descriptors of all messages while the first topic is created. */
@@ -172,11 +221,13 @@ record AdminChange(String resource, String detail) {
         };
     }
 
-    AuditEvent failed(Caller caller, Status status) {
-        return AuditEvent.failed(
-                caller.actor(),
-                caller.method(),
-                resource,
-                (status.getCode() + ": " + status.getDescription() + " " + detail).strip());
+    void recordFailed(AuditLog audit, Caller caller, Status status) {
+        write(
+                audit,
+                AuditEvent.failed(
+                        caller.actor(),
+                        caller.method(),
+                        resource,
+                        (status.getCode() + ": " + status.getDescription() + " " + detail).strip()));
     }
 }

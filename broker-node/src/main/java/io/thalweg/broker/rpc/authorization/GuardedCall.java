@@ -73,7 +73,7 @@ final class GuardedCall<Q, A> extends ForwardingServerCall.SimpleForwardingServe
         }
         AdminChange made = change;
         if (made != null) {
-            audit.record(made.done(caller, answer));
+            made.recordDone(audit, caller, answer);
         }
         if (need.isCheckedInCall() && !caller.wasChecked()) {
             Failure bug = Refusals.unchecked(caller.method());
@@ -97,7 +97,7 @@ final class GuardedCall<Q, A> extends ForwardingServerCall.SimpleForwardingServe
         }
         AdminChange tried = change;
         if (tried != null && !status.isOk() && !caller.wasRefused()) {
-            audit.record(tried.failed(caller, status));
+            tried.recordFailed(audit, caller, status);
         }
         // Before the client hears of it, or its next connection could still find this one counted.
         caller.end();

@@ -21,12 +21,18 @@ import org.jspecify.annotations.Nullable;
  * <p>Every change that was made has its line. Of all other events the first is written at once and its repetitions as
  * one line at {@link #endPeriod}. A period has room for a bounded number of different ones, and they get only half of
  * the queue, so no flood of refusals pushes a change out. Thread-safe.
+ *
+ * <p>{@linkplain #recordFrequent Frequent changes} are the exception. The first few of a period by one actor on one
+ * resource have their lines, and the rest become one line with the details of the last.
  */
 public final class JsonAuditLog implements AuditLog {
     static final int MOST_QUEUED = 10_000;
 
     /** Different events of a period that are told in full. As many again are told by actor, the rest by outcome. */
     static final int MOST_DISTINCT = 1_000;
+
+    /** Lines per period for the frequent changes of one actor, action and resource. */
+    static final int MAX_FREQUENT_LINES = 10;
 
     private static final String MANY = "*";
 
@@ -44,6 +50,10 @@ public final class JsonAuditLog implements AuditLog {
 
     @GuardedBy("lock")
     private final Map<AuditEvent, Long> repetitions = new LinkedHashMap<>();
+
+    /** By the event without its details: the last one, and how many the period has had. */
+    @GuardedBy("lock")
+    private final Map<AuditEvent, Line> frequent = new LinkedHashMap<>();
 
     @GuardedBy("lock")
     private boolean writing;
@@ -67,6 +77,25 @@ public final class JsonAuditLog implements AuditLog {
                 enqueue(new Line(event, now, 1), MOST_QUEUED);
             } else {
                 sum(summedAs(event), now);
+            }
+        }
+        startWriter();
+    }
+
+    @Override
+    public void recordFrequent(AuditEvent event) {
+        long now = wallMillis.getAsLong();
+        AuditEvent kind = new AuditEvent(event.actor(), event.action(), event.resource(), event.outcome(), "", 0);
+        synchronized (lock) {
+            Line before = frequent.get(kind);
+            if (before == null && frequent.size() >= MOST_DISTINCT) {
+                sum(summedAs(kind), now);
+            } else {
+                long count = before == null ? 1 : before.count() + 1;
+                frequent.put(kind, new Line(event, now, count));
+                if (count <= MAX_FREQUENT_LINES) {
+                    enqueue(new Line(event, now, 1), MOST_QUEUED / 2);
+                }
             }
         }
         startWriter();
@@ -109,6 +138,14 @@ public final class JsonAuditLog implements AuditLog {
                 }
             }
             repetitions.clear();
+            for (Line last : frequent.values()) {
+                if (last.count() > MAX_FREQUENT_LINES) {
+                    enqueue(
+                            new Line(last.event(), last.timeMillis(), last.count() - MAX_FREQUENT_LINES),
+                            MOST_QUEUED / 2);
+                }
+            }
+            frequent.clear();
         }
         startWriter();
     }

@@ -74,6 +74,42 @@ final class JsonAuditLogTest {
         assertThat(log.dropped()).isEqualTo(3);
     }
 
+    @Test
+    void shouldWriteTheFirstFrequentChangesAndSumTheRestWithTheLastDetail() {
+        for (int offset = 1; offset <= 20_000; offset++) {
+            log.recordFrequent(AuditEvent.done(ALICE, "CommitOffsets", "group:busy", "offset " + offset, 0));
+        }
+        log.recordFrequent(AuditEvent.done(ALICE, "CommitOffsets", "group:other", "", 0));
+        assertThat(written())
+                .hasSize(JsonAuditLog.MAX_FREQUENT_LINES + 1)
+                .last()
+                .asString()
+                .contains("group:other");
+
+        log.endPeriod();
+        log.endPeriod();
+
+        assertThat(written())
+                .hasSize(JsonAuditLog.MAX_FREQUENT_LINES + 2)
+                .last()
+                .asString()
+                .contains("offset 20000");
+        assertThat(lines.stream().mapToLong(JsonAuditLogTest::count).sum()).isEqualTo(20_001);
+    }
+
+    @Test
+    void shouldKeepRoomForOtherChangesWhenManyGroupsCommit() {
+        for (int commit = 0; commit < 100_000; commit++) {
+            log.recordFrequent(AuditEvent.done(ALICE, "CommitOffsets", "group:" + commit % 5_000, "", 0));
+        }
+        log.endPeriod();
+        log.record(CHANGE);
+
+        assertThat(written()).last().asString().contains("DeleteTopic");
+        assertThat(lines.stream().mapToLong(JsonAuditLogTest::count).sum() + log.dropped())
+                .isEqualTo(100_001);
+    }
+
     private void flood(int users) {
         for (int user = 0; user < users; user++) {
             log.record(AuditEvent.loginFailed(new Actor("user" + user, "password", "host"), "Login", ""));

@@ -1,6 +1,8 @@
 package io.thalweg.broker.app.kafka.security;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.TlsChannelCredentials;
@@ -82,13 +84,15 @@ final class SecuredKafka implements AutoCloseable {
     }
 
     /** Our own protocol, with the admin secret. */
-    AccessServiceGrpc.AccessServiceBlockingStub access() {
+    Channel channel() {
         Metadata headers = new Metadata();
         headers.put(
                 Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), "Bearer " + TestUsers.ADMIN_SECRET);
-        return AccessServiceGrpc.newBlockingStub(channel)
-                .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
-                .withDeadlineAfter(1, TimeUnit.MINUTES);
+        return ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers));
+    }
+
+    AccessServiceGrpc.AccessServiceBlockingStub access() {
+        return AccessServiceGrpc.newBlockingStub(channel()).withDeadlineAfter(1, TimeUnit.MINUTES);
     }
 
     /** Creates the user, and returns an API token of it. */
