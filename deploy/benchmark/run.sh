@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Thalweg beside Apache Kafka on this machine: throughput, latency, processor time, memory, failover, restart. Starts three
-# brokers of each in turn, loads them alike, prints tables, and with --report writes a page and its data.
+# brokers of each in turn, loads them alike, prints tables, and with --report updates a page and its data.
 #   run.sh --quick                                     minutes: shows that it works, and what is far off
-#   run.sh --report docs/benchmarks.md                 hours: wants an idle machine
+#   run.sh --report docs/performance.md                hours: wants an idle machine
 #   run.sh --scenarios latency,large-1kb-* --tries 5   some of it; --list tells the names
 #   run.sh --systems thalweg,nats --scenarios produce  beside NATS JetStream, if nats-server is on the path
 #   run.sh --systems thalweg,secured --scenarios produce-1kb-12p,large-1kb-12p      what TLS and rules cost

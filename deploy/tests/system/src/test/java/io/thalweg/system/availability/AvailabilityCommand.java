@@ -1,5 +1,6 @@
 package io.thalweg.system.availability;
 
+import io.thalweg.benchmark.report.PageSection;
 import io.thalweg.cli.option.DurationConverter;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.system.chaos.Folders;
@@ -47,7 +48,10 @@ final class AvailabilityCommand implements Callable<Integer> {
             description = "also restart a broker with a log of N GB after kill -9")
     private int logGigabytes;
 
-    @Option(names = "--report", paramLabel = "FILE", description = "where to write the result (default: nowhere)")
+    @Option(
+            names = "--report",
+            paramLabel = "FILE",
+            description = "the page whose section Availability is rewritten (default: none)")
     private @Nullable Path report;
 
     @Option(names = "--keep", description = "leave the folders of the brokers, with their logs")
@@ -79,7 +83,7 @@ final class AvailabilityCommand implements Callable<Integer> {
         System.out.println(text);
         Path file = report;
         if (file != null) {
-            Files.writeString(file, text);
+            PageSection.write(file, text);
         }
         return 0;
     }

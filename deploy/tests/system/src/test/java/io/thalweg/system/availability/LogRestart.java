@@ -70,9 +70,9 @@ final class LogRestart {
         }
         return String.format(
                 Locale.ROOT,
-                "A broker with %d GB of log is killed with `kill -9` after %d MB were written at full speed. After its "
-                        + "restart, the first record is acknowledged after %.1f s (highest %.1f s), and the cluster is "
-                        + "whole after %.1f s (highest %.1f s). These are medians of %d tries. The goal is 5 s.",
+                "A broker with %d GB of log was killed with `kill -9` after %d MB of writes at full speed. After the "
+                        + "restart, the first record was acknowledged in %.1f s (maximum %.1f s), and all replicas were "
+                        + "in sync in %.1f s (maximum %.1f s). These are medians of %d tries. The goal is 5 s.",
                 gigabytes,
                 WRITTEN_BEFORE_KILL >> 20,
                 Report.median(acknowledged.stream().mapToDouble(each -> each)),

@@ -1,7 +1,7 @@
 package io.thalweg.system.availability;
 
+import io.thalweg.benchmark.report.Machine;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -17,22 +17,14 @@ final class Place {
     /** One line for people. */
     static String of(Path home) throws IOException, InterruptedException {
         Runtime runtime = Runtime.getRuntime();
-        return "Measured on %s, commit %s, %d processors (%s), Linux %s, Java %s."
+        return "Measured on %s with %s, %d CPUs (%s), Linux %s, Java %s."
                 .formatted(
                         LocalDate.now(ZoneOffset.UTC),
-                        commit(home),
+                        Machine.build(home),
                         runtime.availableProcessors(),
                         processor(),
                         System.getProperty("os.version"),
                         Runtime.version());
-    }
-
-    private static String commit(Path home) throws IOException, InterruptedException {
-        Process git = new ProcessBuilder("git", "-C", home.toString(), "describe", "--always", "--dirty")
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        String commit = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        return git.waitFor() == 0 ? commit : "unknown";
     }
 
     private static String processor() throws IOException {

@@ -4,50 +4,42 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The page of the documentation that holds the last measurement. */
+/** The availability section of the performance page. */
 final class ReportPage {
     private static final int COLUMNS = 100;
 
     private static final String HEAD = """
-            # Availability
+            ## Availability
 
-            How long a partition takes no writes when a broker fails, leaves or comes back.
-            `deploy/availability.sh` writes this page. To update the figures, run it again.
+            The table shows how long writes to a partition pause, in milliseconds, when a broker fails, stops
+            or returns. `deploy/availability.sh` measures the pauses and rewrites this section.
 
             """;
 
     private static final String NOTES = """
 
-            All times are in milliseconds.
-
-            - The gap of a partition is the longest time between two of its acknowledgements, at the producer.
-              About 12 ms are normal.
-            - *Median* and *Highest* are over all tries. Each try counts with its worst partition.
-            - *Return* is the worst gap from the end of the fault until all replicas are in sync and all leaders
-              are back in their preferred places.
-            - In a rolling restart, the first figures are for the leaving of the brokers, one after the other.
-              *Return* is for their coming back.
-            - The metadata leader leads partitions too.
-            - With two of five brokers gone, only partitions with two replicas left are judged. The others must
-              not take writes.
-            - A fault lasts three seconds longer than its goal.
+            - A pause is the longest time between two acknowledgements of a partition, about 12 ms in normal
+              operation. Each try counts with its worst partition.
+            - *Return* covers the time from the end of the fault until all replicas are in sync and all
+              preferred leaders lead again. For a rolling restart, it covers the starts.
+            - The metadata leader also leads partitions. With two of five brokers down, only partitions with
+              two remaining replicas count; the others must reject writes.
+            - Each fault lasts three seconds longer than its goal.
             """;
 
     private static final String SETUP = """
 
-            ## Setup
+            ### Availability method
 
-            One idempotent producer sends 1000 records a second in turn to 12 partitions with three replicas,
-            with `acks all`, durability `fsync` and default settings.
+            One idempotent producer sends 1,000 records/s to 12 partitions with three replicas, with acks
+            `all`, `durability=fsync` and default settings.
             """;
 
     private static final String CALM = """
 
-            ## Without a fault
+            Without a fault, the longest pauses within ten seconds were:
 
-            Worst partition in ten seconds. Longer gaps in the table above are due to the faults.
-
-            | Brokers | Just after their start | A minute later |
+            | Brokers | Just after startup | A minute later |
             |---:|---:|---:|
             """;
 
@@ -67,7 +59,7 @@ final class ReportPage {
 
     /** What a restart with a large log took. */
     void restart(String result) {
-        restart = "\n## Restart with a large log\n\n" + wrapped(result, "");
+        restart = "\n### Restart with a large log\n\n" + wrapped(result, "");
     }
 
     /** @param place when and on what it was measured */

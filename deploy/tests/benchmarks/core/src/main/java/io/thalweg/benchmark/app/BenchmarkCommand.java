@@ -84,7 +84,10 @@ final class BenchmarkCommand implements Callable<Integer> {
             description = "thalweg or kafka-port, and one of kafka, nats, secured (default: thalweg, kafka)")
     private List<String> systems = List.of("thalweg", "kafka");
 
-    @Option(names = "--report", paramLabel = "FILE", description = "where to write the page (default: nowhere)")
+    @Option(
+            names = "--report",
+            paramLabel = "FILE",
+            description = "the page whose section Benchmarks is rewritten (default: none)")
     private @Nullable Path report;
 
     @Option(names = "--caveat", paramLabel = "TEXT", description = "a sentence for the head of the page")

@@ -49,10 +49,9 @@ public final class KafkaSystem implements SystemUnderTest {
     @Override
     public List<String> notes() {
         return List.of(
-                "Kafka has the options of its start script. Two settings differ from its defaults: it deletes the files of a"
-                        + " deleted topic after a second, not a minute, so that the disk holds the next run, and looks for what"
-                        + " to delete every 30 s, as Thalweg does, not every five minutes.",
-                "Kafka does not wait for the disk before it counts a record as stored, unless told with `flush.messages=1`.");
+                "Kafka acknowledges from the page cache, unless `flush.messages=1` is set.",
+                "Kafka has the JVM options of its start script. So that the disk can hold the next run, Kafka removes the"
+                        + " files of a deleted topic after a second, and checks retention every 30 s, as Thalweg does.");
     }
 
     @Override

@@ -12,7 +12,7 @@ final class Figure {
     static String of(double value) {
         if (value >= WHOLE) {
             long rounded = value >= WHOLE * WHOLE ? Math.round(value / WHOLE) * WHOLE : Math.round(value);
-            return String.format(Locale.ROOT, "%,d", rounded).replace(',', ' ');
+            return String.format(Locale.ROOT, "%,d", rounded);
         }
         return String.format(Locale.ROOT, value >= ONE_DIGIT ? "%.1f" : "%.2f", value);
     }

@@ -13,24 +13,23 @@ import java.util.List;
  */
 record Headline(String question, String scenario, Metric metric) {
     private static final List<Headline> ALL = List.of(
-            new Headline("Writing, 16 KB batches: records/s", "produce-1kb-12p", Metric.RECORDS_PER_SECOND),
-            new Headline("Writing, 256 KB batches: records/s", "large-1kb-12p", Metric.RECORDS_PER_SECOND),
+            new Headline("Writes with 16 KB batches, records/s", "produce-1kb-12p", Metric.RECORDS_PER_SECOND),
+            new Headline("Writes with 256 KB batches, records/s", "large-1kb-12p", Metric.RECORDS_PER_SECOND),
             new Headline(
-                    "Writing, 256 KB batches, one partition: records/s", "large-1kb-1p", Metric.RECORDS_PER_SECOND),
-            new Headline("256 KB batches: processor seconds per GB", "large-1kb-12p", Metric.CPU_SECONDS_PER_GIGABYTE),
-            new Headline("256 KB batches: bytes on each disk per byte sent", "large-1kb-12p", Metric.DISK_BYTES),
-            new Headline("256 KB batches: slowest hundredth, ms", "large-1kb-12p", Metric.ACK_P99),
-            new Headline("1 000 records/s: slowest hundredth, ms", "latency-1000", Metric.ACK_P99),
-            new Headline("10 000 records/s: from send to poll, ms", "latency-10000", Metric.END_TO_END_P50),
+                    "Writes with 256 KB batches to one partition, records/s",
+                    "large-1kb-1p",
+                    Metric.RECORDS_PER_SECOND),
             new Headline(
-                    "Reading what is new: records per processor second",
-                    "consume-hot-1kb",
-                    Metric.RECORDS_PER_CPU_SECOND),
+                    "Writes with 256 KB batches, CPU seconds per GB", "large-1kb-12p", Metric.CPU_SECONDS_PER_GIGABYTE),
             new Headline(
-                    "Reading what is old: records per processor second",
-                    "consume-cold-1kb",
-                    Metric.RECORDS_PER_CPU_SECOND),
-            new Headline("A broker dies: ms without writes", "kill-leader", Metric.WORST_GAP));
+                    "Writes with 256 KB batches, disk bytes per byte and replica", "large-1kb-12p", Metric.DISK_BYTES),
+            new Headline("Writes with 256 KB batches, p99 latency in ms", "large-1kb-12p", Metric.ACK_P99),
+            new Headline("Writes at 1,000 records/s, p99 latency in ms", "latency-1000", Metric.ACK_P99),
+            new Headline("Send to poll at 10,000 records/s, median in ms", "latency-10000", Metric.END_TO_END_P50),
+            new Headline(
+                    "Reads of new records, records per CPU second", "consume-hot-1kb", Metric.RECORDS_PER_CPU_SECOND),
+            new Headline("Cold reads, records per CPU second", "consume-cold-1kb", Metric.RECORDS_PER_CPU_SECOND),
+            new Headline("Write pause after kill -9 of a broker, ms", "kill-leader", Metric.WORST_GAP));
 
     /** A table of all that were measured, each system as it is by default; empty if there are none. */
     static String table(Results results, List<Scenario> scenarios, String rival) {
@@ -43,7 +42,7 @@ record Headline(String question, String scenario, Metric metric) {
                         .forEach(figures -> rows.append(each.row(figures, rival)));
             }
         }
-        return rows.isEmpty() ? "" : "| | Thalweg | " + rival + " | Ahead |\n|---|---:|---:|---|\n" + rows;
+        return rows.isEmpty() ? "" : "| Measurement | Thalweg | " + rival + " | Better |\n|---|---:|---:|---|\n" + rows;
     }
 
     private String row(Comparison figures, String rival) {

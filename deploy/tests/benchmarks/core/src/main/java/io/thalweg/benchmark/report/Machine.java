@@ -5,12 +5,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** On what is measured. Works on Linux. */
 public final class Machine {
     private static final Path PROCESSORS = Path.of("/proc/cpuinfo");
     private static final Path MEMORY = Path.of("/proc/meminfo");
+    private static final Pattern VERSION = Pattern.compile("<version>(.+)</version>");
 
     private Machine() {}
 
@@ -19,13 +22,20 @@ public final class Machine {
         double gigabytes = Double.parseDouble(value(MEMORY, "MemTotal").replaceAll("[^0-9]", "")) * 1024 / 1e9;
         return String.format(
                 Locale.ROOT,
-                "Measured on %s, commit %s, %d processors (%s), %.0f GB of memory, Linux %s.",
+                "Measured on %s with %s, %d CPUs (%s), %.0f GB of memory, Linux %s.",
                 date,
-                commit(home),
+                build(home),
                 Runtime.getRuntime().availableProcessors(),
                 value(PROCESSORS, "model name"),
                 gigabytes,
                 System.getProperty("os.version"));
+    }
+
+    /** Returns the version and commit of a checkout, such as "0.3.0 (commit 1a2b3c4d)". */
+    public static String build(Path home) throws IOException, InterruptedException {
+        Path pom = home.resolve("pom.xml");
+        Matcher version = VERSION.matcher(Files.exists(pom) ? Files.readString(pom) : "");
+        return (version.find() ? version.group(1) : "an unknown version") + " (commit " + commit(home) + ")";
     }
 
     private static String commit(Path home) throws IOException, InterruptedException {

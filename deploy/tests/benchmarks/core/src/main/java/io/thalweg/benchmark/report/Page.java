@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The page of the documentation with its data. */
+/** The benchmark section of the performance page, and its data file. */
 public final class Page {
     private static final int LINE = 100;
 
@@ -61,7 +61,7 @@ public final class Page {
         return text + disturbance() + remarks();
     }
 
-    /** Writes the page, and all figures as a table of data into a folder beside it that has its name. */
+    /** Updates the section in the page, and writes all figures into a directory that is named after the page. */
     public void write(Path file, Setting setting) throws IOException {
         String folder = String.valueOf(file.getFileName()).replace(".md", "");
         Path figures = file.resolveSibling(folder).resolve("figures.tsv");
@@ -71,7 +71,7 @@ public final class Page {
             data.append(report(section).data());
         }
         Files.writeString(figures, data);
-        Files.writeString(
+        PageSection.write(
                 file,
                 page(
                                 setting,
@@ -85,50 +85,51 @@ public final class Page {
     private static String page(Setting setting, String machines, String figures, String headlines) {
         Stream<String> conditions = Stream.concat(
                 """
-                Each system runs three brokers on loopback, with their defaults, three replicas and acknowledgements from all \
-                in-sync replicas. Producers are idempotent and have a buffer of 32 MB.
-                Thalweg waits for the disk before it acknowledges a record.
-                Brokers and the load generator share the processors. Each process has a heap of %s.
-                Only one system runs at a time, on fresh data. Brokers are warmed up for %d s, then each client for %d s.
+                Each system runs three brokers on loopback, with three replicas and acknowledgements from all in-sync \
+                replicas. Producers are idempotent and have a 32 MB buffer.
+                The brokers and the load generator share the CPUs, and CPU time includes all of them. Each process has a \
+                heap of %s.
+                Only one system runs at a time, on fresh data.
+                Brokers warm up for %d s, then each client for %d s.
                 %s
-                1 KB is 1 000 bytes, 1 GB is 10^9 bytes. Processor time is that of all brokers and of the load generator.
-                Bytes on disk include the warm-up, and what the page cache held back at the end.
-                The latency of a record begins when it is due, or with the call of `send` of a saturated producer.
-                Cold reads come after the page cache was dropped.
+                Disk bytes include the warm-up and any data left in the page cache. Cold reads follow a drop of the page \
+                cache.
+                Latency is measured from the time at which a record is due, or from `send` for a saturated producer.
+                Thalweg syncs a record to disk before it acknowledges it.
                 """.formatted(setting.heap, setting.brokerWarmup, setting.warmup, runs(setting.attempts))
                         .lines(),
                 setting.rival.notes.stream());
         return """
-                # Benchmarks
+                ## Benchmarks
 
                 %s
 
                 %s
                 %s
 
-                ## How it was measured
+                ### Benchmark method
 
                 %s
 
                 """.formatted(
                         wrapped(
                                 "",
-                                "Thalweg beside " + setting.rival.product
-                                        + " on one machine, each system as it is by default. "
+                                "Thalweg and " + setting.rival.product
+                                        + " ran on one machine, each with its default settings. "
                                         + (machines + " " + setting.caveat).strip()),
                         headlines,
                         wrapped(
                                 "",
                                 "[All figures](" + figures
-                                        + ") have further sizes of records and batches, compression, and the same durability"
-                                        + " for both. `deploy/benchmark/run.sh` measures and writes this page."),
+                                        + ") cover more record and batch sizes, compression, and equal durability for both"
+                                        + " systems. `deploy/benchmark/run.sh --report docs/performance.md` measures them and rewrites this section."),
                         conditions.map(each -> wrapped("- ", each)).collect(Collectors.joining("\n")));
     }
 
     private static String runs(int attempts) {
         return attempts == 1
-                ? "Each figure is of one run."
-                : "Figures are the median of " + attempts + " runs. The data has the lowest and the highest, too.";
+                ? "Each figure comes from one run."
+                : "Figures are the median of " + attempts + " runs. The data file also has the minimum and maximum.";
     }
 
     /** A paragraph or an item of a list, in lines as other pages have them. */
@@ -162,7 +163,7 @@ public final class Page {
         Spread spread = Spread.of(foreign);
         return String.format(
                 Locale.ROOT,
-                "Other processes of the machine took %.2f cores in the median run, %.2f in the worst.%n",
+                "Other processes used %.2f CPUs in the median run, and %.2f in the worst.%n",
                 spread.median(),
                 spread.highest());
     }

@@ -13,9 +13,9 @@ final class FigureTest {
         "2.499, 2.50",
         "12.34, 12.3",
         "583.4, 583",
-        "5955.6, 5 956",
-        "85049, 85 000",
-        "1582151, 1 582 200"
+        "5955.6, '5,956'",
+        "85049, '85,000'",
+        "1582151, '1,582,200'"
     })
     void shouldGiveThreeDigitsOrSo(double value, String text) {
         assertThat(Figure.of(value)).isEqualTo(text);

@@ -31,7 +31,7 @@ final class PageTest {
         results.add(new Sample("25", "Kafka", 1, "idle", Durability.PAGE_CACHE, Metric.FOREIGN_CORES, 0.5));
         results.remark("Something failed.");
         results.measuredOn("On this.");
-        Path file = folder.resolve("figures.md");
+        Path file = Files.writeString(folder.resolve("figures.md"), "## Benchmarks\n\nStale.\n\n## Tuning\n");
 
         Page.Rival rival = new Page.Rival("Kafka 4.4.0", List.of("It ran."));
         new Page(results, new Catalogue(true).all(), "Kafka")
@@ -39,10 +39,11 @@ final class PageTest {
 
         assertThat(Files.readString(file))
                 .contains("Kafka 4.4.0", "- It ran.", "On this. A", "heap of 3g", "for 30 s", "for 15 s", "of 4 runs")
-                .contains("(figures/figures.tsv)", "took 0.50 cores", "- Something failed.")
-                .contains("| A broker dies: ms without writes | 90.0 | 900 | Thalweg, 10.0 times |")
-                .contains("records per processor second | 4.00 | 5.00 | Kafka, 1.25 times |")
-                .doesNotContain("%s", "%d");
+                .contains("(figures/figures.tsv)", "used 0.50 CPUs", "- Something failed.")
+                .contains("| Write pause after kill -9 of a broker, ms | 90.0 | 900 | Thalweg, 10.0 times |")
+                .contains("records per CPU second | 4.00 | 5.00 | Kafka, 1.25 times |")
+                .endsWith("\n\n## Tuning\n")
+                .doesNotContain("%s", "%d", "Stale.");
         assertThat(Files.readAllLines(file)).allMatch(line -> line.length() <= 100);
         assertThat(Files.readAllLines(folder.resolve("figures/figures.tsv")))
                 .hasSize(1 + 4)
