@@ -24,6 +24,7 @@
     <module>bom</module>
     <module>cli</module>
     <module>testkit</module>
+    <module>examples</module>
     <module>spring-boot-starter</module>
     <module>spring-boot-examples/boot-3</module>
     <module>spring-boot-examples/boot-4</module>
@@ -53,7 +54,7 @@
           </configuration>
         </plugin>
         <plugin>
-          <!-- The same for client and test kit, whose brokers use the libraries in the client's jar: decision 0055. -->
+          <!-- The same for client and test kit, whose brokers use the libraries in the client's jar: docs/decisions.md. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-shade-plugin</artifactId>
           <configuration>

@@ -1,0 +1,4 @@
+package io.thalweg.example.tutorial;
+
+/** A value of the topic "products". Its key is the product number. */
+public record Product(String name, long priceCents) {}

@@ -1,0 +1,69 @@
+#!/usr/bin/env bash
+# Runs the program of docs/tutorial.md: builds if needed, and starts three brokers on loopback for it.
+# The program's output goes to stdout, and everything else to stderr.
+#   tutorial.sh          in a temporary directory; stops the brokers and deletes their data at the end
+#   tutorial.sh --keep   leaves the brokers running
+set -euo pipefail
+
+home=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+thalweg=$home/deploy/bin/thalweg
+examples=$home/client-sdk/examples/target
+keep=
+case "$*" in
+  "") ;;
+  --keep) keep=yes ;;
+  *) echo "usage: tutorial.sh [--keep]" >&2; exit 2 ;;
+esac
+
+say() { printf '%s\n' "$@" >&2; }
+
+is_current() { # JAR_PATTERN SOURCE...
+  local jar
+  jar=$(compgen -G "$1" | head -n 1) && [ -z "$(find "${@:2}" "$home/pom.xml" -newer "$jar" -type f -print -quit)" ]
+}
+
+if ! is_current "$home/client-sdk/cli/target/thalweg/lib/thalweg-cli-*.jar" \
+  "$home"/{proto,proto/codec,proto/transport,cluster-metadata,broker-node,client-sdk/client,client-sdk/cli}/src/main ||
+  ! is_current "$examples/thalweg-examples-*.jar" "$home"/client-sdk/{client,serde-json,examples}/src/main; then
+  say "building"
+  (cd "$home" && mvn -B -ntp -Dmaven.test.skip=true -Dthalweg.shade.skip=true -Dstyle.color=never \
+    -Dorg.slf4j.simpleLogger.defaultLogLevel=error -pl client-sdk/cli,client-sdk/examples -am package >&2)
+fi
+
+work=$(mktemp -d)
+cluster=$work/local
+cleanup() {
+  local status=$?
+  trap - EXIT INT TERM
+  if [ -n "$keep" ] && [ "$status" -eq 0 ]; then
+    exit 0
+  elif [ -f "$cluster/cluster.properties" ] && ! "$thalweg" local down --dir "$cluster" >/dev/null; then
+    say "could not stop the brokers in $cluster"
+    exit 1
+  elif [ "$status" -ne 0 ]; then
+    say "the tutorial did not finish; the logs of the brokers are in $cluster"
+  else
+    rm -rf "$work"
+  fi
+  exit "$status"
+}
+trap cleanup EXIT
+trap 'exit 130' INT
+trap 'exit 143' TERM
+
+say "starting three brokers"
+"$thalweg" local up --brokers 3 --base-port 0 --dir "$cluster" >&2
+bootstrap=$("$thalweg" local status --dir "$cluster" --output json |
+  grep -o '"client":"[^"]*"' | cut -d'"' -f4 | paste -sd, -)
+say ""
+
+java_home=${THALWEG_JAVA_HOME:-${JAVA_HOME:-}}
+"${java_home:+$java_home/bin/}java" -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED \
+  -cp "$examples/classes:$examples/lib/*" io.thalweg.example.tutorial.Tutorial \
+  "$bootstrap" "$thalweg" local kill --dir "$cluster"
+
+if [ -n "$keep" ]; then
+  say "" "Two brokers are still running. To use them:" \
+    "  export THALWEG_BOOTSTRAP=$bootstrap" \
+    "  export CLUSTER=$cluster"
+fi
