@@ -57,4 +57,14 @@ public interface ListenerBuilder<K, V> {
      * @throws IllegalArgumentException if a setting is missing or wrong
      */
     Listener start(RecordHandler<K, V> handler);
+
+    /**
+     * Starts a listener that passes its handler up to {@code maxRecords} records of one partition at a time. It does
+     * not wait for a batch to fill. Batches of a partition run in order, which satisfies every {@link Ordering}.
+     *
+     * @throws IllegalArgumentException if a setting is missing or wrong
+     */
+    default Listener startBatches(int maxRecords, BatchHandler<K, V> handler) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support batches");
+    }
 }

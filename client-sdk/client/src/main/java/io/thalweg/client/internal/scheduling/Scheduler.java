@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
@@ -134,6 +135,32 @@ public final class Scheduler<T> {
         deactivate(task);
         task.progress.finish(task.record().offset(), task.bytes);
         leaveQueue(task);
+    }
+
+    /** Up to {@code max} tasks that wait for this active one, in order. An abandoned task has none. */
+    public List<Task<T>> behind(Task<T> task, int max) {
+        OrderKey key = keyOf(task);
+        if (key == null || task.isAbandoned()) {
+            return List.of();
+        }
+        return Objects.requireNonNull(queues.get(key)).stream()
+                .skip(1)
+                .limit(max)
+                .toList();
+    }
+
+    /** An active task is done, and so are the first {@code followers} tasks {@link #behind} it. */
+    public void finish(Task<T> task, int followers) {
+        if (followers > 0 && !task.isAbandoned()) {
+            ArrayDeque<Task<T>> queue = Objects.requireNonNull(queues.get(keyOf(task)));
+            queue.remove();
+            for (int done = 0; done < followers; done++) {
+                Task<T> follower = queue.remove();
+                follower.progress.finish(follower.record().offset(), follower.bytes);
+            }
+            queue.addFirst(task);
+        }
+        finish(task);
     }
 
     /** An active task is not done. It holds up its queue, and comes again at that time. */

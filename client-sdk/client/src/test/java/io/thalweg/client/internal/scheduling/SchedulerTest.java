@@ -58,6 +58,29 @@ final class SchedulerTest {
     }
 
     @Test
+    void shouldNotFinishRecordsOfANewOwnershipWithAnAbandonedBatch() {
+        Scheduler<String> ordered = new Scheduler<>(Ordering.BY_PARTITION, 100, 100_000);
+        Runnable own = () -> {
+            ordered.open(ORDERS, FinishedOffsets.none());
+            IntStream.range(0, 3)
+                    .forEach(offset -> ordered.add(ConsumerRecord.of("orders", 0, offset, null, new byte[0]), ""));
+        };
+        own.run();
+        Task<String> abandoned = Objects.requireNonNull(ordered.next(0));
+        assertThat(ordered.behind(abandoned, 5)).hasSize(2);
+
+        own.run();
+        assertThat(ordered.behind(abandoned, 5)).isEmpty();
+        ordered.finish(abandoned, 2);
+
+        assertThat(ordered.unfinished()).isEqualTo(3);
+        ordered.finish(Objects.requireNonNull(ordered.next(0)), 1);
+        assertThat(Objects.requireNonNull(ordered.next(0)).record().offset()).isEqualTo(2);
+        assertThat(Objects.requireNonNull(ordered.commits().get(ORDERS)).offset())
+                .isEqualTo(2);
+    }
+
+    @Test
     void shouldBeginAnewWhenTheReaderGoesBack() {
         scheduler.open(ORDERS, FinishedOffsets.none());
         add(90, 1, 0);

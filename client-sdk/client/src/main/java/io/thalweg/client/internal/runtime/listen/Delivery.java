@@ -15,4 +15,8 @@ final class Delivery {
     /** Set when the record is given up; it is then the only unsent record. */
     @Nullable
     ProducerRecord<byte[], byte[]> letter;
+    /** The later records of the batch that this record begins. */
+    List<Delivery> followers = List.of();
+    /** The record was part of a batch that failed, and is handled by itself. */
+    boolean alone;
 }

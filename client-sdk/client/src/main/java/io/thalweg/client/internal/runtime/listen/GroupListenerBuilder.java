@@ -3,6 +3,7 @@ package io.thalweg.client.internal.runtime.listen;
 import io.thalweg.client.api.consumer.Assignor;
 import io.thalweg.client.api.consumer.GroupSettings;
 import io.thalweg.client.api.consumer.OffsetReset;
+import io.thalweg.client.api.listener.BatchHandler;
 import io.thalweg.client.api.listener.Listener;
 import io.thalweg.client.api.listener.ListenerBuilder;
 import io.thalweg.client.api.listener.Ordering;
@@ -117,6 +118,11 @@ public final class GroupListenerBuilder<K, V> implements ListenerBuilder<K, V> {
     }
 
     @Override
+    public Listener startBatches(int maxRecords, BatchHandler<K, V> handler) {
+        return start(new Batching<>(maxRecords, handler));
+    }
+
+    @Override
     public Listener start(RecordHandler<K, V> handler) {
         if (group.isBlank()) {
             throw new IllegalArgumentException("a listener needs a group; call group(name)");
@@ -130,7 +136,7 @@ public final class GroupListenerBuilder<K, V> implements ListenerBuilder<K, V> {
                 membership,
                 topics,
                 reset,
-                ordering,
+                handler instanceof Batching ? Ordering.BY_PARTITION : ordering,
                 concurrency,
                 maxInFlight,
                 retry,

@@ -34,6 +34,7 @@ final class RecordProcessor<K, V> {
     private final ListenerStatus status;
     private final ListenerMeters meters;
     private final @Nullable DeadLetterTopic deadLetters;
+    private final Batches<K, V> batches;
 
     RecordProcessor(
             ClientCore core,
@@ -48,6 +49,7 @@ final class RecordProcessor<K, V> {
         this.status = status;
         this.meters = meters;
         this.deadLetters = deadLetters;
+        this.batches = new Batches<>(settings, queue, this::deserialize);
     }
 
     /** The life of a worker. */
@@ -87,7 +89,7 @@ final class RecordProcessor<K, V> {
         }
         try (Interceptor.Scope scope = core.interceptors().process(settings.group(), record)) {
             try {
-                task.attachment().unsent = handle(record);
+                task.attachment().unsent = handle(task, record);
             } catch (Throwable e) {
                 if (e instanceof Error error && !isFaultOfRecord(error)) {
                     throw error;
@@ -117,11 +119,11 @@ final class RecordProcessor<K, V> {
                 DeadLetter.withoutRedelivery(raw.headers()));
     }
 
-    private List<Send<?, ?>> handle(ConsumerRecord<K, V> record) throws Exception {
+    private List<Send<?, ?>> handle(Task<Delivery> task, ConsumerRecord<K, V> record) throws Exception {
         HeldOutput out = new HeldOutput();
         long began = core.clocks().nowNanos();
         try {
-            settings.handler().handle(record, out);
+            batches.handle(task, record, out);
             return out.seal();
         } finally {
             out.seal();
@@ -148,6 +150,9 @@ final class RecordProcessor<K, V> {
 
     /** Makes the dead letter, and leaves the task to {@code sender}. */
     private void giveUp(Task<Delivery> task, String reason, Throwable cause, Consumer<Task<Delivery>> sender) {
+        if (batches.split(task, cause)) {
+            return;
+        }
         Delivery delivery = task.attachment();
         if (deadLetters == null || queue.isAbandoned(task)) {
             stop(
@@ -282,6 +287,7 @@ final class RecordProcessor<K, V> {
 
     private void finish(Task<Delivery> task) {
         meters.finished(task.attachment().letter != null);
+        task.attachment().followers.forEach(follower -> meters.finished(false));
         queue.finish(task);
     }
 

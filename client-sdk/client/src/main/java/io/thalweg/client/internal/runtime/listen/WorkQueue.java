@@ -130,7 +130,7 @@ final class WorkQueue {
         TopicPartition partition = task.record().topicPartition();
         boolean relieved = ask(tasks -> {
             boolean backlogged = tasks.isBacklogged(partition);
-            tasks.finish(task);
+            tasks.finish(task, task.attachment().followers.size());
             wakeWorker();
             changed.signalAll();
             return backlogged && !tasks.isBacklogged(partition);
