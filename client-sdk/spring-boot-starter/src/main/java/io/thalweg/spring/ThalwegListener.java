@@ -6,6 +6,7 @@ import io.thalweg.client.api.listener.Output;
 import io.thalweg.client.api.producer.ProducerRecord;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
+import java.lang.annotation.Repeatable;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
@@ -13,15 +14,18 @@ import java.lang.annotation.Target;
 /**
  * Makes a method of a singleton bean the handler of a {@link Listener}. Several threads call it at once.
  *
- * <p>Its parameters, in any order: the value or the whole {@code ConsumerRecord<K, V>}; if wanted, the {@link Headers}
- * and the {@link Output}. A {@link ProducerRecord} that it returns is sent through the output, any other result to
- * {@link #sendTo}. Texts may have placeholders. What is left empty comes from {@code thalweg.listener.*}.
+ * <p>Its parameters, in any order: the value, the whole {@code ConsumerRecord<K, V>} or a {@code Message<V>};
+ * parameters with {@code @Header} or {@code @Headers}; the {@link Headers} and the {@link Output}. Each
+ * {@link ProducerRecord} or {@code Message} that it returns is sent through the output, and any other result to
+ * {@link #sendTo}. String attributes accept placeholders and SpEL expressions. Empty attributes take their value from
+ * {@code thalweg.listener.*}.
  */
 @Documented
+@Repeatable(ThalwegListener.Repeated.class)
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 public @interface ThalwegListener {
-    /** The topics to read; each entry may be a list with commas. */
+    /** The topics to read; each entry may be a comma-separated list, or an expression that yields a collection. */
     String[] topics();
 
     /** The group. Without one here or in the settings, it is {@code spring.application.name}. */
@@ -50,4 +54,25 @@ public @interface ThalwegListener {
 
     /** The topic for what the method returns, under the key of the input. Null sends nothing. */
     String sendTo() default "";
+
+    /**
+     * Whether a list parameter receives a batch of records, instead of one record that contains a JSON array. By
+     * default, only a method that takes {@code ConsumerRecords} or a list of records or messages is a batch listener.
+     */
+    String batch() default "";
+
+    /** The maximum number of records in a batch. Default 500. */
+    String batchSize() default "";
+
+    /** Whether each element of a returned collection becomes a record. By default, only for a batch listener. */
+    String splitIterables() default "";
+
+    /** Holds the annotations of a method that has several listeners. */
+    @Documented
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
+    @interface Repeated {
+        /** One annotation for each listener. */
+        ThalwegListener[] value();
+    }
 }

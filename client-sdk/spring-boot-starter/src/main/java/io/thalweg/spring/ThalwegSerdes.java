@@ -25,7 +25,7 @@ public final class ThalwegSerdes {
 
     private final Map<ResolvableType, Serde<?>> known = new LinkedHashMap<>();
     private final Function<Type, Serde<?>> others;
-    private final Map<Class<?>, Serde<Object>> byClass = new ConcurrentHashMap<>();
+    private final Map<Type, Serde<Object>> byType = new ConcurrentHashMap<>();
 
     /**
      * @param own serdes for types and their subtypes; the most specific type counts
@@ -49,9 +49,9 @@ public final class ThalwegSerdes {
                 .orElseGet(() -> others.apply(type));
     }
 
-    /** Serializes each value by its class. */
+    /** Serializes each value by its class. Elements of a polymorphic type keep their JSON type ids. */
     public Serializer<Object> serializer() {
         return (topic, value) ->
-                byClass.computeIfAbsent(value.getClass(), this::of).serialize(topic, value);
+                byType.computeIfAbsent(RuntimeTypes.of(value), this::of).serialize(topic, value);
     }
 }

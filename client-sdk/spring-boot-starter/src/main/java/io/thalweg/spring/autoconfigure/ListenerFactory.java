@@ -7,81 +7,159 @@ import io.thalweg.client.api.listener.Listener;
 import io.thalweg.client.api.listener.ListenerBuilder;
 import io.thalweg.client.api.listener.Ordering;
 import io.thalweg.client.api.listener.Retry;
-import io.thalweg.client.api.producer.Producer;
+import io.thalweg.client.api.producer.ProducerRecord;
+import io.thalweg.client.api.serde.Serde;
 import io.thalweg.spring.ThalwegListener;
 import io.thalweg.spring.ThalwegSerdes;
 import java.lang.reflect.Method;
+import java.lang.reflect.Type;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.springframework.boot.convert.ApplicationConversionService;
-import org.springframework.core.env.Environment;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.messaging.handler.annotation.SendTo;
 
 /** Turns an annotation and the settings into a listener. The annotation wins. */
 record ListenerFactory(
         ThalwegClient client,
         ThalwegSerdes serdes,
-        Producer<Object, Object> producer,
+        SharedProducer producer,
         ThalwegProperties.Listening defaults,
-        Environment environment) {
+        ConfigurableApplicationContext context) {
+    private static final int DEFAULT_BATCH_SIZE = 500;
 
-    /** A listener that can be started, also again. */
-    record Definition(String id, String group, List<String> topics, Supplier<Listener> starter) {}
+    /**
+     * A listener that can be started, also again.
+     *
+     * @param origin identifies the bean, the method and the annotation
+     */
+    record Definition(String origin, String id, String group, List<String> topics, Supplier<Listener> starter) {}
 
-    Definition define(String name, Object bean, Method method, ThalwegListener annotation) {
-        String id = value(annotation.id(), String.class).orElse(name);
-        String group = value(annotation.group(), String.class)
-                .or(() -> Optional.ofNullable(defaults.group()))
-                .or(() -> Optional.ofNullable(environment.getProperty("spring.application.name")))
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "it needs a group; name one, or set thalweg.listener.group or spring.application.name"));
-        List<String> topics = Stream.of(annotation.topics())
-                .flatMap(entry ->
-                        Stream.of(environment.resolveRequiredPlaceholders(entry).split(",")))
-                .map(String::strip)
-                .toList();
-        ListenerMethod handler = new ListenerMethod(
-                bean, method, value(annotation.sendTo(), String.class).orElse(""), producer);
-        ListenerBuilder<Object, Object> builder =
-                client.listener(serdes.of(handler.keyType()), serdes.of(handler.valueType()));
-        applyDefaults(builder, id);
-        builder.group(group).topics(topics).retry(retry(annotation));
-        value(annotation.ordering(), Ordering.class).ifPresent(builder::ordered);
-        value(annotation.concurrency(), Integer.class).ifPresent(builder::concurrency);
-        value(annotation.deadLetters(), String.class).ifPresent(builder::deadLetters);
-        return new Definition(id, group, topics, () -> builder.start(handler));
+    static IllegalStateException wrong(String name, RuntimeException cause) {
+        return new IllegalStateException("@ThalwegListener " + name + ": " + cause.getMessage(), cause);
     }
 
-    private void applyDefaults(ListenerBuilder<?, ?> builder, String id) {
+    List<Definition> define(ListenerBean bean) {
+        List<Definition> definitions = new ArrayList<>();
+        bean.methods().forEach((method, annotations) -> {
+            for (int index = 0; index < annotations.size(); index++) {
+                String name = bean.name() + "." + method.getName() + (index == 0 ? "" : "-" + (index + 1));
+                try {
+                    definitions.add(define(name, bean, method, annotations.get(index)));
+                } catch (RuntimeException e) {
+                    throw wrong(name, e);
+                }
+            }
+        });
+        return definitions;
+    }
+
+    private Definition define(String name, ListenerBean bean, Method method, ThalwegListener annotation) {
+        Attributes attributes = new Attributes(context.getBeanFactory(), context.getEnvironment(), bean.instance());
+        String id = attributes.value("id", annotation.id(), String.class).orElse(name);
+        String group = group(annotation, attributes);
+        List<String> topics = attributes.topics(annotation.topics());
+        ListenerMethod handler = handler(bean, method, annotation, attributes, group);
+        ListenerParameters parameters = handler.parameters();
+        ListenerBuilder<Object, Object> builder =
+                client.listener(reader(parameters.keyType()), reader(parameters.valueType()));
+        applyDefaults(builder, id, attributes);
+        builder.group(group).topics(topics).retry(retry(annotation, attributes));
+        attributes.value("ordering", annotation.ordering(), Ordering.class).ifPresent(builder::ordered);
+        attributes.value("concurrency", annotation.concurrency(), Integer.class).ifPresent(builder::concurrency);
+        attributes.topic("deadLetters", annotation.deadLetters()).ifPresent(builder::deadLetters);
+        Optional<Integer> size = attributes.value("batchSize", annotation.batchSize(), Integer.class);
+        if (size.isPresent() && !parameters.isBatch()) {
+            throw new IllegalArgumentException("it has batchSize, but is not a batch listener; set batch = \"true\"");
+        }
+        if (size.isPresent() && size.get() < 1) {
+            throw new IllegalArgumentException("batchSize must be positive, but is " + size.get());
+        }
+        Supplier<Listener> starter = parameters.isBatch()
+                ? () -> builder.startBatches(size.orElse(DEFAULT_BATCH_SIZE), handler::handle)
+                : () -> builder.start((record, out) -> handler.handle(List.of(record), out));
+        return new Definition(name + Arrays.toString(method.getParameterTypes()), id, group, topics, starter);
+    }
+
+    ListenerMethod handler(
+            ListenerBean bean, Method method, ThalwegListener annotation, Attributes attributes, String group) {
+        ListenerParameters parameters = new ListenerParameters(bean, method, annotation, attributes, group);
+        ListenerResults results = ListenerResults.of(
+                bean.resolve(method.getGenericReturnType(), method),
+                sendTo(bean, method, annotation, attributes),
+                attributes.value("splitIterables", annotation.splitIterables(), Boolean.class),
+                parameters.isBatch(),
+                producer,
+                serdes);
+        return new ListenerMethod(bean, method, parameters, results);
+    }
+
+    private String group(ThalwegListener annotation, Attributes attributes) {
+        return attributes
+                .value("group", annotation.group(), String.class)
+                .or(() -> attributes.value("thalweg.listener.group", defaults.group(), String.class))
+                .or(() -> Optional.ofNullable(context.getEnvironment().getProperty("spring.application.name")))
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "it needs a group; name one, or set thalweg.listener.group or spring.application.name"));
+    }
+
+    /** The attribute comes first, then {@code @SendTo} on the method, then {@code @SendTo} on the class. */
+    private static Optional<String> sendTo(
+            ListenerBean bean, Method method, ThalwegListener annotation, Attributes attributes) {
+        Optional<String> own = attributes.topic("sendTo", annotation.sendTo());
+        SendTo other = AnnotatedElementUtils.findMergedAnnotation(method, SendTo.class);
+        if (other == null && method.getReturnType() != void.class && method.getReturnType() != ProducerRecord.class) {
+            other = AnnotatedElementUtils.findMergedAnnotation(bean.type(), SendTo.class);
+        }
+        if (own.isPresent() || other == null) {
+            return own;
+        }
+        if (other.value().length > 1) {
+            throw new IllegalArgumentException("@SendTo takes one topic; return a list of ProducerRecord for several");
+        }
+        return Stream.of(other.value()).findFirst().flatMap(text -> attributes.topic("@SendTo", text));
+    }
+
+    private Serde<Object> reader(Type type) {
+        Serde<Object> serde = serdes.of(type);
+        JsonTypes.requireReadable(type, serde);
+        return serde;
+    }
+
+    private void applyDefaults(ListenerBuilder<?, ?> builder, String id, Attributes attributes) {
         ifSet(defaults.ordering(), builder::ordered);
         ifSet(defaults.concurrency(), builder::concurrency);
         ifSet(defaults.maxInFlight(), builder::maxInFlight);
-        ifSet(defaults.deadLetters(), builder::deadLetters);
+        attributes
+                .topic("thalweg.listener.dead-letters", defaults.deadLetters())
+                .ifPresent(builder::deadLetters);
         ifSet(defaults.drain(), builder::drain);
         ifSet(defaults.commitInterval(), builder::commitInterval);
         ifSet(defaults.reset(), builder::reset);
         ifSet(defaults.sessionTimeout(), builder::sessionTimeout);
         // Two listeners of one group and instance must not displace each other.
-        ifSet(defaults.staticId(), instance -> builder.staticId(instance + "/" + id));
+        attributes
+                .value("thalweg.listener.static-id", defaults.staticId(), String.class)
+                .ifPresent(instance -> builder.staticId(instance + "/" + id));
     }
 
-    private Retry retry(ThalwegListener annotation) {
+    private Retry retry(ThalwegListener annotation, Attributes attributes) {
         Retry retry = Retry.backoff(
-                value(annotation.attempts(), Integer.class).orElse(defaults.attempts()),
-                value(annotation.backoff(), Duration.class).orElse(defaults.backoff()));
+                attributes
+                        .value("attempts", annotation.attempts(), Integer.class)
+                        .orElse(defaults.attempts()),
+                attributes
+                        .value("backoff", annotation.backoff(), Duration.class)
+                        .orElse(defaults.backoff()));
         for (Class<? extends Throwable> type : annotation.noRetryFor()) {
             retry = retry.unless(type);
         }
         Duration longest = defaults.maxBackoff();
         return longest == null ? retry : retry.maxDelay(longest);
-    }
-
-    private <T> Optional<T> value(String text, Class<T> type) {
-        return Optional.of(environment.resolveRequiredPlaceholders(text))
-                .filter(resolved -> !resolved.isEmpty())
-                .map(resolved ->
-                        ApplicationConversionService.getSharedInstance().convert(resolved, type));
     }
 }

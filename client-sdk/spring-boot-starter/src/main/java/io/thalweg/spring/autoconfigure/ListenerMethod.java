@@ -1,137 +1,82 @@
 package io.thalweg.spring.autoconfigure;
 
-import io.thalweg.client.api.Headers;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.listener.Output;
-import io.thalweg.client.api.listener.RecordHandler;
-import io.thalweg.client.api.producer.Producer;
-import io.thalweg.client.api.producer.ProducerRecord;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
-import java.lang.reflect.WildcardType;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Future;
-import org.jspecify.annotations.Nullable;
-import org.springframework.aop.framework.AopProxyUtils;
+import java.util.stream.Stream;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.core.GenericTypeResolver;
-import org.springframework.core.ReactiveAdapterRegistry;
-import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** An annotated method as a handler. It is called through the bean's proxy, so {@code @Transactional} works. */
-final class ListenerMethod implements RecordHandler<Object, Object> {
+final class ListenerMethod {
     private final Object bean;
     private final Method method;
-    private final String sendTo;
-    private final Producer<Object, Object> producer;
-    private final List<Argument> arguments = new ArrayList<>();
-    private Type keyType = byte[].class;
-    private Type valueType = byte[].class;
+    private final ListenerParameters parameters;
+    private final ListenerResults results;
 
-    private interface Argument {
-        @Nullable
-        Object of(ConsumerRecord<Object, Object> record, Output out);
+    /** @throws IllegalArgumentException if the method cannot be called on the bean */
+    ListenerMethod(ListenerBean bean, Method declared, ListenerParameters parameters, ListenerResults results) {
+        if (AnnotatedElementUtils.hasAnnotation(declared, Async.class)
+                || AnnotatedElementUtils.hasAnnotation(bean.type(), Async.class)) {
+            throw ListenerResults.asynchronous();
+        }
+        this.bean = bean.instance();
+        this.method = Modifier.isStatic(declared.getModifiers()) ? declared : invocable(bean, declared);
+        this.parameters = parameters;
+        this.results = results;
+        ReflectionUtils.makeAccessible(method);
     }
 
-    /** @throws IllegalArgumentException if the method cannot be a handler */
-    ListenerMethod(Object bean, Method declared, String sendTo, Producer<Object, Object> producer) {
-        this.bean = bean;
-        this.method = AopUtils.selectInvocableMethod(declared, bean.getClass());
-        this.sendTo = sendTo;
-        this.producer = producer;
-        if (AopUtils.isCglibProxy(bean) && Modifier.isFinal(declared.getModifiers())) {
+    private static Method invocable(ListenerBean bean, Method declared) {
+        Object instance = bean.instance();
+        if (!declared.getDeclaringClass().isInstance(instance)) {
+            // The method of a generic interface has other parameter types than the one that implements it.
+            return ClassUtils.getAllInterfacesAsSet(instance).stream()
+                    .flatMap(type -> Stream.of(type.getMethods()))
+                    .filter(method ->
+                            AopUtils.getMostSpecificMethod(method, bean.type()).equals(declared))
+                    .findFirst()
+                    .orElseThrow(
+                            () -> new IllegalArgumentException(
+                                    "its bean has a proxy that does not expose the method; declare the method in an interface, or use a class-based proxy"));
+        }
+        if (AopUtils.isCglibProxy(instance)) {
+            requireOverridden(declared, instance.getClass());
+        }
+        return declared;
+    }
+
+    /** A method that the proxy class does not override runs on the proxy itself, whose fields are all null. */
+    private static void requireOverridden(Method declared, Class<?> proxy) {
+        int modifiers = declared.getModifiers();
+        if (Modifier.isFinal(modifiers)) {
             throw new IllegalArgumentException(
                     "its bean has a proxy, on which a final method finds all fields null; remove final");
         }
-        ReflectionUtils.makeAccessible(method);
-        readParameters(declared);
-        checkResult(declared);
-    }
-
-    private void readParameters(Method declared) {
-        int inputs = 0;
-        for (Type parameter : declared.getGenericParameterTypes()) {
-            Type type = GenericTypeResolver.resolveType(parameter, AopProxyUtils.ultimateTargetClass(bean));
-            Class<?> raw = ResolvableType.forType(type).toClass();
-            if (raw == Output.class) {
-                arguments.add((record, out) -> out);
-            } else if (raw == Headers.class) {
-                arguments.add((record, out) -> record.headers());
-            } else if (raw == ConsumerRecord.class) {
-                inputs++;
-                keyType = typeArgument(type, 0);
-                valueType = typeArgument(type, 1);
-                arguments.add((record, out) -> record);
-            } else {
-                inputs++;
-                valueType = type;
-                arguments.add((record, out) -> record.value());
-            }
-        }
-        if (inputs != 1) {
+        boolean samePackage = declared.getDeclaringClass().getPackageName().equals(proxy.getPackageName());
+        if (!Modifier.isPublic(modifiers)
+                && !Modifier.isProtected(modifiers)
+                && (Modifier.isPrivate(modifiers) || !samePackage)) {
             throw new IllegalArgumentException(
-                    "it needs exactly one parameter for the value or the ConsumerRecord, and may have Headers and Output beside it");
+                    "its bean has a proxy, which cannot see the method and so cannot delegate it; make the method public");
         }
     }
 
-    /** What the method leaves open, it gets as bytes. */
-    private static Type typeArgument(Type record, int index) {
-        Type named =
-                record instanceof ParameterizedType generic ? generic.getActualTypeArguments()[index] : byte[].class;
-        if (named instanceof WildcardType wildcard) {
-            Type bound = wildcard.getUpperBounds()[0];
-            return bound.equals(Object.class) ? byte[].class : bound;
-        }
-        return named;
+    ListenerParameters parameters() {
+        return parameters;
     }
 
-    private void checkResult(Method declared) {
-        Class<?> result = declared.getReturnType();
-        if (Future.class.isAssignableFrom(result)
-                || CompletionStage.class.isAssignableFrom(result)
-                || ReactiveAdapterRegistry.getSharedInstance().getAdapter(result) != null
-                || AnnotatedElementUtils.hasAnnotation(declared, Async.class)
-                || AnnotatedElementUtils.hasAnnotation(AopProxyUtils.ultimateTargetClass(bean), Async.class)) {
-            throw new IllegalArgumentException(
-                    "a record counts as handled when the method returns, so it must not be asynchronous; let it block, and raise concurrency");
-        }
-        boolean needsTopic = result != void.class && result != ProducerRecord.class;
-        if (needsTopic == sendTo.isEmpty()) {
-            throw new IllegalArgumentException(
-                    needsTopic
-                            ? "it returns a value; name its topic with sendTo"
-                            : "it has sendTo; let it return the value to send");
-        }
-    }
-
-    Type keyType() {
-        return keyType;
-    }
-
-    Type valueType() {
-        return valueType;
-    }
-
-    @Override
-    @SuppressWarnings("unchecked") // The producer serializes any key and value.
-    public void handle(ConsumerRecord<Object, Object> record, Output out) throws Exception {
+    /** Calls the method with one record, or with one batch. */
+    void handle(List<ConsumerRecord<Object, Object>> records, Output out) throws Exception {
         try {
-            Object result = method.invoke(
-                    bean,
-                    arguments.stream().map(argument -> argument.of(record, out)).toArray());
-            if (result instanceof ProducerRecord<?, ?> whole) {
-                out.send(producer, (ProducerRecord<Object, Object>) whole);
-            } else if (result != null) {
-                out.send(producer, sendTo, record.key(), result);
-            }
+            Object result = method.invoke(bean, parameters.arguments(records, out));
+            results.send(result, parameters.isBatch() ? null : records.get(0).key(), out);
         } catch (InvocationTargetException e) {
             ReflectionUtils.rethrowException(e.getTargetException());
         }

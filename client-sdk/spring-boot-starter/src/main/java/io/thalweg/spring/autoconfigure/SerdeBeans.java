@@ -32,7 +32,11 @@ final class SerdeBeans {
             }
             own.put(type, serde);
         }
-        return new ThalwegSerdes(own, json(beans));
+        Function<Type, Serde<?>> json = json(beans);
+        return new ThalwegSerdes(own, type -> {
+            JsonTypes.requireData(type);
+            return json.apply(type);
+        });
     }
 
     /** Where both versions are present, the one whose mapper the application has configured counts. */

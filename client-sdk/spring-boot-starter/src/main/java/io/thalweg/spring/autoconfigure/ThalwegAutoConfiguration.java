@@ -14,12 +14,15 @@ import io.thalweg.spring.ThalwegConnectionDetails;
 import io.thalweg.spring.ThalwegSerdes;
 import io.thalweg.spring.ThalwegTemplate;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Fallback;
+import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 
 /** Client, template and listeners. A connection, client or choice of serdes of the application replaces ours. */
@@ -69,15 +72,19 @@ public final class ThalwegAutoConfiguration {
 
     @Bean
     SharedProducer thalwegProducer(ThalwegClient client, ThalwegSerdes serdes, ThalwegProperties properties) {
-        ThalwegProperties.Producing settings = properties.producer();
-        ProducerBuilder<Object, Object> builder = client.producer(serdes.serializer(), serdes.serializer());
+        return new SharedProducer(
+                serdes, (keys, values) -> build(client.producer(keys, values), properties.producer()));
+    }
+
+    private static Producer<Object, Object> build(
+            ProducerBuilder<Object, Object> builder, ThalwegProperties.Producing settings) {
         ifSet(settings.acks(), acks -> builder.acks(acks).idempotent(acks != Acks.NONE));
         ifSet(settings.compression(), builder::compression);
         ifSet(settings.linger(), builder::linger);
         ifSet(settings.batchSize(), size -> builder.batchSize(Math.toIntExact(size.toBytes())));
         ifSet(settings.bufferMemory(), size -> builder.bufferMemory(size.toBytes()));
         ifSet(settings.deliveryTimeout(), builder::deliveryTimeout);
-        return new SharedProducer(builder.build());
+        return builder.build();
     }
 
     @Bean
@@ -86,18 +93,20 @@ public final class ThalwegAutoConfiguration {
     }
 
     @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static ListenerBeans thalwegListenerBeans(ConfigurableListableBeanFactory beans) {
+        return new ListenerBeans(beans);
+    }
+
+    @Bean
     AnnotatedListeners thalwegListeners(
-            ConfigurableListableBeanFactory beans,
+            ListenerBeans beans,
             ThalwegClient client,
             ThalwegSerdes serdes,
             SharedProducer shared,
             ThalwegProperties properties,
-            Environment environment) {
-        ListenerFactory factory =
-                new ListenerFactory(client, serdes, shared.producer(), properties.listener(), environment);
-        return new AnnotatedListeners(beans, factory, properties.listener().autoStartup());
+            ConfigurableApplicationContext context) {
+        return new AnnotatedListeners(
+                beans, new ListenerFactory(client, serdes, shared, properties.listener(), context), context);
     }
-
-    /** Keeps the producer from being injected where the application means one of its own. */
-    record SharedProducer(Producer<Object, Object> producer) {}
 }

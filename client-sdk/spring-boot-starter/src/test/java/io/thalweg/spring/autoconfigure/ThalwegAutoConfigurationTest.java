@@ -3,9 +3,7 @@ package io.thalweg.spring.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.client.ThalwegClient;
-import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.listener.ListenerHealth;
-import io.thalweg.client.api.listener.Output;
 import io.thalweg.client.api.serde.Serde;
 import io.thalweg.client.api.serde.Serializer;
 import io.thalweg.spring.ThalwegConnectionDetails;
@@ -176,10 +174,7 @@ final class ThalwegAutoConfigurationTest {
 
             application.withBean("billing", Billing.class, () -> proxy).run(context -> {
                 assertThat(context.getBean(ThalwegListeners.class).all()).containsOnlyKeys("billing.bill");
-                var producer = context.getBean(ThalwegAutoConfiguration.SharedProducer.class)
-                        .producer();
-                new ListenerMethod(proxy, Proxied.class.getMethod("bill", String.class), "", producer)
-                        .handle(ConsumerRecord.of("orders", 0, 1, "ada", "tea"), Output.direct());
+                new MethodRig(context, "billing").call("bill", "tea");
             });
 
             assertThat(target.calls).containsExactly("advice", "tea");

@@ -1,0 +1,106 @@
+package io.thalweg.spring.autoconfigure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.spring.ThalwegListener;
+import io.thalweg.spring.ThalwegListeners;
+import io.thalweg.spring.autoconfigure.ListenerFactory.Definition;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
+/** Placeholders and expressions in annotations and settings. */
+final class ListenerAttributesTest {
+    private final OfflineApplication application;
+
+    ListenerAttributesTest() throws IOException {
+        application = new OfflineApplication();
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        application.close();
+    }
+
+    public static final class Cache {
+        public List<String> regions() {
+            return List.of("north", "south");
+        }
+
+        @ThalwegListener(
+                id = "#{'ca' + 'che'}",
+                topics = {
+                    "#{__listener.regions()}",
+                    "#{'${more}'.split(';')}",
+                    "${commas}",
+                    "${yaml}",
+                    "#{@topic.name()}"
+                },
+                group = "cache-#{T(java.util.UUID).randomUUID()}",
+                ordering = "#{'by-partition'}",
+                concurrency = "#{1 + 1}",
+                attempts = "#{${tries:2}}",
+                backoff = "#{T(java.time.Duration).ofSeconds(1)}",
+                deadLetters = "#{__listener.regions()[0]}.dead",
+                sendTo = "#{@topic.name()}.out",
+                batch = "#{1 > 2}")
+        String update(String price) {
+            return price;
+        }
+    }
+
+    public record Topic(String name) {}
+
+    static final class Configured {
+        @ThalwegListener(topics = "${topics:orders}", group = "${group:}", concurrency = "${workers:}")
+        void on(String order) {}
+    }
+
+    private ApplicationContextRunner configured(String setting) {
+        return application.runner.withBean("worker", Configured.class).withPropertyValues(setting);
+    }
+
+    @Test
+    void shouldEvaluateEveryAttribute() {
+        application
+                .runner
+                .withBean("worker", Cache.class)
+                .withBean("topic", Topic.class, () -> new Topic("prices"))
+                .withPropertyValues("more=a;b", "commas=c, d", "yaml[0]=e", "yaml[1]=f")
+                .run(context -> {
+                    MethodRig rig = new MethodRig(context, "worker");
+                    Definition definition = rig.definitions().get(0);
+
+                    assertThat(context.getBean(ThalwegListeners.class).all()).containsOnlyKeys("cache");
+                    assertThat(definition.group()).matches("cache-[-0-9a-f]{36}");
+                    assertThat(definition.topics())
+                            .containsExactly("north", "south", "a", "b", "c", "d", "e", "f", "prices");
+                    assertThat(rig.call("update", "3")).containsExactly("prices.out ada=3");
+                });
+    }
+
+    @Test
+    void shouldEvaluateAGroupFromTheSettings() {
+        for (String setting : List.of("group=g#{1+1}", "thalweg.listener.group=g#{1+1}")) {
+            configured(setting)
+                    .run(context -> assertThat(new MethodRig(context, "worker")
+                                    .definitions()
+                                    .get(0)
+                                    .group())
+                            .isEqualTo("g2"));
+        }
+    }
+
+    @Test
+    void shouldNameTheAttributeThatIsWrong() {
+        OfflineApplication.assertFails(configured("group=#{@absent.name}"), "group has the expression");
+        OfflineApplication.assertFails(configured("group=#{{'a','b'}}"), "group takes one value");
+        OfflineApplication.assertFails(configured("topics=#{null}"), "topics takes strings");
+        OfflineApplication.assertFails(configured("topics=#{{}}"), "topics is empty");
+        OfflineApplication.assertFails(configured("topics=orders-*"), "not a topic name");
+        OfflineApplication.assertFails(configured("topics=${absent}"), "absent");
+        OfflineApplication.assertFails(configured("workers=many"), "concurrency is 'many'");
+    }
+}
