@@ -157,7 +157,8 @@ public final class RuntimeAccess implements PartitionAccess {
             return OptionalLong.empty();
         }
         try {
-            return found.reader().recordsFrom(offset);
+            return found.reader()
+                    .recordsFrom(offset, found.config().cleanupPolicy().compacts());
         } catch (LogDamage damage) {
             found.loop().post(turn -> found.onDamage(turn, damage));
             return OptionalLong.empty();

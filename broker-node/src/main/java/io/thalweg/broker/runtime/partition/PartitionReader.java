@@ -31,6 +31,7 @@ public final class PartitionReader {
     private final PartitionEnvironment environment;
     private final PartitionTail tail;
     private final Supplier<Published> source;
+    private volatile @Nullable CopyHoles holes;
 
     PartitionReader(HostedName name, PartitionEnvironment environment, PartitionTail tail, Supplier<Published> source) {
         this.name = name;
@@ -137,11 +138,18 @@ public final class PartitionReader {
     }
 
     /** As {@code PartitionAccess.recordsFrom}. */
-    public OptionalLong recordsFrom(long offset) {
+    public OptionalLong recordsFrom(long offset, boolean compactedTopic) {
         Published now = source.get();
-        return now.leading()
-                ? OptionalLong.of(RecordCount.from(offset, logOf(now), now.epochs()))
-                : OptionalLong.empty();
+        if (!now.leading()) {
+            return OptionalLong.empty();
+        }
+        long epoch = now.positions().leaderEpoch().value();
+        CopyHoles known = holes;
+        if (known == null || known.leaderEpoch() != epoch) {
+            known = new CopyHoles(epoch);
+            holes = known;
+        }
+        return OptionalLong.of(RecordCount.from(offset, logOf(now), now.epochs(), known, compactedTopic));
     }
 
     /** As {@code PartitionAccess.sizeBytes}. */

@@ -10,14 +10,25 @@ import io.thalweg.broker.log.testing.MemoryLogStore;
 import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.ControlRecords;
+import io.thalweg.broker.record.CopiedBatches;
 import io.thalweg.broker.record.EpochOffset;
+import io.thalweg.broker.record.KafkaBatchBuilder;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.record.RecordWalk;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Random;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A log of one batch per offset, written as leaders write it. */
+/** A log written as leaders write it, for producers or for a copy. */
 final class RecordCountTest {
     private static final BatchSeed SEED = new BatchSeed(7, 7, 0);
 
@@ -26,9 +37,12 @@ final class RecordCountTest {
     private final MemoryLogStore store = new MemoryLogStore();
     private final List<EpochOffset> epochs = new ArrayList<>();
     private final LayoutTracker tracker = new LayoutTracker(store, LOG);
+    private final NavigableSet<Long> copied = new TreeSet<>();
     private long end;
     private long epoch;
     private long logStart;
+    private CopyHoles holes = new CopyHoles(1);
+    private boolean compacted;
 
     @Test
     void shouldLeaveNothingToWhoHasReadEverythingAfterALeaderChange() {
@@ -111,10 +125,82 @@ final class RecordCountTest {
         assertThat(from(0)).isZero();
     }
 
+    @Test
+    void shouldNotCountTheGapsOfACopy() {
+        // given
+        leaderChanges();
+        copy(1, 2);
+        copy(4);
+        leaderChanges();
+        copy(3_000_000, 3_000_001);
+        record();
+
+        // then
+        assertThat(from(0)).isEqualTo(6);
+        assertThat(from(3)).isEqualTo(4);
+        assertThat(from(2_000_000)).isEqualTo(3);
+        assertThat(from(3_000_001)).isEqualTo(2);
+    }
+
+    @Test
+    void shouldCountOnlyTheRecordsOfASparseBatchInACompactedCopy() {
+        // given: no gap hints at the holes
+        compacted = true;
+        leaderChanges();
+        copy(1);
+        copy(2, 3, 4, 4_000, 5_000);
+
+        // then
+        assertThat(from(0)).isEqualTo(6);
+        assertThat(from(4)).isEqualTo(3);
+        assertThat(from(5)).isEqualTo(2);
+        assertThat(from(5_000)).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void shouldCountAGrowingCopyFromAnyOffsetInAnyOrder(long seed) {
+        var random = new Random(seed);
+        compacted = true;
+        leaderChanges();
+        for (int round = 0; round < 300; round++) {
+            long first = end() + (random.nextBoolean() ? 0 : random.nextInt(50));
+            copy(LongStream.iterate(first, offset -> offset + 1 + random.nextInt(3))
+                    .limit(1 + random.nextInt(20))
+                    .toArray());
+            if (random.nextInt(20) == 0) {
+                leaderChanges();
+            }
+            long offset = random.nextLong(end());
+
+            assertThat(from(offset))
+                    .as("from %s", offset)
+                    .isEqualTo(copied.tailSet(offset).size());
+        }
+    }
+
+    @Test
+    void shouldContinueALimitedScanAtTheNextCount() {
+        // given: several spans
+        compacted = true;
+        holes = new CopyHoles(1, CopyHoles.SPAN_BYTES);
+        leaderChanges();
+        for (int batch = 0; batch < 600; batch++) {
+            copy(end(), end() + 9);
+        }
+        commit();
+
+        // when
+        List<Long> counts = Stream.generate(() -> from(0, tracker)).limit(10).toList();
+
+        // then
+        assertThat(counts).isSortedAccordingTo(Comparator.reverseOrder()).endsWith(1_200L);
+        assertThat(counts.get(0)).isGreaterThan(1_200);
+    }
+
     /** By a tracker that saw every batch; that of a broker that starts on this log must agree. */
     private long from(long offset) {
-        store.write(new LogChanges().state(LOG, new LogState(logStart, end, end)));
-        tracker.committed(end);
+        commit();
         LayoutTracker recovered = new LayoutTracker(store, LOG);
         recovered.recover(logStart, end, epochs);
         long records = from(offset, tracker);
@@ -124,7 +210,36 @@ final class RecordCountTest {
 
     private long from(long offset, LayoutTracker by) {
         return RecordCount.from(
-                offset, new LogicalLog(store, LOG, by.layout(logStart, false)), new EpochHistory(epochs));
+                offset,
+                new LogicalLog(store, LOG, by.layout(logStart, false)),
+                new EpochHistory(epochs),
+                holes,
+                compacted);
+    }
+
+    private void commit() {
+        store.write(new LogChanges().state(LOG, new LogState(logStart, end, end)));
+        tracker.committed(end);
+    }
+
+    /** Appends one batch with records at these offsets, after gaps up to the first, as a restore does. */
+    private void copy(long... offsets) {
+        while (end < offsets[0]) {
+            append(CopiedBatches.gap(end, offsets[0], SEED));
+        }
+        var original = new KafkaBatchBuilder(SEED, offsets[0]);
+        for (long offset : offsets) {
+            var single = new BatchBuilder(SEED);
+            single.add(new byte[1], new byte[1_000], 1_000);
+            RecordBatch batch = single.build();
+            batch.stamp(offset, epoch, 2_000);
+            try (RecordWalk walk = RecordWalk.of(batch)) {
+                assertThat(walk.next()).isTrue();
+                original.add(walk);
+            }
+            copied.add(offset);
+        }
+        append(CopiedBatches.copy(original.build(), SEED));
     }
 
     private long end() {
