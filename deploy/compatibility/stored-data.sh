@@ -24,7 +24,7 @@ dump_topics() {
 dump_groups_and_access() {
   local name
   for name in "${groups[@]}"; do
-    old group describe "$name" --output json | grep -o '"committed":[0-9]*' >"$directory/offsets-of-$name"
+    old group describe "$name" --output json | grep -o '"committed":[0-9][0-9]*' >"$directory/offsets-of-$name"
   done
   since 0.2.0 || return 0
   for name in user acl quota; do old "$name" list --output json >"$directory/${name}s"; done

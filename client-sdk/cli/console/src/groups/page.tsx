@@ -61,6 +61,7 @@ async function read(name: string, signal: AbortSignal, last?: Reading): Promise<
 }
 
 const known = (value: string) => (Number(value) < 0 ? "–" : count(value));
+const committed = (row: Row) => (Number(row.committed) < 0 ? "not started" : count(row.committed));
 const nextRecords = (row: Row) =>
   link(["topics", row.topic], {
     partition: `${row.partition}`,
@@ -80,7 +81,7 @@ const PARTITIONS: Column<Row>[] = [
     ),
   },
   { title: "Member", kind: "mono minor", value: (row) => row.member ?? "–" },
-  { title: "Committed", kind: "number minor", cell: (row) => known(row.committed) },
+  { title: "Committed", kind: "number minor", cell: committed },
   { title: "High watermark", kind: "number minor", cell: (row) => known(row.highWatermark) },
   {
     title: "Lag",

@@ -8,10 +8,9 @@ import io.thalweg.metadata.model.TopicId;
 import io.thalweg.proto.v1.GroupOffsets;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /** Collects whole groups for one message, until it is full. Not thread-safe. */
@@ -36,18 +35,27 @@ final class GroupPage {
         this.onlyReaders = onlyReaders;
     }
 
-    /** Adds the group with those of its partitions that exist and are wanted. */
+    /**
+     * Adds the group with all partitions of its wanted topics. Records wait for a group also in the partitions in which
+     * it has not committed yet.
+     */
     void add(GroupOffsets group) {
-        GroupOffsets.Builder kept = group.toBuilder().clearPartitionUids().clearCommitted();
-        Set<TopicId> topics = new HashSet<>();
+        Map<Integer, Long> committed = new HashMap<>();
+        Map<TopicId, Topic> topics = new LinkedHashMap<>();
         for (int at = 0; at < group.getPartitionUidsCount(); at++) {
             Partition partition = image.partition(new PartitionUid(group.getPartitionUids(at)));
             Topic topic = partition == null ? null : image.topic(partition.topic());
             if (topic != null && wanted.computeIfAbsent(topic.id(), id -> wantedTopics.test(topic.name()))) {
-                kept.addPartitionUids(group.getPartitionUids(at)).addCommitted(group.getCommitted(at));
-                weight +=
-                        1 + (topics.add(topic.id()) ? weightOfName(topic.name().length()) : 0);
+                committed.put(group.getPartitionUids(at), group.getCommitted(at));
+                topics.put(topic.id(), topic);
             }
+        }
+        GroupOffsets.Builder kept = group.toBuilder().clearPartitionUids().clearCommitted();
+        for (Topic topic : topics.values()) {
+            for (PartitionUid uid : topic.partitions()) {
+                kept.addPartitionUids(uid.value()).addCommitted(committed.getOrDefault(uid.value(), LagTable.UNKNOWN));
+            }
+            weight += topic.partitions().size() + weightOfName(topic.name().length());
         }
         if (!onlyReaders || !topics.isEmpty()) {
             weight += weightOfName(group.getGroupBytes().size());

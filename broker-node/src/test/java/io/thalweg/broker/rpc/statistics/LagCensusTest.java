@@ -42,6 +42,7 @@ final class LagCensusTest {
     private final LaggingMetadata metadata = new LaggingMetadata(3, 1);
     private int groupsPerReport = 100;
     private int silent;
+    private int committedPartitions = 1_000;
 
     @BeforeEach
     void createTopics() {
@@ -74,6 +75,18 @@ final class LagCensusTest {
                 .allMatch(group -> group.getLag() == 1_000)
                 .map(GroupLag::getGroup)
                 .isEqualTo(GROUPS);
+    }
+
+    @Test
+    void shouldCountAllRecordsOfThePartitionsInWhichAGroupNeverCommitted() {
+        committedPartitions = 1;
+
+        assertThat(pages(group -> true))
+                .as("the added partitions count toward the size of a page")
+                .hasSizeGreaterThan(1)
+                .flatMap(DescribeLagResponse::getGroupsList)
+                .hasSameSizeAs(GROUPS)
+                .allMatch(group -> group.getLag() == 1 + 999 * 10 && group.getTopicsCount() == 1);
     }
 
     @Test
@@ -144,8 +157,8 @@ final class LagCensusTest {
                             GROUPS.indexOf(name) / 5 % 3 == broker - 1 && name.compareTo(request.getAfter()) > 0)
                     .toList();
             var offsets = GroupOffsets.newBuilder();
-            Objects.requireNonNull(metadata.image().topic("orders"))
-                    .partitions()
+            Objects.requireNonNull(metadata.image().topic("orders")).partitions().stream()
+                    .limit(committedPartitions)
                     .forEach(uid -> offsets.addPartitionUids(uid.value()).addCommitted(9));
             var report = ReportGroupsResponse.newBuilder().addShards(broker - 1).setMore(left.size() > groupsPerReport);
             left.stream().limit(groupsPerReport).forEach(name -> report.addGroups(offsets.setGroup(name)));
@@ -157,7 +170,7 @@ final class LagCensusTest {
             var counts = CountRecordsResponse.newBuilder();
             request.getOffsetsList()
                     .forEach(offset ->
-                            counts.addLogStarts(0).addHighWatermarks(10).addRecords(10 - offset));
+                            counts.addLogStarts(0).addHighWatermarks(10).addRecords(10 - Math.max(0, offset)));
             return answer(counts.build());
         }
 

@@ -8,6 +8,7 @@ import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.Position;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.Backlog;
+import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.admin.group.GroupDescription;
 import io.thalweg.client.api.admin.group.GroupMember;
 import java.util.List;
@@ -42,11 +43,12 @@ final class GroupDescribe implements Callable<Integer> {
     public Integer call() {
         try (var client = cluster.connect("group-describe")) {
             GroupDescription group = cluster.await(client.admin().describeGroup(name));
-            Map<TopicPartition, Position> positions = GroupLag.positions(group);
+            List<TopicSummary> topics = cluster.await(client.admin().listTopics(true));
+            Map<TopicPartition, Position> positions = GroupLag.positions(group, topics);
             Map<TopicPartition, Backlog> listed = positions.isEmpty()
                     ? Map.of()
                     : cluster.await(client.admin().backlog(positions));
-            List<GroupLag> lags = GroupLag.of(group, listed);
+            List<GroupLag> lags = GroupLag.of(group, topics, listed);
             output.print(terminal, () -> json(group, lags), () -> text(group, lags));
         }
         return 0;

@@ -3,14 +3,17 @@ package io.thalweg.cli.group;
 import io.thalweg.client.api.Position;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.Backlog;
+import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.admin.group.GroupDescription;
 import io.thalweg.client.api.admin.group.GroupMember;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,17 +31,27 @@ record GroupLag(
         @Nullable Long lag,
         @Nullable String member) {
 
-    /** The partitions that the group has committed or owns. */
-    static SortedSet<TopicPartition> partitions(GroupDescription group) {
+    /**
+     * All partitions of the topics in which the group has committed an offset or owns a partition.
+     *
+     * @param topics the topics of the cluster
+     */
+    static SortedSet<TopicPartition> partitions(GroupDescription group, List<TopicSummary> topics) {
         SortedSet<TopicPartition> partitions = new TreeSet<>(group.committed().keySet());
         group.members().forEach(member -> partitions.addAll(member.owned()));
+        Set<String> read = partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet());
+        topics.stream().filter(topic -> read.contains(topic.name())).forEach(topic -> {
+            for (int index = 0; index < topic.partitions(); index++) {
+                partitions.add(new TopicPartition(topic.name(), index));
+            }
+        });
         return partitions;
     }
 
     /** Where the group stands: at its committed offsets, and without one before everything. */
-    static Map<TopicPartition, Position> positions(GroupDescription group) {
+    static Map<TopicPartition, Position> positions(GroupDescription group, List<TopicSummary> topics) {
         Map<TopicPartition, Position> positions = new HashMap<>();
-        for (TopicPartition partition : partitions(group)) {
+        for (TopicPartition partition : partitions(group, topics)) {
             CommittedOffset committed = group.committed().get(partition);
             positions.put(partition, Position.offset(committed == null ? 0 : committed.offset()));
         }
@@ -46,12 +59,12 @@ record GroupLag(
     }
 
     /** @param listed the answers to {@link #positions} */
-    static List<GroupLag> of(GroupDescription group, Map<TopicPartition, Backlog> listed) {
+    static List<GroupLag> of(GroupDescription group, List<TopicSummary> topics, Map<TopicPartition, Backlog> listed) {
         Map<TopicPartition, String> owners = new HashMap<>();
         for (GroupMember member : group.members()) {
             member.owned().forEach(partition -> owners.put(partition, member.memberId()));
         }
-        return partitions(group).stream()
+        return partitions(group, topics).stream()
                 .map(partition ->
                         of(partition, group.committed().get(partition), listed.get(partition), owners.get(partition)))
                 .toList();

@@ -7,6 +7,7 @@ import io.thalweg.client.api.Position;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.Backlog;
 import io.thalweg.client.api.admin.ListedOffset;
+import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.admin.group.GroupDescription;
 import io.thalweg.client.api.admin.group.GroupMember;
 import io.thalweg.client.api.admin.group.GroupState;
@@ -15,6 +16,7 @@ import io.thalweg.client.api.consumer.CommittedOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class GroupLagTest {
@@ -26,6 +28,11 @@ final class GroupLagTest {
             2,
             List.of(new GroupMember("m-1", "", "thalweg-java", "127.0.0.1", 4, Set.of(SECOND))),
             Map.of(FIRST, CommittedOffset.of(70)));
+    private static final List<TopicSummary> TOPICS = List.of(topic("orders", 2));
+
+    private static TopicSummary topic(String name, int partitions) {
+        return new TopicSummary(name, new UUID(1, name.hashCode()), false, partitions, 1);
+    }
 
     /** The answer to where an offset is. */
     private static Backlog at(long offset, long logStart, long highWatermark) {
@@ -34,20 +41,33 @@ final class GroupLagTest {
 
     @Test
     void shouldAskForTheLagWhereTheGroupStands() {
-        assertThat(GroupLag.positions(GROUP)).isEqualTo(Map.of(FIRST, Position.offset(70), SECOND, Position.offset(0)));
+        assertThat(GroupLag.positions(GROUP, TOPICS))
+                .isEqualTo(Map.of(FIRST, Position.offset(70), SECOND, Position.offset(0)));
+    }
+
+    @Test
+    void shouldIncludeTheUnreadPartitionsOfItsTopicsOnly() {
+        var third = new TopicPartition("orders", 2);
+        List<TopicSummary> topics = List.of(topic("orders", 3), topic("other", 1));
+
+        assertThat(GroupLag.positions(GROUP, topics))
+                .containsOnlyKeys(FIRST, SECOND, third)
+                .containsEntry(third, Position.offset(0));
+        assertThat(GroupLag.of(GROUP, topics, Map.of(third, at(0, 5, 25))))
+                .endsWith(new GroupLag(third, null, 25L, 20L, null));
     }
 
     @Test
     void shouldShowNoLagWhereOnlyControlRecordsFollow() {
-        List<GroupLag> lags =
-                GroupLag.of(GROUP, Map.of(FIRST, Backlog.of(at(70, 0, 73).listed(), 0)));
+        List<GroupLag> lags = GroupLag.of(
+                GROUP, TOPICS, Map.of(FIRST, Backlog.of(at(70, 0, 73).listed(), 0)));
 
         assertThat(lags.get(0)).isEqualTo(new GroupLag(FIRST, 70L, 73L, 0L, null));
     }
 
     @Test
     void shouldCountWhatWaitsFromTheCommittedOffset() {
-        List<GroupLag> lags = GroupLag.of(GROUP, Map.of(FIRST, at(70, 0, 100), SECOND, at(0, 20, 50)));
+        List<GroupLag> lags = GroupLag.of(GROUP, TOPICS, Map.of(FIRST, at(70, 0, 100), SECOND, at(0, 20, 50)));
 
         assertThat(lags)
                 .containsExactly(
@@ -56,14 +76,14 @@ final class GroupLagTest {
 
     @Test
     void shouldNotCountRecordsThatRetentionRemoved() {
-        List<GroupLag> lags = GroupLag.of(GROUP, Map.of(FIRST, at(70, 90, 100)));
+        List<GroupLag> lags = GroupLag.of(GROUP, TOPICS, Map.of(FIRST, at(70, 90, 100)));
 
         assertThat(lags.get(0).lag()).isEqualTo(10);
     }
 
     @Test
     void shouldDescribeAGroupAsJson() {
-        List<GroupLag> lags = GroupLag.of(GROUP, Map.of(FIRST, at(70, 0, 100)));
+        List<GroupLag> lags = GroupLag.of(GROUP, TOPICS, Map.of(FIRST, at(70, 0, 100)));
 
         assertThat(Json.text(GroupDescribe.json(GROUP, lags)))
                 .isEqualTo(

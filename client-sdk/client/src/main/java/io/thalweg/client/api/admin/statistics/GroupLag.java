@@ -4,7 +4,8 @@ import io.thalweg.client.api.admin.group.GroupState;
 import java.util.List;
 
 /**
- * How far a group is behind, in the partitions that it has committed or that its members own.
+ * How far a group is behind, in all partitions of the topics in which it has committed an offset or owns a partition.
+ * In a partition without a committed offset, all records count.
  *
  * @param group its name
  * @param state what it is up to
