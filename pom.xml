@@ -65,7 +65,7 @@
     <thalweg.nullaway>-Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.thalweg -XepOpt:NullAway:UnannotatedSubPackages=io.thalweg.proto -XepOpt:NullAway:HandleTestAssertionLibraries=true</thalweg.nullaway>
 
     <!-- Options of the virtual machine that runs the tests. Most end before the optimizing compiler would pay. -->
-    <thalweg.test.jvm>-Xmx1g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target ${thalweg.test.jvm.access} ${thalweg.test.jvm.pages}</thalweg.test.jvm>
+    <thalweg.test.jvm>-Xmx1g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target -Daws.disableEc2Metadata=true ${thalweg.test.jvm.access} ${thalweg.test.jvm.pages}</thalweg.test.jvm>
     <!-- Access to native code (RocksDB, Netty, codecs); JDK 24 and later ask for the option, 17 does not know it. -->
     <thalweg.test.jvm.access/>
     <!-- Huge pages, which only Linux has. They save a young virtual machine most of its page faults. -->
@@ -89,7 +89,7 @@
     <assertj.version>3.27.7</assertj.version>
     <avro.version>1.12.2</avro.version>
     <awaitility.version>4.4.0</awaitility.version>
-    <aws-lightweight-client.version>0.1.24</aws-lightweight-client.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <checkstyle.version>12.3.1</checkstyle.version>
     <common-protos.version>2.84.0</common-protos.version>
@@ -441,11 +441,51 @@
         <version>${hdrhistogram.version}</version>
       </dependency>
 
-      <!-- Backups in S3 -->
+      <!-- Backups in S3. The SDK's only transport is url-connection-client. -->
       <dependency>
-        <groupId>com.github.davidmoten</groupId>
-        <artifactId>aws-lightweight-client-java</artifactId>
-        <version>${aws-lightweight-client.version}</version>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>bom</artifactId>
+        <version>${aws-sdk.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>s3</artifactId>
+        <version>${aws-sdk.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>sts</artifactId>
+        <version>${aws-sdk.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
 
       <!-- Command line, JSON and YAML -->
@@ -699,6 +739,10 @@
             <reuseForks>true</reuseForks>
             <enableAssertions>true</enableAssertions>
             <argLine>${thalweg.test.jvm} -XX:+UseSerialGC</argLine>
+            <environmentVariables>
+              <!-- No test, and no process that it starts, may query the instance metadata service. -->
+              <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+            </environmentVariables>
             <groups>${thalweg.test.unit}</groups>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <enableOutErrElements>false</enableOutErrElements>
@@ -718,6 +762,10 @@
             <reuseForks>true</reuseForks>
             <enableAssertions>true</enableAssertions>
             <argLine>${thalweg.test.jvm} -XX:+UseParallelGC</argLine>
+            <environmentVariables>
+              <!-- No test, and no process that it starts, may query the instance metadata service. -->
+              <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+            </environmentVariables>
             <groups>${thalweg.test.integration}</groups>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <enableOutErrElements>false</enableOutErrElements>

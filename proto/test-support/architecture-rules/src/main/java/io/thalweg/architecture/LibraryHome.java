@@ -31,7 +31,7 @@ record LibraryHome(String library, List<String> homes) {
             new LibraryHome("net.jpountz.lz4..", List.of("io.thalweg.codec.compression..")),
             new LibraryHome("org.xerial.snappy..", List.of("io.thalweg.codec.compression..")),
             new LibraryHome("io.prometheus..", List.of("io.thalweg.broker.metrics..")),
-            new LibraryHome("com.github.davidmoten..", List.of("io.thalweg.cli.backup.store..")),
+            new LibraryHome("software.amazon.awssdk..", List.of("io.thalweg.cli.backup.store..")),
             new LibraryHome("com.nimbusds..", List.of("io.thalweg.broker.security.authentication.jwt..")),
             new LibraryHome("io.opentelemetry..", List.of("io.thalweg.client.tracing..")),
             new LibraryHome("org.bouncycastle..", List.of("io.thalweg.broker.net.certificate..")),

@@ -1,57 +1,120 @@
 package io.thalweg.cli.backup.store;
 
-import com.github.davidmoten.aws.lw.client.Credentials;
 import io.thalweg.cli.connection.Invocation;
-import io.thalweg.cli.terminal.FileFailure;
+import io.thalweg.cli.terminal.CommandFailure;
+import io.thalweg.cli.terminal.ExitCode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.InstanceProfileCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsProvider;
 
-/** Finds the access key in the file that is named, or in the environment. It asks no service and guesses no file. */
-final class S3Credentials {
+/**
+ * The standard AWS credential chain: environment, web identity, profile, container role, instance role. An access key
+ * in an explicitly named file precedes the web identity.
+ *
+ * <p>Unlike in the SDK's default chain, the first source that is configured is the only one used. If it fails, the
+ * command reports why instead of continuing under another identity.
+ *
+ * @param provider renews temporary credentials before they expire
+ * @param region the region of the profile, if the credentials come from the standard chain
+ */
+record S3Credentials(
+        AwsCredentialsProvider provider, @Nullable String region) {
 
-    private S3Credentials() {}
+    private static final String KEY = "AWS_ACCESS_KEY_ID";
+    private static final String SECRET = "AWS_SECRET_ACCESS_KEY";
+    private static final String NONE =
+            "no S3 credentials: set " + KEY + " and " + SECRET + ", or give --s3-credentials";
 
-    static Credentials find(Invocation invocation, @Nullable String option) {
-        String file = option != null || invocation.variable("AWS_ACCESS_KEY_ID") != null
-                ? option
-                : invocation.variable("AWS_SHARED_CREDENTIALS_FILE");
-        String profile = Objects.requireNonNullElse(invocation.variable("AWS_PROFILE"), "default");
-        Map<String, String> values = file == null ? invocation.environment() : section(Path.of(file), profile);
-        String key = values.getOrDefault("AWS_ACCESS_KEY_ID", "").strip();
-        String secret = values.getOrDefault("AWS_SECRET_ACCESS_KEY", "").strip();
-        String token = values.getOrDefault("AWS_SESSION_TOKEN", "").strip();
-        if (key.isEmpty() || secret.isEmpty()) {
-            throw new IllegalArgumentException(
-                    file == null
-                            ? "no S3 credentials: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or give --s3-credentials"
-                            : file + " has no aws_access_key_id and aws_secret_access_key under [" + profile + "]");
+    /** @param option the file that {@code --s3-credentials} names */
+    static S3Credentials find(Invocation invocation, @Nullable String option) {
+        if (option == null && invocation.variable(KEY) != null) {
+            AwsCredentials key = accessKey(invocation.environment());
+            if (key == null) {
+                throw new IllegalArgumentException(NONE);
+            }
+            return new S3Credentials(StaticCredentialsProvider.create(key), null);
         }
-        return token.isEmpty() ? Credentials.of(key, secret) : Credentials.of(key, secret, token);
+        var profile = new AwsProfile(invocation, option == null ? null : Path.of(option));
+        AwsCredentials key = accessKey(profile.inNamedFile());
+        if (key != null && !profile.assumesRole()) {
+            return new S3Credentials(StaticCredentialsProvider.create(key), null);
+        }
+        return new S3Credentials(chain(invocation, profile, option != null), profile.region());
     }
 
-    /** By upper-case name. Lines before the first section belong to every profile. */
-    private static Map<String, String> section(Path file, String profile) {
-        Map<String, String> values = new HashMap<>();
-        boolean inside = true;
-        try {
-            for (String raw : Files.readAllLines(file)) {
-                String line = raw.replace("\uFEFF", "").strip();
-                int equals = line.indexOf('=');
-                if (line.startsWith("[")) {
-                    inside = line.equals("[" + profile + "]");
-                } else if (inside && equals > 0) {
-                    values.put(line.substring(0, equals).strip().toUpperCase(Locale.ROOT), line.substring(equals + 1));
-                }
-            }
-        } catch (IOException e) {
-            throw FileFailure.reading(file, e);
+    private static AwsCredentialsProvider chain(Invocation invocation, AwsProfile profile, boolean onlyProfile) {
+        if (!onlyProfile && invocation.variable("AWS_WEB_IDENTITY_TOKEN_FILE") != null) {
+            return resolved("the web identity", WebIdentityTokenFileCredentialsProvider::create);
         }
-        return values;
+        if (profile.hasCredentials()) {
+            return resolved("the profile " + profile.name(), profile::provider);
+        }
+        if (onlyProfile || profile.isMissing()) {
+            throw new IllegalArgumentException(profile.lackOfKey());
+        }
+        if (invocation.variable("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI") != null
+                || invocation.variable("AWS_CONTAINER_CREDENTIALS_FULL_URI") != null) {
+            return resolved("the container role", ContainerCredentialsProvider::create);
+        }
+        try {
+            return resolved("the instance role", InstanceProfileCredentialsProvider::create);
+        } catch (CommandFailure e) {
+            throw new IllegalArgumentException(
+                    NONE + "; " + profile.lackOfKey() + ", no web identity or container role is configured, and "
+                            + e.getMessage(),
+                    e);
+        }
+    }
+
+    private static @Nullable AwsCredentials accessKey(Map<String, String> values) {
+        String key = values.getOrDefault(KEY, "").strip();
+        String secret = values.getOrDefault(SECRET, "").strip();
+        String token = values.getOrDefault("AWS_SESSION_TOKEN", "").strip();
+        if (key.isEmpty() || secret.isEmpty()) {
+            return null;
+        }
+        return token.isEmpty()
+                ? AwsBasicCredentials.create(key, secret)
+                : AwsSessionCredentials.create(key, secret, token);
+    }
+
+    /** Resolves the credentials once now, so that a command fails before it begins its work. */
+    private static AwsCredentialsProvider resolved(String source, Supplier<AwsCredentialsProvider> factory) {
+        AwsCredentialsProvider provider = from(source, factory);
+        from(source, provider::resolveCredentials);
+        return () -> from(source, provider::resolveCredentials);
+    }
+
+    /** The SDK's providers fail with many types of unchecked exceptions. */
+    private static <T> T from(String source, Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (RuntimeException e) {
+            Throwable cause = e.getCause();
+            while (cause != null && !(cause instanceof IOException)) {
+                cause = cause.getCause();
+            }
+            throw new CommandFailure(
+                    ExitCode.REFUSED,
+                    "STORE_FAILED",
+                    source + " provides no credentials: " + e.getMessage() + (cause == null ? "" : " (" + cause + ")"),
+                    "check the settings of " + source + ", or give --s3-credentials");
+        }
+    }
+
+    /** The provider may print its secret. */
+    @Override
+    public String toString() {
+        return "S3Credentials";
     }
 }

@@ -1,143 +1,177 @@
 package io.thalweg.cli.backup.store;
 
-import com.github.davidmoten.aws.lw.client.Client;
-import com.github.davidmoten.aws.lw.client.Credentials;
-import com.github.davidmoten.aws.lw.client.HttpMethod;
-import com.github.davidmoten.aws.lw.client.MaxAttemptsExceededException;
-import com.github.davidmoten.aws.lw.client.Request;
-import com.github.davidmoten.aws.lw.client.Response;
-import com.github.davidmoten.aws.lw.client.xml.XmlElement;
-import com.github.davidmoten.aws.lw.client.xml.XmlParseException;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
-import java.io.UncheckedIOException;
-import java.util.NoSuchElementException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import javax.xml.stream.XMLStreamException;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.core.exception.RetryableException;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.services.s3.model.S3Object;
+import software.amazon.awssdk.utils.Md5Utils;
 
-/** Objects in a bucket, addressed by path. It talks to the given endpoint and to nobody else. */
+/** Objects in an S3 bucket. Transient failures are retried. */
 final class S3Store implements ObjectStore {
 
-    private static final int ATTEMPTS = 7;
+    private static final String FAILED = "STORE_FAILED";
     private static final int FORBIDDEN = 403;
-    private static final Pattern CODE = Pattern.compile("<Code>(\\w{1,80})</Code>");
+    private static final int SERVER_ERROR = 500;
 
-    private final Client client;
-    private final String endpoint;
+    private final S3Client client;
+    private final URI endpoint;
     private final String bucket;
     private final String root;
 
     /** @param root empty, or ends with a slash */
-    S3Store(String endpoint, String region, Credentials credentials, String bucket, String root) {
-        this.client = Client.s3()
-                .region(region)
-                .credentials(credentials)
-                .baseUrlFactory((service, anyRegion) -> endpoint)
-                .httpClient(new S3Transport())
-                .retryMaxAttempts(ATTEMPTS)
-                .connectTimeout(10, TimeUnit.SECONDS)
-                .readTimeout(1, TimeUnit.MINUTES)
-                .build();
+    S3Store(URI endpoint, String region, AwsCredentialsProvider credentials, String bucket, String root) {
+        this.client = S3Clients.create(endpoint, region, credentials);
         this.endpoint = endpoint;
         this.bucket = bucket;
         this.root = root;
     }
 
+    /** A bucket with Object Lock requires a checksum, and Content-MD5 is the one that every server knows. */
     @Override
     public void put(String key, byte[] content) {
-        Request request = object(key)
-                .method(HttpMethod.PUT)
-                .header("Content-Type", "application/octet-stream")
-                .requestBody(content);
-        require(send(request), "write", key);
+        try {
+            client.putObject(
+                    request -> request.bucket(bucket).key(root + key).contentMD5(Md5Utils.md5AsBase64(content)),
+                    RequestBody.fromContentProvider(
+                            () -> new ByteArrayInputStream(content), content.length, "application/octet-stream"));
+        } catch (SdkException e) {
+            throw failure("write", key, e);
+        }
     }
 
     @Override
     public byte @Nullable [] get(String key) {
-        Response response = send(object(key));
-        return isAbsent(response) ? null : require(response, "read", key).content();
+        try {
+            return client.getObject(request -> request.bucket(bucket).key(root + key), S3Store::readWhole);
+        } catch (SdkException e) {
+            if (isAbsent(e)) {
+                return null;
+            }
+            throw failure("read", key, e);
+        }
+    }
+
+    /** A truncated response is retried. Otherwise it would look like a damaged object. */
+    private static byte[] readWhole(GetObjectResponse response, InputStream body) {
+        try {
+            byte[] content = body.readAllBytes();
+            if (response.contentLength() != null && content.length < response.contentLength()) {
+                throw new IOException("the response ended after " + content.length + " bytes");
+            }
+            return content;
+        } catch (IOException e) {
+            throw RetryableException.create("cannot read the response", e);
+        }
     }
 
     @Override
     public SortedMap<String, Long> list(String prefix) {
         SortedMap<String, Long> found = new TreeMap<>();
-        Request request = listing(prefix);
         try {
-            while (true) {
-                XmlElement page =
-                        XmlElement.parse(require(send(request), "list", prefix).contentUtf8());
-                for (XmlElement entry : page.childrenWithName("Contents")) {
-                    found.put(entry.content("Key").substring(root.length()), Long.valueOf(entry.content("Size")));
+            for (ListObjectsV2Response page : client.listObjectsV2Paginator(
+                    request -> request.bucket(bucket).prefix(root + prefix))) {
+                // An incomplete list must not pass for a complete one, nor a web page for an empty bucket.
+                String next = page.nextContinuationToken();
+                if (page.isTruncated() == null || (page.isTruncated() && (next == null || next.isEmpty()))) {
+                    throw notS3();
                 }
-                if (!Boolean.parseBoolean(page.content("IsTruncated"))) {
-                    return found;
+                for (S3Object object : page.contents()) {
+                    if (object.key() == null || !object.key().startsWith(root) || object.size() == null) {
+                        throw notS3();
+                    }
+                    found.put(object.key().substring(root.length()), object.size());
                 }
-                request = listing(prefix).query("continuation-token", page.content("NextContinuationToken"));
+                if (!page.isTruncated()) {
+                    break;
+                }
             }
-        } catch (XmlParseException | NoSuchElementException | NumberFormatException e) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "STORE_FAILED",
-                    endpoint + " does not answer like an S3 server",
-                    "check the endpoint and its port");
+        } catch (SdkException e) {
+            throw failure("list", prefix, e);
         }
+        return found;
     }
 
     @Override
     public void delete(String key) {
-        Response response = send(object(key).method(HttpMethod.DELETE));
-        if (!isAbsent(response)) {
-            require(response, "delete", key);
-        }
-    }
-
-    private Request listing(String prefix) {
-        return client.path(bucket).query("list-type", "2").query("prefix", root + prefix);
-    }
-
-    private Request object(String key) {
-        return client.path((bucket + "/" + root + key).split("/", -1));
-    }
-
-    private Response send(Request request) {
         try {
-            return request.response();
-        } catch (MaxAttemptsExceededException | UncheckedIOException e) {
-            throw new CommandFailure(
-                    ExitCode.UNREACHABLE,
-                    "STORE_FAILED",
-                    "no answer from " + endpoint + ": " + e.getCause(),
-                    "check the endpoint, that the server runs, and that Java trusts its certificate");
+            client.deleteObject(request -> request.bucket(bucket).key(root + key));
+        } catch (SdkException e) {
+            if (!isAbsent(e)) {
+                throw failure("delete", key, e);
+            }
         }
     }
 
-    private static boolean isAbsent(Response response) {
-        return !response.isOk() && code(response).equals("NoSuchKey");
+    private static boolean isAbsent(SdkException failure) {
+        return failure instanceof NoSuchKeyException
+                || (failure instanceof S3Exception response && code(response).equals("NoSuchKey"));
     }
 
-    /** The rest of an error may repeat the request with its session token. */
-    private static String code(Response response) {
-        Matcher code = CODE.matcher(response.contentUtf8());
-        return code.find() ? code.group(1) : "";
+    /** Only the code is shown, because the rest of an error response may repeat the session token. */
+    static String code(S3Exception response) {
+        String code = response.awsErrorDetails() == null
+                ? null
+                : response.awsErrorDetails().errorCode();
+        return code != null && code.matches("\\w{1,80}") ? code : "";
     }
 
-    private Response require(Response response, String verb, String key) {
-        if (response.isOk()) {
-            return response;
+    private CommandFailure failure(String verb, String key, SdkException failure) {
+        String action = "cannot " + verb + " " + this + key + ": ";
+        if (failure instanceof S3Exception response) {
+            int status = response.statusCode();
+            return new CommandFailure(
+                    status == FORBIDDEN ? ExitCode.REFUSED : ExitCode.FAILED,
+                    FAILED,
+                    (action + "HTTP " + status + " " + code(response)).strip(),
+                    remedy(status));
         }
-        boolean refused = response.statusCode() == FORBIDDEN;
-        throw new CommandFailure(
-                refused ? ExitCode.REFUSED : ExitCode.FAILED,
-                "STORE_FAILED",
-                ("cannot " + verb + " " + this + key + ": HTTP " + response.statusCode() + " " + code(response))
-                        .strip(),
-                refused
-                        ? "check the access key, its secret, its rights on the bucket, and this machine's clock"
-                        : "check that the bucket exists at this endpoint and in this region, and has room");
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof IOException) {
+                return new CommandFailure(
+                        ExitCode.UNREACHABLE,
+                        FAILED,
+                        "no answer from " + endpoint + ": " + cause,
+                        "check the endpoint, that the server runs, and that Java trusts its certificate");
+            }
+            if (cause instanceof XMLStreamException) {
+                return notS3();
+            }
+        }
+        return new CommandFailure(
+                ExitCode.FAILED, FAILED, action + failure.getMessage(), "check the endpoint, region and bucket name");
+    }
+
+    private static String remedy(int status) {
+        if (status == FORBIDDEN) {
+            return "check the credentials, their permissions on the bucket, and this machine's clock";
+        }
+        return status >= SERVER_ERROR
+                ? "check the S3 server, its free space and any proxy in front of it; then run the command again"
+                : "check that the bucket exists at this endpoint and in this region, and has room";
+    }
+
+    private CommandFailure notS3() {
+        return new CommandFailure(
+                ExitCode.FAILED,
+                FAILED,
+                endpoint + " does not answer like an S3 server",
+                "check the endpoint and its port");
     }
 
     @Override

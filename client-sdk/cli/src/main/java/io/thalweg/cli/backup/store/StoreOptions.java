@@ -1,7 +1,9 @@
 package io.thalweg.cli.backup.store;
 
 import io.thalweg.cli.connection.Invocation;
+import java.net.URI;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,17 +35,17 @@ public final class StoreOptions {
     @Option(
             names = "--s3-region",
             paramLabel = "NAME",
-            description = "its region (default: AWS_REGION, AWS_DEFAULT_REGION or us-east-1)")
+            description = "its region (default: AWS_REGION, AWS_DEFAULT_REGION, the AWS profile or us-east-1)")
     private @Nullable String region;
 
     @Option(
             names = "--s3-credentials",
             paramLabel = "FILE",
-            description = "a credentials file as AWS tools write it (default: AWS_ACCESS_KEY_ID and"
-                    + " AWS_SECRET_ACCESS_KEY, or AWS_SHARED_CREDENTIALS_FILE)")
+            description = "a credentials file as AWS tools write it (default: the AWS credential chain of"
+                    + " environment, web identity, profile, container role and instance role)")
     private @Nullable String credentials;
 
-    /** Touches nothing yet. */
+    /** Resolves the credentials for a bucket, but does not access the store yet. */
     public ObjectStore open() {
         Matcher bucket = BUCKET.matcher(place);
         if (bucket.matches()) {
@@ -65,12 +67,10 @@ public final class StoreOptions {
             throw new IllegalArgumentException(
                     "name the S3 server as https://HOST[:PORT], by --s3-endpoint or AWS_ENDPOINT_URL");
         }
-        return new S3Store(
-                url,
-                first(region, "AWS_REGION", "AWS_DEFAULT_REGION").orElse("us-east-1"),
-                S3Credentials.find(Invocation.of(command), credentials),
-                name,
-                root);
+        S3Credentials found = S3Credentials.find(Invocation.of(command), credentials);
+        String signedRegion = first(region, "AWS_REGION", "AWS_DEFAULT_REGION")
+                .orElse(Objects.requireNonNullElse(found.region(), "us-east-1"));
+        return new S3Store(URI.create(url), signedRegion, found.provider(), name, root);
     }
 
     private Optional<String> first(@Nullable String option, String variable, String otherVariable) {

@@ -3,9 +3,9 @@ package io.thalweg.cli.backup.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.github.davidmoten.aws.lw.client.Credentials;
 import io.thalweg.broker.net.FreePorts;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 
 /** Against {@code rclone serve s3}, which checks signatures. Skipped without rclone on the path. */
 final class S3StoreIT implements ObjectStoreContract {
@@ -59,7 +60,12 @@ final class S3StoreIT implements ObjectStoreContract {
     }
 
     private static ObjectStore store(String bucket, String secret) {
-        return new S3Store("http://" + address, "us-east-1", Credentials.of("key", secret), bucket, "pre/fix/");
+        return new S3Store(
+                URI.create("http://" + address),
+                "us-east-1",
+                () -> AwsBasicCredentials.create("key", secret),
+                bucket,
+                "pre/fix/");
     }
 
     @Test

@@ -4,21 +4,36 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.github.davidmoten.aws.lw.client.Credentials;
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import io.thalweg.cli.terminal.CommandFailure;
+import io.thalweg.cli.terminal.ExitCode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ProxySelector;
+import java.net.URI;
+import java.time.Year;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 
-/** Against a server that misbehaves. */
+/** Against a loopback server that records the requests, or misbehaves. */
 final class S3StoreTest {
 
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final AtomicInteger requests = new AtomicInteger();
+    private final List<Headers> headers = new CopyOnWriteArrayList<>();
+    private final List<String> bodies = new CopyOnWriteArrayList<>();
 
     S3StoreTest() throws IOException {}
 
@@ -31,16 +46,121 @@ final class S3StoreTest {
         server.createContext("/", exchange -> {
             try (exchange) {
                 requests.incrementAndGet();
+                headers.add(exchange.getRequestHeaders());
+                bodies.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
                 handler.handle(exchange);
             }
         });
         server.start();
-        return new S3Store(
-                "http://127.0.0.1:" + server.getAddress().getPort(),
-                "r",
-                Credentials.of("key", "secret"),
-                "bucket",
-                "");
+        return store("http://127.0.0.1:" + server.getAddress().getPort());
+    }
+
+    private static S3Store store(String endpoint) {
+        return new S3Store(URI.create(endpoint), "r", () -> AwsBasicCredentials.create("key", "secret"), "bucket", "");
+    }
+
+    private static void respond(HttpExchange exchange, int status, String body) throws IOException {
+        exchange.sendResponseHeaders(status, body.isEmpty() ? -1 : body.length());
+        exchange.getResponseBody().write(body.getBytes(UTF_8));
+    }
+
+    @Test
+    void shouldSendAPlainBodyWithTheChecksumThatObjectLockRequires() {
+        storeAt(exchange -> respond(exchange, 200, "")).put("a", "abc".getBytes(UTF_8));
+
+        assertThat(bodies).containsExactly("abc");
+        assertThat(headers.get(0).getFirst("Content-MD5")).isEqualTo("kAFQmDzST7DWlj99KOF/cg==");
+        assertThat(headers.get(0).keySet())
+                .map(name -> name.toLowerCase(Locale.ROOT))
+                .noneMatch(name -> name.matches("expect|content-encoding|x-amz-(trailer|.*checksum.*)"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {429, 500, 502, 503, 504})
+    void shouldSendTheWholeObjectAgainAfterATransientError(int status) {
+        S3Store store = storeAt(exchange ->
+                respond(exchange, requests.get() == 1 ? status : 200, requests.get() == 1 ? "<html>later" : ""));
+
+        store.put("a", "abc".getBytes(UTF_8));
+
+        assertThat(bodies).containsExactly("abc", "abc");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"th-TH", "ar-EG", "tr-TR", "ja-JP-u-ca-japanese"})
+    void shouldSignWithAGregorianDateInAnyLocale(String languageTag) {
+        Locale before = Locale.getDefault();
+        Year year = Year.now(ZoneOffset.UTC);
+        Locale.setDefault(Locale.forLanguageTag(languageTag));
+        try {
+            storeAt(exchange -> respond(exchange, 204, "")).delete("a");
+        } finally {
+            Locale.setDefault(before);
+        }
+
+        assertThat(headers.get(0).getFirst("x-amz-date"))
+                .matches("(" + year + "|" + year.plusYears(1) + ")[0-9]{4}T[0-9]{6}Z");
+    }
+
+    /** The server acts as the proxy, so no name is resolved and nothing needs to listen at the endpoint. */
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1:80", "127.0.0.1:443", "s3_server.localhost:9000"})
+    void shouldSignTheHostAsItIsSent(String authority) {
+        storeAt(exchange -> respond(exchange, 204, ""));
+        ProxySelector before = ProxySelector.getDefault();
+        ProxySelector.setDefault(ProxySelector.of(server.getAddress()));
+        try {
+            store("http://" + authority).delete("a");
+        } finally {
+            ProxySelector.setDefault(before);
+        }
+
+        assertThat(headers.get(0).getFirst("Host")).isEqualTo(authority.replace(":80", ""));
+        assertThat(Signatures.isValid("DELETE", "/bucket/a", headers.get(0), "secret"))
+                .isTrue();
+    }
+
+    @Test
+    void shouldRetryAnUploadThatTheServerTimedOutOrDropped() {
+        S3Store store = storeAt(exchange -> {
+            if (requests.get() == 1) {
+                respond(exchange, 400, "<Error><Code>RequestTimeout</Code></Error>");
+            } else if (requests.get() > 2) {
+                respond(exchange, 200, "");
+            }
+        });
+
+        store.put("a", "abc".getBytes(UTF_8));
+
+        assertThat(bodies).containsExactly("abc", "abc", "abc");
+    }
+
+    @Test
+    void shouldRejectAnEndpointWithAnInvalidPort() {
+        assertThatThrownBy(() -> store("http://127.0.0.1:port")).hasMessageContaining("no valid host and port");
+    }
+
+    @Test
+    void shouldReportOnlyTheCodeOfARefusal() {
+        S3Store store = storeAt(exchange -> respond(
+                exchange, 403, "<Error><Code>AccessDenied</Code><Message>token of the session</Message></Error>"));
+
+        assertThatThrownBy(() -> store.put("a", new byte[2 << 20]))
+                .hasMessage("cannot write s3://bucket/a: HTTP 403 AccessDenied")
+                .isInstanceOfSatisfying(
+                        CommandFailure.class,
+                        failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.REFUSED));
+        assertThat(requests).hasValue(1);
+    }
+
+    @Test
+    void shouldTakeOnlyNoSuchKeyForAnAbsentObject() {
+        S3Store store = storeAt(exchange ->
+                respond(exchange, 404, requests.get() <= 2 ? "<Error><Code>NoSuchKey</Code></Error>" : "not found"));
+
+        assertThat(store.get("a")).isNull();
+        store.delete("a");
+        assertThatThrownBy(() -> store.get("a")).hasMessageContaining("HTTP 404");
     }
 
     @Test
@@ -66,12 +186,17 @@ final class S3StoreTest {
         assertThat(requests).hasValue(1);
     }
 
-    @Test
-    void shouldNotTakeAWebPageForAnEmptyBucket() {
-        S3Store store = storeAt(exchange -> {
-            exchange.sendResponseHeaders(200, 0);
-            exchange.getResponseBody().write("<html></html>".getBytes(UTF_8));
-        });
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "<html></html>",
+                "<!doctype html><p>welcome",
+                "{}",
+                "<ListBucketResult><IsTruncated>true</IsTruncated></ListBucketResult>"
+            })
+    void shouldNotTakeAnotherResponseForAnEmptyBucket(String body) {
+        S3Store store = storeAt(exchange -> respond(exchange, 200, body));
 
         assertThatThrownBy(() -> store.list("a/")).hasMessageContaining("does not answer like an S3 server");
     }

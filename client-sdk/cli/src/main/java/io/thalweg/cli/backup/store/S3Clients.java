@@ -1,0 +1,156 @@
+package io.thalweg.cli.backup.store;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
+import software.amazon.awssdk.core.interceptor.Context;
+import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
+import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
+import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.profiles.ProfileFile;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.retries.DefaultRetryStrategy;
+import software.amazon.awssdk.retries.api.BackoffStrategy;
+import software.amazon.awssdk.retries.api.RetryStrategy;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.S3Configuration;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/** Configures the AWS SDK to use only the part of the S3 protocol that S3-compatible servers implement too. */
+final class S3Clients {
+
+    private static final List<String> PROFILE_PROPERTIES = List.of("aws.configFile", "aws.sharedCredentialsFile");
+    private static final int MAX_ATTEMPTS = 8;
+    private static final Set<Integer> TRANSIENT_STATUSES = Set.of(500, 502, 503, 504);
+    private static final Set<String> TRANSIENT_CODES = Set.of("RequestTimeout", "InternalError");
+    private static final Duration FIRST_DELAY = Duration.ofMillis(100);
+    private static final Duration THROTTLED_DELAY = Duration.ofMillis(500);
+    private static final Duration MAX_DELAY = Duration.ofSeconds(20);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration READ_TIMEOUT = Duration.ofMinutes(1);
+
+    private S3Clients() {}
+
+    /** The client holds no threads or sockets of its own, so it need not be closed. */
+    static S3Client create(URI endpoint, String region, AwsCredentialsProvider credentials) {
+        return buildWithoutProfileFiles(builder(endpoint, region, credentials));
+    }
+
+    /**
+     * The SDK parses the standard profile files even if it is given another, and fails on a file that {@link
+     * AwsProfile} accepts or does not need. Only system properties redirect it, and it skips what is no regular file.
+     */
+    private static S3Client buildWithoutProfileFiles(S3ClientBuilder builder) {
+        Properties properties = System.getProperties();
+        Map<String, Object> before = new HashMap<>();
+        for (String name : PROFILE_PROPERTIES) {
+            Object value = properties.put(name, "/dev/null");
+            if (value != null) {
+                before.put(name, value);
+            }
+        }
+        try {
+            return builder.build();
+        } finally {
+            PROFILE_PROPERTIES.forEach(properties::remove);
+            properties.putAll(before);
+        }
+    }
+
+    private static S3ClientBuilder builder(URI endpoint, String region, AwsCredentialsProvider credentials) {
+        URI accepted = withoutUnderscores(endpoint);
+        ClientOverrideConfiguration.Builder settings = ClientOverrideConfiguration.builder()
+                .defaultProfileFile(ProfileFile.aggregator().build())
+                .retryStrategy(retries());
+        if (endpoint.getHost() == null) {
+            settings.addExecutionInterceptor(
+                    new RestoreHost(endpoint.getRawAuthority().replaceFirst(":.*", "")));
+        }
+        return S3Client.builder()
+                .endpointOverride(accepted)
+                .region(Region.of(region))
+                .credentialsProvider(credentials)
+                .httpClient(UrlConnectionHttpClient.create(S3Clients::connect))
+                // Settings meant for other AWS tools would conflict with the endpoint, or query instance metadata.
+                .defaultsMode(DefaultsMode.STANDARD)
+                .fipsEnabled(false)
+                .dualstackEnabled(false)
+                // Many servers reject CRC trailers and aws-chunked bodies. S3Store sends Content-MD5 instead.
+                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+                .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+                .serviceConfiguration(S3Configuration.builder()
+                        .pathStyleAccessEnabled(true)
+                        .chunkedEncodingEnabled(false)
+                        // HttpURLConnection discards the error code of a response to "Expect: 100-continue".
+                        .expectContinueEnabled(false)
+                        .build())
+                .overrideConfiguration(settings.build());
+    }
+
+    /** Not {@code AwsRetryStrategy}, which parses the AWS profile files and fails if it cannot. */
+    private static RetryStrategy retries() {
+        return DefaultRetryStrategy.standardStrategyBuilder()
+                .useClientDefaults(false)
+                .maxAttempts(MAX_ATTEMPTS)
+                .retryOnException(S3Clients::isTransient)
+                .retryOnExceptionOrCauseInstanceOf(IOException.class)
+                .treatAsThrottling(failure -> failure instanceof S3Exception e && e.isThrottlingException())
+                .backoffStrategy(BackoffStrategy.exponentialDelayHalfJitter(FIRST_DELAY, MAX_DELAY))
+                .throttlingBackoffStrategy(BackoffStrategy.exponentialDelayHalfJitter(THROTTLED_DELAY, MAX_DELAY))
+                // One failed request fails the whole backup, so retries are not rationed.
+                .circuitBreakerEnabled(false)
+                .build();
+    }
+
+    private static boolean isTransient(Throwable failure) {
+        return failure instanceof S3Exception response
+                && (TRANSIENT_STATUSES.contains(response.statusCode())
+                        || response.isThrottlingException()
+                        || response.isClockSkewException()
+                        || TRANSIENT_CODES.contains(S3Store.code(response)));
+    }
+
+    /** The SDK rejects an endpoint with an underscore in its host, which the name of a container may have. */
+    private static URI withoutUnderscores(URI endpoint) {
+        URI accepted = URI.create(
+                endpoint.getScheme() + "://" + endpoint.getRawAuthority().replace('_', 'x') + endpoint.getRawPath());
+        if (accepted.getHost() == null) {
+            throw new IllegalArgumentException("the S3 endpoint " + endpoint + " has no valid host and port");
+        }
+        return accepted;
+    }
+
+    /** Puts the real host back before a request is signed. */
+    private record RestoreHost(String host) implements ExecutionInterceptor {
+        @Override
+        public SdkHttpRequest modifyHttpRequest(Context.ModifyHttpRequest context, ExecutionAttributes attributes) {
+            return context.httpRequest().toBuilder().host(host).build();
+        }
+    }
+
+    /** Uses the JVM's proxy and trust settings. The SDK turns redirects off. */
+    private static HttpURLConnection connect(URI uri) {
+        try {
+            var connection = (HttpURLConnection) uri.toURL().openConnection();
+            connection.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
+            connection.setReadTimeout((int) READ_TIMEOUT.toMillis());
+            return connection;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.thalweg.cli.backup.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.thalweg.cli.connection.Invocation;
+import io.thalweg.cli.secret.PasswordPrompt;
+import io.thalweg.cli.terminal.Terminal;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+
+/** Access keys and profiles. {@code S3CredentialsIT} covers roles. */
+final class S3CredentialsTest {
+
+    private final Map<String, String> variables = new HashMap<>();
+
+    @TempDir
+    private Path home;
+
+    @BeforeEach
+    void writeProfiles() throws IOException {
+        // As the build does, for a run outside of it.
+        System.setProperty("aws.disableEc2Metadata", "true");
+        variables.put("HOME", home.toString());
+        Files.createDirectory(home.resolve(".aws"));
+        write(".aws/credentials", "[default]\naws_access_key_id = home\naws_secret_access_key = s\n");
+        write(".aws/config", """
+                [profile backup]
+                region = eu-north-1
+                aws_access_key_id = configured
+                aws_secret_access_key = s
+                """);
+    }
+
+    @Test
+    void shouldPreferTheOptionThenTheKeyVariablesThenTheNamedFileThenTheHomeDirectory() throws IOException {
+        assertThat(keyId(null)).isEqualTo("home");
+
+        variables.put("AWS_SHARED_CREDENTIALS_FILE", keyFile("named"));
+        assertThat(keyId(null)).isEqualTo("named");
+
+        variables.putAll(Map.of("AWS_ACCESS_KEY_ID", "variable", "AWS_SECRET_ACCESS_KEY", "s"));
+        assertThat(keyId(null)).isEqualTo("variable");
+
+        assertThat(keyId(keyFile("option"))).isEqualTo("option");
+    }
+
+    @Test
+    void shouldTakeKeyAndRegionFromTheSelectedProfile() {
+        variables.put("AWS_PROFILE", "backup");
+
+        assertThat(keyId(null)).isEqualTo("configured");
+        assertThat(find(null).region()).isEqualTo("eu-north-1");
+    }
+
+    @Test
+    void shouldReadANamedFileWithoutASection() throws IOException {
+        String file = write("env", "\uFEFFAWS_ACCESS_KEY_ID=k\r\nAWS_SECRET_ACCESS_KEY=s\r\nAWS_SESSION_TOKEN=t\r\n");
+
+        assertThat(find(file).provider().resolveCredentials()).isEqualTo(AwsSessionCredentials.create("k", "s", "t"));
+    }
+
+    @Test
+    void shouldNotUseAnotherIdentityIfTheChosenSourceIsIncomplete() throws IOException {
+        String empty = write("empty", "[default]\n");
+        assertThatThrownBy(() -> find(empty)).hasMessageStartingWith(empty + " has no aws_access_key_id");
+        assertThatThrownBy(() -> find(home.resolve("absent").toString())).hasMessageContaining("absent");
+
+        variables.put("AWS_PROFILE", "misspelt");
+        assertThatThrownBy(() -> find(null)).hasMessageEndingWith("under [misspelt]");
+
+        variables.put("AWS_ACCESS_KEY_ID", "without-a-secret");
+        assertThatThrownBy(() -> find(null)).hasMessageContaining("AWS_SECRET_ACCESS_KEY");
+    }
+
+    @Test
+    void shouldNameAMalformedFileWithoutQuotingIt() throws IOException {
+        write(".aws/credentials", "[default]\naws_secret_access_key hunter2\n");
+
+        assertThatThrownBy(() -> find(null))
+                .hasMessageContaining(".aws/credentials is not a valid")
+                .hasMessageNotContaining("hunter2");
+    }
+
+    private String keyFile(String key) throws IOException {
+        return write(key, "[default]\naws_access_key_id = " + key + "\naws_secret_access_key = s\n");
+    }
+
+    private String write(String name, String text) throws IOException {
+        return Files.writeString(home.resolve(name), text).toString();
+    }
+
+    private String keyId(@Nullable String option) {
+        return find(option).provider().resolveCredentials().accessKeyId();
+    }
+
+    private S3Credentials find(@Nullable String option) {
+        var discard = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
+        Terminal terminal = Terminal.of(InputStream.nullInputStream(), discard, discard, false, false);
+        return S3Credentials.find(new Invocation(terminal, variables, PasswordPrompt.NOBODY), option);
+    }
+}
