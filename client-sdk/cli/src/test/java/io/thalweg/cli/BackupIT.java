@@ -17,6 +17,8 @@ import io.thalweg.client.api.access.Quota;
 import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.access.rule.Operation;
 import io.thalweg.client.api.access.rule.Resource;
+import io.thalweg.client.api.admin.statistics.GroupLag;
+import io.thalweg.client.api.admin.statistics.LagQuery;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.listener.FinishedOffsets;
@@ -30,7 +32,10 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -206,6 +211,94 @@ final class BackupIT {
         fresh.run("backup create --topic moved,taken", other).ended(0);
 
         fresh.run("backup create --topic moved", other).ended(0, "such as taken");
+    }
+
+    @Test
+    void shouldWarnAtEveryStepThatLosesACompactedOrDeletedTopic(@TempDir Path other) {
+        fresh.run("topic create table --config cleanup.policy=compact").ended(0);
+        fresh.run("topic create temporary").ended(0);
+        fresh.run("backup create --topic moved,table,temp*", other).ended(0);
+        fresh.run("topic delete temporary").ended(0);
+
+        fresh.run("backup create --topic moved --without-access", other)
+                .ended(0, "such as table, temporary", "users, ACLs and quotas");
+        assertThat(fresh.run("backup create --topic moved", other).ended(0).err())
+                .doesNotContain("leaves out");
+        fresh.run("backup restore --prefix partial- --without-groups", other).ended(0, "such as table, temporary");
+        fresh.run("backup restore --topic table", other).ended(3, "such as table;", "--id");
+        CommandRun.of("backup", "prune", other.toString(), "--keep", "2").ended(0, "such as table, temporary");
+    }
+
+    @Test
+    void shouldFailIfNoTopicIsSelected(@TempDir Path other) {
+        fresh.run("backup create --exclude *", other).ended(3, "NOTHING_SELECTED");
+        fresh.run("backup create --topic moved --exclude mov*", other).ended(3, "NOTHING_SELECTED");
+        assertThat(other).isEmptyDirectory();
+
+        fresh.run("backup restore --exclude *", store).ended(3, "NOTHING_SELECTED");
+    }
+
+    @Test
+    void shouldBackUpAClusterWithoutTopicsOnlyForItsUsers(@TempDir Path other) {
+        Path backups = other.resolve("backups");
+        try (var empty = new CopiedCluster(other.resolve("cluster"))) {
+            empty.client()
+                    .access()
+                    .createUser(NewUser.named("shop").password(PASSWORD))
+                    .join();
+
+            empty.run("backup create --without-access", backups).ended(3, "NOTHING_SELECTED");
+            empty.run("backup create", backups).ended(0);
+            empty.run("backup restore --without-access", backups).ended(3, "NOTHING_SELECTED");
+            empty.run("backup restore", backups).ended(0);
+        }
+    }
+
+    @Test
+    void shouldShowTheSameLagOfUnreadPartitionsInTheCommandAndTheApi() {
+        // The group has committed offset 77 of partition 0 only. Partition 1 starts after a gap.
+        long waiting = (long) orders.get(0).tailMap(77L).size() + orders.get(1).size();
+
+        assertThat(fresh.run("group describe billing")
+                        .json()
+                        .get("partitions")
+                        .valueStream()
+                        .filter(row -> row.get("topic").asString().equals("orders"))
+                        .map(row -> row.get("lag").asLong()))
+                .containsExactly(waiting - 250, 250L, 0L);
+        Awaitility.await()
+                .atMost(CopiedCluster.PATIENCE)
+                .untilAsserted(() -> assertThat(fresh.client()
+                                .admin()
+                                .describeLag(LagQuery.ofTopic("orders"))
+                                .join()
+                                .groups())
+                        .filteredOn(group -> group.group().equals("billing"))
+                        .map(GroupLag::lag)
+                        .containsExactly(waiting));
+    }
+
+    @Test
+    void shouldCountOnlyRecordsInACompactedTopicAndInItsRestoredCopy(@TempDir Path other) {
+        fresh.run("topic create prices --partitions 1 --config cleanup.policy=compact --config"
+                        + " max.compaction.lag.ms=1000")
+                .ended(0);
+        String updates = IntStream.range(0, 5_000)
+                .mapToObj(i -> "key-" + i % 10 + "=" + i + "\n")
+                .collect(Collectors.joining("", "first=1\n", ""));
+        CommandRun.withInput(updates, fresh.command("produce prices --key-separator ="))
+                .ended(0);
+        fresh.commit("pricing", "prices", 2);
+        Awaitility.await()
+                .atMost(CopiedCluster.PATIENCE)
+                .until(() -> fresh.records("prices", 0).size() == 11);
+
+        fresh.run("backup create --topic prices", other).ended(0);
+        fresh.run("backup restore --prefix copied-", other).ended(0);
+
+        assertThat(fresh.run("group describe pricing").json().get("partitions").valueStream())
+                .map(row -> row.get("lag").asLong())
+                .containsExactly(10L, 10L);
     }
 
     @Test

@@ -21,11 +21,11 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes one backup. Groups are read before logs. So no position is ahead of the records, and whatever a consumer wrote
@@ -50,10 +50,16 @@ public final class ClusterBackup {
         Instant began = Instant.now();
         List<String> before = backups.ids();
         String id = Backups.nextId(before, began);
-        Map<LogName, Manifest.Log> earlier = lastLogs(before);
-        noteLeftOut(earlier.keySet(), choice);
+        Manifest previous = newestReadable(before);
+        Map<LogName, Manifest.Log> earlier = reusableLogs(previous, before);
         ExportedAccess access = withAccess ? source.access("add --without-access") : null;
         List<TopicShape> shapes = source.topics(choice);
+        if (shapes.isEmpty()) {
+            requireOnlyAccessExists(access);
+        }
+        if (previous != null) {
+            noteOmissions(previous, shapes, withAccess);
+        }
         var groups = source.groups(shapes);
         Map<LogName, Manifest.Log> logs = copy(shapes, id, full ? Map.of() : earlier);
         List<Manifest.Topic> topics = new ArrayList<>();
@@ -73,7 +79,7 @@ public final class ClusterBackup {
         return manifest;
     }
 
-    private Map<LogName, Manifest.Log> lastLogs(List<String> ids) {
+    private @Nullable Manifest newestReadable(List<String> ids) {
         Manifest last = null;
         for (int index = ids.size() - 1; index >= 0 && last == null; index--) {
             last = backups.readable(ids.get(index)).orElse(null);
@@ -81,6 +87,10 @@ public final class ClusterBackup {
         if (last != null) {
             requireSameCluster(last);
         }
+        return last;
+    }
+
+    private Map<LogName, Manifest.Log> reusableLogs(@Nullable Manifest last, List<String> ids) {
         if (last != null && last.id().equals(Collections.max(ids))) {
             // A topic that was compacted then may have lost records since, whatever its policy is now.
             return last.topics().stream()
@@ -94,17 +104,31 @@ public final class ClusterBackup {
         return Map.of();
     }
 
-    /** A restore takes the newest backup, and pruning removes the others. */
-    private void noteLeftOut(Set<LogName> earlier, TopicChoice choice) {
-        List<String> names = earlier.stream()
-                .map(log -> log.partition().topic())
-                .distinct()
-                .filter(name -> !choice.has(name))
-                .sorted()
-                .toList();
-        if (!names.isEmpty()) {
-            terminal.note("this backup leaves out " + names.size() + " of the last one's topics, such as "
-                    + names.get(0) + "; pruning will remove their records from the store");
+    /**
+     * An empty backup would become the newest, and pruning would then remove those with records. Only a cluster that
+     * has users or ACLs, but no topics at all, is backed up without topics.
+     */
+    private void requireOnlyAccessExists(@Nullable ExportedAccess access) {
+        if (!source.logs().topics().isEmpty()) {
+            throw nothingSelected("--topic and --exclude select none of the cluster's topics", "check these options");
+        }
+        if (access == null || access.encoded().isEmpty()) {
+            throw nothingSelected(
+                    "the cluster has no topic that this user may see",
+                    "check the cluster's address and the user's permissions, or create a topic first");
+        }
+    }
+
+    private static CommandFailure nothingSelected(String cause, String remedy) {
+        return new CommandFailure(ExitCode.NOT_FOUND, "NOTHING_SELECTED", cause + ", so no backup was made", remedy);
+    }
+
+    private void noteOmissions(Manifest previous, List<TopicShape> topics, boolean withAccess) {
+        Omissions.ofBackup(previous, TopicShape.ids(topics).keySet()).ifPresent(terminal::note);
+        ExportedAccess access = previous.access();
+        if (!withAccess && access != null && !access.encoded().isEmpty()) {
+            terminal.note("this backup leaves out the previous backup's users, ACLs and quotas; pruning will remove"
+                    + " them from the store");
         }
     }
 

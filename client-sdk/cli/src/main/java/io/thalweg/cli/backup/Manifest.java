@@ -52,6 +52,10 @@ public record Manifest(
      */
     public record Segment(String backup, long from, long to, long bytes, String sha256) {}
 
+    public List<String> topicNames() {
+        return topics.stream().map(topic -> topic.shape().name()).toList();
+    }
+
     public List<Log> logs() {
         return topics.stream().flatMap(topic -> topic.logs().stream()).toList();
     }

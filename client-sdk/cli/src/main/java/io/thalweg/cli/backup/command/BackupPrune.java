@@ -1,6 +1,7 @@
 package io.thalweg.cli.backup.command;
 
 import io.thalweg.cli.backup.Backups;
+import io.thalweg.cli.backup.Omissions;
 import io.thalweg.cli.backup.Pruning;
 import io.thalweg.cli.backup.store.StoreOptions;
 import io.thalweg.cli.option.OutputOptions;
@@ -52,6 +53,7 @@ final class BackupPrune implements Callable<Integer> {
                 backups,
                 keep == null ? 1 : keep,
                 days == null ? Instant.MAX : Instant.now().minus(Duration.ofDays(days)));
+        Omissions.ofPruning(backups, pruning).ifPresent(terminal::note);
         if (!dryRun) {
             pruning.apply(backups);
         }

@@ -2,6 +2,7 @@ package io.thalweg.cli.backup.command;
 
 import io.thalweg.cli.backup.Backups;
 import io.thalweg.cli.backup.Manifest;
+import io.thalweg.cli.backup.Omissions;
 import io.thalweg.cli.backup.Restore;
 import io.thalweg.cli.backup.store.StoreOptions;
 import io.thalweg.cli.copy.CopyFailures;
@@ -13,6 +14,8 @@ import io.thalweg.cli.copy.TopicChoice;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Amount;
+import io.thalweg.cli.terminal.CommandFailure;
+import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Progress;
 import io.thalweg.cli.terminal.Table;
@@ -73,11 +76,14 @@ final class BackupRestore implements Callable<Integer> {
     public Integer call() {
         var backups = new Backups(store.open());
         Manifest whole = backups.manifest(id);
-        topics.requireIn(
-                whole.topics().stream().map(topic -> topic.shape().name()).toList(), "backup " + whole.id());
+        if (id == null) {
+            Omissions.ofRestore(backups, whole, topics::has).ifPresent(terminal::note);
+        }
+        topics.requireIn(whole.topicNames(), "backup " + whole.id());
         Manifest manifest = whole.only(topics::has);
         // Whoever brings back single topics does not want deleted users and revoked tokens back.
         ExportedAccess access = withoutAccess || !topics.named().isEmpty() || !prefix.isEmpty() ? null : whole.access();
+        requireContent(whole, manifest, access);
         warnOfRetention(manifest);
         try (var client = cluster.connect("restore")) {
             if (access != null) {
@@ -100,6 +106,26 @@ final class BackupRestore implements Callable<Integer> {
             print(manifest, access != null, target.shifted());
         }
         return 0;
+    }
+
+    /** Restoring no topic must not look like a success, unless the backup consists of users and ACLs only. */
+    private static void requireContent(Manifest whole, Manifest selected, @Nullable ExportedAccess access) {
+        if (!selected.topics().isEmpty()) {
+            return;
+        }
+        if (!whole.topics().isEmpty()) {
+            throw nothingSelected(
+                    "--topic and --exclude select none of the topics of backup " + whole.id(), "check these options");
+        }
+        if (access == null || access.encoded().isEmpty()) {
+            throw nothingSelected(
+                    "backup " + whole.id() + " contains no topic",
+                    "select another backup with --id; `thalweg backup list` shows them");
+        }
+    }
+
+    private static CommandFailure nothingSelected(String cause, String remedy) {
+        return new CommandFailure(ExitCode.NOT_FOUND, "NOTHING_SELECTED", cause + ", so nothing was restored", remedy);
     }
 
     /** The same for a repeated command, also if it leaves out more. */

@@ -42,7 +42,7 @@ final class BackupView {
                 "began",
                 Words.time(manifest.began()),
                 "topics",
-                manifest.topics().stream().map(topic -> topic.shape().name()).toList(),
+                manifest.topicNames(),
                 "groups",
                 manifest.groups().size(),
                 "access",

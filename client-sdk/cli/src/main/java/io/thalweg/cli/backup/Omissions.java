@@ -1,0 +1,71 @@
+package io.thalweg.cli.backup;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Warnings about topics that older backups contain and a newer one does not. Such a topic is easily lost: a restore
+ * uses the newest backup, and pruning removes the others.
+ */
+public final class Omissions {
+
+    private static final int MAX_NAMES = 10;
+
+    /** Limits the number of manifests that a restore reads before it starts. */
+    private static final int MAX_OLDER_BACKUPS = 30;
+
+    private Omissions() {}
+
+    /** For a new backup of these topics, whether the others were excluded, deleted or hidden from the user. */
+    static Optional<String> ofBackup(Manifest previous, Collection<String> topics) {
+        NavigableSet<String> missing = new TreeSet<>(previous.topicNames());
+        topics.forEach(missing::remove);
+        return missing.isEmpty()
+                ? Optional.empty()
+                : Optional.of("this backup leaves out " + missing.size() + " of the previous backup's topics, such as "
+                        + names(missing) + "; pruning will remove their records from the store");
+    }
+
+    /** For a restore of the newest backup: the selected topics that only older backups contain. */
+    public static Optional<String> ofRestore(Backups backups, Manifest newest, Predicate<String> selected) {
+        List<String> older = backups.ids().stream()
+                .filter(id -> id.compareTo(newest.id()) < 0)
+                .toList();
+        NavigableSet<String> missing =
+                topicsOf(backups, older.subList(Math.max(0, older.size() - MAX_OLDER_BACKUPS), older.size()));
+        newest.topicNames().forEach(missing::remove);
+        missing.removeIf(selected.negate());
+        return missing.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the newest backup lacks " + missing.size() + " of the older backups' topics, such as "
+                        + names(missing)
+                        + "; find them with `thalweg backup list -o json`, and restore them with --id");
+    }
+
+    /** For a pruning that has not been applied yet: the topics whose last backup it removes. */
+    public static Optional<String> ofPruning(Backups backups, Pruning pruning) {
+        NavigableSet<String> lost = topicsOf(backups, pruning.removed());
+        for (int index = pruning.kept().size() - 1; index >= 0 && !lost.isEmpty(); index--) {
+            backups.manifest(pruning.kept().get(index)).topicNames().forEach(lost::remove);
+        }
+        return lost.isEmpty()
+                ? Optional.empty()
+                : Optional.of("no remaining backup contains " + lost.size() + " of the pruned backups' topics, such as "
+                        + names(lost));
+    }
+
+    private static NavigableSet<String> topicsOf(Backups backups, List<String> ids) {
+        NavigableSet<String> topics = new TreeSet<>();
+        ids.forEach(id -> backups.readable(id).ifPresent(manifest -> topics.addAll(manifest.topicNames())));
+        return topics;
+    }
+
+    private static String names(NavigableSet<String> topics) {
+        return topics.stream().limit(MAX_NAMES).collect(Collectors.joining(", "));
+    }
+}
