@@ -12,6 +12,7 @@ import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Properties;
 
 /**
@@ -125,9 +126,12 @@ final class ConfigurationFile {
         if (result.isError()) {
             throw unreadable(
                     String.format(
+                            Locale.ROOT,
                             "Line %d is not %s: the byte 0x%02X stands where no character begins or goes on. Older"
                                     + " editors write Windows-1252 or ISO 8859-1.",
-                            line, charset, input.get(input.position()) & 0xFF),
+                            line,
+                            charset,
+                            input.get(input.position()) & 0xFF),
                     SAVE_AS_UTF8);
         }
         if (text.chars().anyMatch(c -> c == 0)) {

@@ -3,6 +3,7 @@ package io.thalweg.broker.net;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.thalweg.broker.config.ListenersSettings.MostConnections;
 import java.lang.management.ManagementFactory;
+import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
@@ -39,11 +40,16 @@ public record OpenFiles(long limit) {
         int peer = (int) Math.min(wanted.peer(), Math.max(room / PEER_PART, FEWEST));
         int client = (int) Math.min(wanted.client(), room - peer);
         warnings.accept(String.format(
+                Locale.ROOT,
                 "This process may open %d files, and %d connections are allowed (listener.client.connections and"
                         + " listener.peer.connections). So that the store keeps the files that it needs, there may be %d"
                         + " connections of clients and %d of other brokers. Allow %d files: LimitNOFILE= in the systemd"
                         + " unit, --ulimit nofile= of a container, or ulimit -n.",
-                limit, all, client, peer, needed(all)));
+                limit,
+                all,
+                client,
+                peer,
+                needed(all)));
         return new MostConnections(client, peer);
     }
 

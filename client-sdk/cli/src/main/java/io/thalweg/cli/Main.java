@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.logging.LogManager;
@@ -46,6 +47,9 @@ public final class Main {
 
     /** Runs a command and ends the process with its exit code. */
     public static void main(String[] args) {
+        // Scripts parse the output, so neither our formats nor those of libraries may use the machine's digits,
+        // calendar or case rules.
+        Locale.setDefault(Locale.ROOT);
         Map<String, String> environment = new HashMap<>(System.getenv());
         environment.putIfAbsent("HOME", System.getProperty("user.home"));
         System.exit(run(new Invocation(Terminal.ofProcess(), environment, new TtyPrompt()), args));

@@ -27,8 +27,8 @@ final class JoinRule {
         if (session < ClassicLimits.MIN_SESSION_MILLIS || session > ClassicLimits.MAX_SESSION_MILLIS) {
             return refused(
                     ClassicError.INVALID_SESSION_TIMEOUT,
-                    "the session timeout is %d to %d ms, not %d"
-                            .formatted(ClassicLimits.MIN_SESSION_MILLIS, ClassicLimits.MAX_SESSION_MILLIS, session));
+                    "the session timeout is " + ClassicLimits.MIN_SESSION_MILLIS + " to "
+                            + ClassicLimits.MAX_SESSION_MILLIS + " ms, not " + session);
         }
         int protocols = profile.protocols().size();
         if (join.protocolType().isEmpty() || protocols == 0 || protocols > ClassicLimits.MAX_PROTOCOLS) {

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -76,7 +77,7 @@ final class RegressionCommand implements Callable<Integer> {
         boolean whole = options.rounds(folder, new Span(warmup, seconds), false, results)
                 .all(rounds);
         double after = new Yardstick(folder).cpuSecondsPerGigabyte(YARDSTICK);
-        System.out.printf("# yardstick %.2f CPU-s/GB before, %.2f after%n", before, after);
+        System.out.printf(Locale.ROOT, "# yardstick %.2f CPU-s/GB before, %.2f after%n", before, after);
         String jdk = Machine.jdk(options.java());
         RunFigures figures =
                 new RunFigures((scenario, metric) -> value(results, jdk, scenario, metric), Math.sqrt(before * after));
