@@ -14,7 +14,11 @@ import org.slf4j.LoggerFactory;
 final class DiskWatch implements DiskSpace {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
-    static final long APPEND_BYTES = 256L << 20;
+    static final long APPEND_BYTES = APPEND_RESERVE_BYTES;
+
+    /** Free space at which appends are accepted again. */
+    static final long RESUME_BYTES = APPEND_BYTES + APPEND_BYTES / 4;
+
     private static final long FOLLOW_BYTES = 128L << 20;
 
     private final LongSupplier space;

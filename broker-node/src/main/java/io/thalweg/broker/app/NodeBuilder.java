@@ -266,7 +266,7 @@ final class NodeBuilder {
                 new RuntimeMeters(metrics),
                 new LoopClock(clock.wallMillis(), clock.nanos()),
                 groups.appliers());
-        RuntimeSettings data = RuntimeSettings.usual(self, incarnation, processors(), heapBytes())
+        RuntimeSettings data = NodeStorage.paced(RuntimeSettings.usual(self, incarnation, processors(), heapBytes()))
                 .withBulkBytesPerSecond(bulkBytesPerSecond())
                 .withCleanerBytesPerSecond(cleanerBytesPerSecond());
         var callbacks = new RuntimeCallbacks(events::onApplied, events::leased, events::metadataLeader, onFatal);

@@ -5,12 +5,15 @@ import io.thalweg.broker.config.NodeSettings;
 import io.thalweg.broker.log.RestartDecision;
 import io.thalweg.broker.log.ShutdownKind;
 import io.thalweg.broker.log.StorageFault;
+import io.thalweg.broker.log.StorageUsage;
 import io.thalweg.broker.log.StoredLog;
+import io.thalweg.broker.runtime.RuntimeSettings;
 import io.thalweg.broker.storage.folder.BootId;
 import io.thalweg.broker.storage.folder.DataFolder;
 import io.thalweg.broker.storage.folder.DataFolderException;
 import io.thalweg.broker.storage.folder.FreeSpace;
 import io.thalweg.broker.storage.folder.QuarantineFolder;
+import io.thalweg.broker.storage.rocksdb.CollectorSettings;
 import io.thalweg.broker.storage.rocksdb.RocksDbLogStore;
 import io.thalweg.broker.storage.rocksdb.StorageSettings;
 import io.thalweg.metadata.model.BrokerEpoch;
@@ -20,6 +23,7 @@ import io.thalweg.metadata.model.RestartKind;
 import io.thalweg.metadata.model.VoterPeer;
 import io.thalweg.metadata.model.VoterSet;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -34,6 +38,9 @@ final class NodeStorage {
     private static final Logger LOG = LoggerFactory.getLogger(NodeStorage.class);
 
     private static final StorageSettings SETTINGS = StorageSettings.ofProcess();
+
+    /** For tests: this system property makes garbage collection run every second, and copy tables without a reason. */
+    private static final boolean FORCES_COLLECTION = Boolean.getBoolean("thalweg.collection.forced");
 
     private final DataFolder folder;
     private final RocksDbLogStore rocks;
@@ -69,10 +76,12 @@ final class NodeStorage {
         }
         try {
             if (folder.previousEpoch() > 0 && !RocksDbLogStore.isIn(folder.logs())) {
-                LOG.warn("The store in {} is gone: all replicas are copied anew", folder.logs());
+                LOG.warn("The store in {} is gone: all replicas will be replicated again", folder.logs());
                 folder.recordDamage();
             }
-            RocksDbLogStore rocks = RocksDbLogStore.open(folder.logs(), SETTINGS, fault -> {
+            CollectorSettings collection =
+                    new CollectorSettings(node.eraseAfter(), DiskWatch.RESUME_BYTES, true, FORCES_COLLECTION);
+            RocksDbLogStore rocks = RocksDbLogStore.open(folder.logs(), SETTINGS, collection, fault -> {
                 if (!fault.isDiskFull()) {
                     folder.recordIoError();
                 }
@@ -112,6 +121,16 @@ final class NodeStorage {
             case IDENTITY_LOST -> "Restore node.json from a backup, or move the folder away and start empty.";
             case NOT_WRITABLE -> "Make the folder writable for this user, and check that its disk is not full.";
         };
+    }
+
+    /** Returns the settings of the runtime with the interval at which the store wants its passes. */
+    static RuntimeSettings paced(RuntimeSettings usual) {
+        return FORCES_COLLECTION ? usual.withReclaimInterval(Duration.ofSeconds(1)) : usual;
+    }
+
+    /** Returns how the store uses its disk. */
+    StorageUsage usage() {
+        return rocks.usage();
     }
 
     /** Bytes that the store holds outside the heap. */

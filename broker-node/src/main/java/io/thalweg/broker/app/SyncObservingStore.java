@@ -5,6 +5,7 @@ import io.thalweg.broker.log.DoubtedClock;
 import io.thalweg.broker.log.LogChanges;
 import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.log.LogStore;
+import io.thalweg.broker.log.ReclaimControl;
 import io.thalweg.broker.log.RetentionLimits;
 import io.thalweg.broker.log.StoredLog;
 import io.thalweg.broker.record.LogId;
@@ -82,8 +83,8 @@ final class SyncObservingStore implements LogStore {
     }
 
     @Override
-    public long offsetForTime(LogId log, long timeMillis, long endOffsetExclusive) {
-        return store.offsetForTime(log, timeMillis, endOffsetExclusive);
+    public long offsetForTime(LogId log, long timeMillis, long fromOffset, long endOffsetExclusive) {
+        return store.offsetForTime(log, timeMillis, fromOffset, endOffsetExclusive);
     }
 
     @Override
@@ -127,8 +128,8 @@ final class SyncObservingStore implements LogStore {
     }
 
     @Override
-    public long reclaim() {
-        return store.reclaim();
+    public long reclaim(ReclaimControl control) {
+        return store.reclaim(control);
     }
 
     @Override

@@ -45,13 +45,8 @@ public record LogicalLog(LogStore store, LogId id, LogLayout layout) {
                 }
             }
         }
-        long[] found = {layout.highWatermark()};
-        outline(start, batch -> {
-            boolean late = batch.maxCreateTimeMillis() >= timeMillis;
-            found[0] = late ? Math.max(start, batch.baseOffset()) : found[0];
-            return !late;
-        });
-        return found[0];
+        long from = Math.max(start, layout.cut());
+        return Math.min(layout.highWatermark(), store.offsetForTime(id, timeMillis, from, layout.highWatermark()));
     }
 
     /** Offset of the first record of a client at or above the log start, or the end of the records; -1 if it moved. */

@@ -2,7 +2,9 @@ package io.thalweg.broker.config;
 
 import io.thalweg.metadata.model.BrokerId;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who this broker is.
@@ -11,5 +13,11 @@ import java.util.UUID;
  * @param broker identity of the broker
  * @param rack where it stands; empty when not said
  * @param dataDirectory its only folder
+ * @param eraseAfter how long deleted records may stay in that folder; null for no limit
  */
-public record NodeSettings(UUID clusterId, BrokerId broker, String rack, Path dataDirectory) {}
+public record NodeSettings(
+        UUID clusterId,
+        BrokerId broker,
+        String rack,
+        Path dataDirectory,
+        @Nullable Duration eraseAfter) {}

@@ -19,6 +19,7 @@ public final class SettingCatalogue {
     static final String ELECTION_TIMEOUT = "metadata.election.timeout";
     static final String SESSION_TIMEOUT = "session.timeout";
     static final String COMPACTION_RATE = "compaction.bytes.per.second";
+    static final String ERASE_AFTER = "storage.erase.after";
     static final String BULK_RATE = "replication.bulk.bytes.per.second";
     static final String SHUTDOWN_TIMEOUT = "shutdown.timeout";
     static final String CLIENT_BIND = "listener.client.bind";
@@ -125,6 +126,11 @@ public final class SettingCatalogue {
                     "134217728",
                     "a whole number from 65536 to 1000000000000, or 0 for no bound",
                     "What this broker reads and writes per second, in all, to compact the partitions that it leads."),
+            new Setting(
+                    ERASE_AFTER,
+                    "never",
+                    "a duration such as 12h or 30d, from 1s to 3650d, or never",
+                    "How long deleted records may remain in the files of this broker."),
             new Setting(
                     SHUTDOWN_TIMEOUT,
                     "285s",

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Turns what the operator wrote into typed settings, or says which value is wrong and what is allowed. */
 final class SettingsReader {
 
-    private static final Pattern DURATION = Pattern.compile("(\\d{1,9})\\s*(ms|s|m|h)");
+    private static final Pattern DURATION = Pattern.compile("(\\d{1,9})\\s*(ms|s|m|h|d)");
 
     private static final long LEAST_RATE = 65_536;
     private static final long MOST_RATE = 1_000_000_000_000L;
@@ -30,8 +30,8 @@ final class SettingsReader {
     }
 
     ServerSettings read() throws SettingsException {
-        NodeSettings node =
-                new NodeSettings(clusterId(), brokerId(), RackSetting.read(values), folder(SettingCatalogue.DATA_DIR));
+        NodeSettings node = new NodeSettings(
+                clusterId(), brokerId(), RackSetting.read(values), folder(SettingCatalogue.DATA_DIR), eraseAfter());
         QuorumSettings quorum = new QuorumSettings(
                 voters(),
                 duration(SettingCatalogue.SESSION_TIMEOUT, Duration.ofSeconds(2), Duration.ofMinutes(1)),
@@ -52,6 +52,12 @@ final class SettingsReader {
                 values.shown());
         ProbableMistakes.tell(settings, warnings);
         return settings;
+    }
+
+    private @Nullable Duration eraseAfter() throws SettingsException {
+        return values.text(SettingCatalogue.ERASE_AFTER).equalsIgnoreCase("never")
+                ? null
+                : duration(SettingCatalogue.ERASE_AFTER, Duration.ofSeconds(1), Duration.ofDays(3_650));
     }
 
     private ListenersSettings listeners(BrokerId self, QuorumSettings quorum) throws SettingsException {
@@ -165,6 +171,7 @@ final class SettingsReader {
             case "ms" -> Duration.ofMillis(number);
             case "s" -> Duration.ofSeconds(number);
             case "m" -> Duration.ofMinutes(number);
+            case "d" -> Duration.ofDays(number);
             default -> Duration.ofHours(number);
         };
         if (duration.compareTo(least) < 0 || duration.compareTo(most) > 0) {

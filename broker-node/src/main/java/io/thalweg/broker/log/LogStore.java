@@ -56,7 +56,7 @@ public interface LogStore extends AutoCloseable {
     /**
      * As the other, into memory of the caller.
      *
-     * @param memory gives an empty buffer of so many bytes; it is asked at most twice, and the last buffer counts
+     * @param memory gives an empty buffer of so many bytes; if it is asked again, the last buffer counts
      */
     default LogSlice read(
             LogId log, long fromOffset, long endOffsetExclusive, int maxBytes, IntFunction<ByteBuffer> memory) {
@@ -99,7 +99,12 @@ public interface LogStore extends AutoCloseable {
      *
      * @return {@code endOffsetExclusive} if no batch below it is that late, or the log is unknown
      */
-    long offsetForTime(LogId log, long timeMillis, long endOffsetExclusive);
+    default long offsetForTime(LogId log, long timeMillis, long endOffsetExclusive) {
+        return offsetForTime(log, timeMillis, 0, endOffsetExclusive);
+    }
+
+    /** As {@link #offsetForTime(LogId, long, long)}, but never below {@code fromOffset}. */
+    long offsetForTime(LogId log, long timeMillis, long fromOffset, long endOffsetExclusive);
 
     /**
      * The log start that retention asks for: goes over whole batches from the current one on as long as the limits let
@@ -134,13 +139,20 @@ public interface LogStore extends AutoCloseable {
     void scan(LogId log, byte table, byte[] keyPrefix, RowVisitor visitor);
 
     /**
-     * Gives back the space below the log starts and of deleted logs, as far as that is cheap; syncs first. Takes up to
-     * seconds; readers and writers go on. Call it every half minute or so, one thread at a time.
+     * Runs one pass of garbage collection: frees the space below the log starts and of deleted logs, sorts scattered
+     * batches, and checks some old ones. Readers and writers go on. Call it about every 30 seconds, from one thread at
+     * a time.
      *
-     * @return bytes of files that were removed
-     * @throws LogDamage if a batch that keeps dead space from going is damaged; that space stays until its log is reset
+     * @return bytes freed since the last call that returned
+     * @throws LogDamage after the rest of the pass is done, if it found a damaged batch; those of further logs are
+     *     {@linkplain Throwable#getSuppressed suppressed} exceptions
      */
-    long reclaim();
+    long reclaim(ReclaimControl control);
+
+    /** Runs {@link #reclaim(ReclaimControl)} to its end at full speed. */
+    default long reclaim() {
+        return reclaim(ReclaimControl.UNLIMITED);
+    }
 
     /** Syncs and closes. No other call may be running or follow. */
     @Override

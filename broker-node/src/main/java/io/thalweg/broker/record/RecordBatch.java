@@ -65,6 +65,17 @@ public final class RecordBatch {
         return new RecordBatch(view, start, length);
     }
 
+    /**
+     * Whether the remaining bytes of a buffer are the batch at an offset, possibly damaged: the header has that offset
+     * or their length.
+     */
+    public static boolean resembles(ByteBuffer buffer, long baseOffset) {
+        ByteBuffer view = buffer.slice().order(ByteOrder.BIG_ENDIAN);
+        return view.limit() >= HEADER_BYTES
+                && (view.getLong(BatchHeader.BASE_OFFSET_OFFSET) == baseOffset
+                        || view.getInt(BatchHeader.LENGTH_OFFSET) == view.limit());
+    }
+
     /** The whole batch as a new view of the same memory: position at its first byte, limit after its last. */
     public ByteBuffer bytes() {
         return view(0, length);

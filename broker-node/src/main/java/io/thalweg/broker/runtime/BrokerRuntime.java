@@ -13,6 +13,8 @@ import io.thalweg.broker.runtime.loop.LoopEvents;
 import io.thalweg.broker.runtime.loop.LoopGroup;
 import io.thalweg.broker.runtime.partition.PartitionEnvironment;
 import io.thalweg.broker.runtime.partition.Watchers;
+import io.thalweg.broker.runtime.retention.CollectionPass;
+import io.thalweg.broker.runtime.retention.PassSchedule;
 import io.thalweg.broker.runtime.retention.RetentionPass;
 import io.thalweg.broker.runtime.retention.TimeBounds;
 import io.thalweg.broker.runtime.sending.BulkThrottle;
@@ -27,7 +29,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -64,6 +68,9 @@ public final class BrokerRuntime implements AutoCloseable {
     private final ScheduledExecutorService housekeeping;
     private final ScheduledExecutorService cleanerThread;
     private final Cleaner cleaner;
+    private final ScheduledThreadPoolExecutor collectorThread;
+    private final CollectionPass collection;
+    private final AtomicBoolean collectionIsDue = new AtomicBoolean();
     private final AtomicBoolean closed = new AtomicBoolean();
 
     private BrokerRuntime(
@@ -74,6 +81,7 @@ public final class BrokerRuntime implements AutoCloseable {
         bulkReader = Executors.newSingleThreadScheduledExecutor(named("thalweg-bulk-reader-", onFatal));
         housekeeping = Executors.newSingleThreadScheduledExecutor(named("thalweg-retention-", onFatal));
         cleanerThread = Executors.newSingleThreadScheduledExecutor(named("thalweg-cleaner-", onFatal));
+        collectorThread = collectorThread(onFatal);
         TimeBounds time = TimeBounds.begin(ports.clock(), ports.store(), recovered);
         LoopClock appendClock = new LoopClock(time::latestMillis, ports.clock().nanos());
         LoopEvents events = new LoopEvents(ports.listener(), ports.peers()::flushData, ports.peers()::flush, onFatal);
@@ -103,13 +111,7 @@ public final class BrokerRuntime implements AutoCloseable {
                         new ColdReaders(
                                 task -> hotReaders.execute(() -> guarded(task, onFatal)),
                                 task -> bulkReader.execute(() -> guarded(task, onFatal)))));
-        if (throttle.isLimited()) {
-            bulkReader.scheduleWithFixedDelay(
-                    () -> guarded(() -> hosting.sendAgain(throttle.takeHeldBack()), onFatal),
-                    THROTTLE_MILLIS,
-                    THROTTLE_MILLIS,
-                    TimeUnit.MILLISECONDS);
-        }
+        scheduleHeldBackSends(throttle, onFatal);
         images = hosting.imageFollower(
                 new ImageDispatcher.Identity(settings.self(), settings.incarnation()),
                 ports.metadata(),
@@ -124,23 +126,52 @@ public final class BrokerRuntime implements AutoCloseable {
                 time,
                 ports.clock().nanos(),
                 ports.listener());
+        collection = new CollectionPass(
+                hosting.partitions(), ports.store(), ports.listener(), ports.clock(), settings.reclaimInterval());
         schedulePasses(settings, callbacks, time);
+    }
+
+    private void scheduleHeldBackSends(BulkThrottle throttle, Consumer<Throwable> onFatal) {
+        if (throttle.isLimited()) {
+            bulkReader.scheduleWithFixedDelay(
+                    () -> guarded(() -> hosting.sendAgain(throttle.takeHeldBack()), onFatal),
+                    THROTTLE_MILLIS,
+                    THROTTLE_MILLIS,
+                    TimeUnit.MILLISECONDS);
+        }
     }
 
     private void schedulePasses(RuntimeSettings settings, RuntimeCallbacks callbacks, TimeBounds time) {
         Consumer<Throwable> onFatal = callbacks.onFatal();
         RetentionPass retention = new RetentionPass(
                 hosting.partitions(),
-                ports.store(),
                 ports.listener(),
                 time,
                 () -> callbacks.isLedByAnother(settings.self()),
                 settings.producerExpiry().toMillis());
         long interval = settings.reclaimInterval().toNanos();
-        housekeeping.scheduleWithFixedDelay(
-                () -> guarded(retention::run, onFatal), interval, interval, TimeUnit.NANOSECONDS);
+        long check = interval / PassSchedule.CHECKS_PER_INTERVAL;
+        PassSchedule schedule = new PassSchedule(ports.disk());
+        Runnable ifDue = () -> {
+            if (schedule.isDue()) {
+                retention.run();
+                collectSoon(check / 2, onFatal);
+            }
+        };
+        housekeeping.scheduleWithFixedDelay(() -> guarded(ifDue, onFatal), check, check, TimeUnit.NANOSECONDS);
         long pause = Math.min(interval, CLEANER_INTERVAL_NANOS);
         cleanerThread.scheduleWithFixedDelay(() -> guarded(cleaner::run, onFatal), pause, pause, TimeUnit.NANOSECONDS);
+    }
+
+    /** The delay lets the partition loops store the new log starts. At most one pass waits behind the running one. */
+    private void collectSoon(long delayNanos, Consumer<Throwable> onFatal) {
+        if (collectionIsDue.compareAndSet(false, true)) {
+            Runnable pass = () -> {
+                collectionIsDue.set(false);
+                guarded(collection::run, onFatal);
+            };
+            collectorThread.schedule(pass, delayNanos, TimeUnit.NANOSECONDS);
+        }
     }
 
     /**
@@ -190,6 +221,8 @@ public final class BrokerRuntime implements AutoCloseable {
         cleanerThread.shutdown();
         ports.peers().close();
         housekeeping.shutdown();
+        collection.stop();
+        collectorThread.shutdown();
         hosting.closePartitions();
         try {
             loops.stop();
@@ -198,6 +231,7 @@ public final class BrokerRuntime implements AutoCloseable {
             awaitTermination("reader", hotReaders);
             awaitTermination("bulk reader", bulkReader);
             awaitTermination("retention", housekeeping);
+            awaitTermination("collector", collectorThread);
             awaitTermination("cleaner", cleanerThread);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -208,6 +242,13 @@ public final class BrokerRuntime implements AutoCloseable {
         if (!executor.awaitTermination(TERMINATION_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             LOG.warn("A {} thread is still running {} s after its shutdown", name, TERMINATION_TIMEOUT_SECONDS);
         }
+    }
+
+    private static ScheduledThreadPoolExecutor collectorThread(Consumer<Throwable> onFatal) {
+        ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
+                1, named("thalweg-collector-", onFatal), new ThreadPoolExecutor.DiscardPolicy());
+        thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        return thread;
     }
 
     private static MoveThrottle moveThrottle(

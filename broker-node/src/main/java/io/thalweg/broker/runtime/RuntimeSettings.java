@@ -82,6 +82,21 @@ public record RuntimeSettings(
                 cleaner.withBytesPerSecond(bytes));
     }
 
+    /** The same with another interval between passes of retention. */
+    public RuntimeSettings withReclaimInterval(Duration interval) {
+        return new RuntimeSettings(
+                self,
+                incarnation,
+                loops,
+                tailBytesPerPartition,
+                tailBytesTotal,
+                streamCreditBytes,
+                bulkBytesPerSecond,
+                producerExpiry,
+                interval,
+                cleaner);
+    }
+
     /** The usual settings for this many processors and this much heap. */
     public static RuntimeSettings usual(BrokerId self, UUID incarnation, int processors, long heapBytes) {
         return new RuntimeSettings(

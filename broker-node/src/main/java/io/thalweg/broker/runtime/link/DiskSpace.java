@@ -2,6 +2,9 @@ package io.thalweg.broker.runtime.link;
 
 /** Watches the free space of the data directory. Thread-safe and cheap: called for each append. */
 public interface DiskSpace {
+    /** Appends of clients are rejected when less than this is free. */
+    long APPEND_RESERVE_BYTES = 256L << 20;
+
     /** A disk that never fills. */
     DiskSpace UNLIMITED = new DiskSpace() {
         @Override

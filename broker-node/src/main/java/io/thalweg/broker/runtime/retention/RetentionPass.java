@@ -3,7 +3,6 @@ package io.thalweg.broker.runtime.retention;
 import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.compaction.RetentionWish;
 import io.thalweg.broker.log.LogDamage;
-import io.thalweg.broker.log.LogStore;
 import io.thalweg.broker.log.RetentionLimits;
 import io.thalweg.broker.log.StorageFault;
 import io.thalweg.broker.runtime.access.PartitionPositions;
@@ -11,7 +10,6 @@ import io.thalweg.broker.runtime.hosting.HostedPartitions;
 import io.thalweg.broker.runtime.link.RuntimeListener;
 import io.thalweg.broker.runtime.partition.HostedPartition;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.TopicConfig;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,14 +19,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One pass over all led partitions: finds where each log should begin by age (of the append, by the earliest time that
- * it may be) and size, lets the leader move it and forget producers that are silent, and gives back space. Called by
+ * it may be) and size, lets the leader move it and forget producers that are silent. Called by
  * one thread at a time; reads from the disk.
  */
 public final class RetentionPass {
     private static final Logger LOG = LoggerFactory.getLogger(RetentionPass.class);
 
     private final HostedPartitions hosted;
-    private final LogStore store;
     private final RuntimeListener listener;
     private final TimeBounds time;
     private final BooleanSupplier metadataLedByAnother;
@@ -43,20 +40,18 @@ public final class RetentionPass {
      */
     public RetentionPass(
             HostedPartitions hosted,
-            LogStore store,
             RuntimeListener listener,
             TimeBounds time,
             BooleanSupplier metadataLedByAnother,
             long producerExpiryMillis) {
         this.hosted = hosted;
-        this.store = store;
         this.listener = listener;
         this.time = time;
         this.metadataLedByAnother = metadataLedByAnother;
         this.producerExpiryMillis = producerExpiryMillis;
     }
 
-    /** Moves log starts and gives back space below those moved by earlier passes. */
+    /** Asks the leaders to move their log starts. */
     public void run() {
         ClusterImage image = hosted.image();
         time.look(image == null ? 0 : image.timeMillis(), metadataLedByAnother.getAsBoolean());
@@ -72,21 +67,6 @@ public final class RetentionPass {
             }
         }
         tell(anyHeldBack);
-        reclaim();
-    }
-
-    private void reclaim() {
-        try {
-            long bytes = store.reclaim();
-            if (bytes > 0) {
-                listener.reclaimed(bytes);
-            }
-        } catch (LogDamage damage) {
-            HostedPartition partition = hosted.get(new PartitionUid(damage.log().partitionUid()));
-            if (partition != null) {
-                partition.loop().post(turn -> partition.onDamage(turn, damage));
-            }
-        }
     }
 
     /** @return whether records stay only because the clock is in doubt */

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param storageId made once with the folder; another folder of the same broker has another
  */
 record FolderIdentity(int format, UUID clusterId, int brokerId, UUID storageId) {
-    /** The layout that this version writes: the journal's files become tables, which version 2 could not replay. */
-    static final int FORMAT = 3;
+    /** The layout that this version writes: it has run tables, which the software of format 3 cannot read. */
+    static final int FORMAT = 4;
 
     String toJson() {
         return FlatJson.sealed(String.format(Locale.ROOT, """

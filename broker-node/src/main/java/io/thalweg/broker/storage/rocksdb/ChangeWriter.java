@@ -5,35 +5,44 @@ import io.thalweg.broker.log.LogChange;
 import io.thalweg.broker.log.LogHead;
 import io.thalweg.broker.record.EpochOffset;
 import io.thalweg.broker.record.LogId;
-import io.thalweg.broker.record.RecordBatch;
 import java.nio.ByteBuffer;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the steps of one write into its rows. Reused for every write; for one thread. */
 final class ChangeWriter implements LogChange.Handler, AutoCloseable {
     private static final int RESERVED_BYTES = 1 << 20;
 
+    private final Database database;
     private final Rows rows;
     private final IndexTrimmer trimmer;
+    private final TimeMarkWriter timeMarks;
     private final ByteBuffer key = ByteBuffer.allocate(IndexEntry.KEY_BYTES);
     private final ByteBuffer indexValue = ByteBuffer.allocate(IndexEntry.VALUE_BYTES);
-    private final Set<LogId> rewritten = new HashSet<>();
+
+    /** The logs whose stored index rows this write has changed, with the lowest offset of such a row. */
+    private final Map<LogId, Long> rewrittenFrom = new HashMap<>();
+
     private @Nullable HeadDraft draft;
     private long nextPosition;
+    private long appendedBytes;
 
     ChangeWriter(Database database) {
+        this.database = database;
         rows = new Rows(database, RESERVED_BYTES);
+        timeMarks = new TimeMarkWriter(rows);
         trimmer = new IndexTrimmer(database, rows);
     }
 
     /** Forgets the write before. */
     void begin(HeadDraft next, long firstPosition) {
         rows.clear();
-        rewritten.clear();
+        rewrittenFrom.clear();
         trimmer.begin();
+        timeMarks.begin();
+        appendedBytes = 0;
         draft = next;
         nextPosition = firstPosition;
     }
@@ -47,25 +56,28 @@ final class ChangeWriter implements LogChange.Handler, AutoCloseable {
     /** The rows from {@link #finish} have been stored. */
     void stored() {
         trimmer.commit();
+        timeMarks.commit();
     }
 
-    /** Instead of a write: the rows of a batch that is stored again at another position. */
-    Rows moved(LogId log, IndexEntry entry, RecordBatch batch, long position, long sequence) {
+    /** Returns empty rows for a frame that is no write of a caller. */
+    Rows emptyRows() {
         rows.clear();
-        rows.putBatch(position, batch);
-        rows.put(
-                Family.INDEX,
-                IndexEntry.key(log, entry.baseOffset()),
-                entry.at(position).value());
-        rows.put(Family.STATE, StateRows.countersKey(), new StateRows.Counters(sequence, position + 1).value());
         return rows;
     }
 
-    /** Instead of a write: a row of the state family that belongs to no log. */
-    Rows note(byte[] key, byte[] value) {
-        rows.clear();
-        rows.put(Family.STATE, key, value);
-        return rows;
+    /** Index rows of the log were added outside a write, possibly below its start. */
+    void reindexed(LogId log, long fromOffset) {
+        trimmer.rowAdded(log, fromOffset);
+    }
+
+    /** {@link TimeMarkWriter#marksFrom}. */
+    long marksFrom(LogId log, long logEnd) {
+        return timeMarks.marksFrom(log, logEnd);
+    }
+
+    /** Bytes of the batches in this write. */
+    long appendedBytes() {
+        return appendedBytes;
     }
 
     /** The position that the next write begins with. */
@@ -75,7 +87,8 @@ final class ChangeWriter implements LogChange.Handler, AutoCloseable {
 
     @Override
     public void create(LogChange.Create change) {
-        rewritten.add(change.log());
+        rewrittenFrom.put(change.log(), 0L);
+        CutNotes.add(rows, change.log(), 0, nextPosition);
         putLog(change.log(), draft().create(change));
     }
 
@@ -91,6 +104,8 @@ final class ChangeWriter implements LogChange.Handler, AutoCloseable {
         indexValue.clear();
         entry.writeValue(indexValue);
         rows.put(Family.INDEX, key, indexValue.flip());
+        timeMarks.appended(log, entry, after.state().logStart());
+        appendedBytes += entry.length();
         if (before != null && before.epochs() != after.epochs()) {
             putEpochs(log, before.epochs(), after.epochs());
         }
@@ -102,7 +117,14 @@ final class ChangeWriter implements LogChange.Handler, AutoCloseable {
         LogHead before = draft().head(log);
         LogHead after = draft().truncate(change);
         if (before != null && before.end().offset() > change.fromOffset()) {
-            rewritten.add(log);
+            if (change.fromOffset() < rewrittenFrom.getOrDefault(log, Long.MAX_VALUE)) {
+                rewrittenFrom.put(log, change.fromOffset());
+                try (IndexCursor cursor = IndexCursor.below(database, log, change.fromOffset())) {
+                    RunRows.endRowAt(cursor, rows, log, change.fromOffset());
+                }
+            }
+            CutNotes.add(rows, log, change.fromOffset(), nextPosition);
+            timeMarks.cut(log, change.fromOffset());
             rows.deleteRange(
                     Family.INDEX,
                     IndexEntry.key(log, change.fromOffset()),
@@ -116,7 +138,7 @@ final class ChangeWriter implements LogChange.Handler, AutoCloseable {
         LogId log = change.log();
         LogHead before = draft().head(log);
         LogHead after = draft().reset(change);
-        rewritten.add(log);
+        CutNotes.add(rows, log, 0, nextPosition);
         deleteContent(log);
         putEpochs(log, before == null ? List.of() : before.epochs(), after.epochs());
         putLog(log, after);
@@ -130,7 +152,7 @@ final class ChangeWriter implements LogChange.Handler, AutoCloseable {
         putLog(log, after);
         if (before != null && before.state().logStart() < after.state().logStart()) {
             putEpochs(log, before.epochs(), after.epochs());
-            if (!rewritten.contains(log)) {
+            if (!rewrittenFrom.containsKey(log)) {
                 trimmer.trim(log, after.state().logStart());
             }
         }
@@ -169,14 +191,15 @@ final class ChangeWriter implements LogChange.Handler, AutoCloseable {
     public void delete(LogChange.Delete change) {
         LogId log = change.log();
         LogHead last = draft().delete(change);
-        rewritten.add(log);
         deleteContent(log);
         putEpochs(log, last.epochs(), List.of());
         rows.delete(Family.STATE, StateRows.logKey(log));
     }
 
     private void deleteContent(LogId log) {
+        rewrittenFrom.put(log, 0L);
         trimmer.forget(log);
+        timeMarks.cut(log, 0);
         rows.deleteRange(Family.INDEX, IndexEntry.key(log, 0), IndexEntry.key(log, Long.MAX_VALUE));
         byte[] tables = StateRows.tablesPrefix(log);
         rows.deleteRange(Family.STATE, tables, StateRows.after(tables));

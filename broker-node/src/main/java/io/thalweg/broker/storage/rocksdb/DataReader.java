@@ -1,24 +1,31 @@
 package io.thalweg.broker.storage.rocksdb;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogHead;
 import io.thalweg.broker.record.EpochOffset;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.storage.journal.Journal;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
 
-/** Reads single batches and checks them by their own checksums, which spares RocksDB's. Thread-safe. */
+/** Reads batches and checks them by their own checksums, which spares RocksDB's. Thread-safe. */
 final class DataReader implements AutoCloseable {
     private final Database database;
+    private final TableFiles tables;
     private final ReadOptions options = new ReadOptions().setFillCache(false).setVerifyChecksums(false);
 
-    DataReader(Database database) {
+    /** @param maxBlocks see {@link TableFiles} */
+    DataReader(Database database, int maxBlocks) {
         this.database = database;
+        this.tables = new TableFiles(database.rocks(), maxBlocks);
     }
 
     static byte[] key(long position) {
@@ -34,9 +41,47 @@ final class DataReader implements AutoCloseable {
      */
     RecordBatch read(LogId log, LogHead head, IndexEntry entry, ByteBuffer target) {
         ByteBuffer place = target.slice().limit(entry.length());
+        load(log, entry, place);
+        RecordBatch batch = check(log, head, entry, place.flip());
+        target.position(target.position() + entry.length());
+        return batch;
+    }
+
+    /** As {@link #read}, for several batches. Those that adjoin in a run take one read together. */
+    void readAll(LogId log, LogHead head, List<IndexEntry> entries, ByteBuffer target) {
+        for (int from = 0, to; from < entries.size(); from = to) {
+            int bytes = entries.get(from).length();
+            for (to = from + 1; to < entries.size() && entries.get(to).adjoins(entries.get(to - 1)); to++) {
+                bytes += entries.get(to).length();
+            }
+            load(log, entries.get(from), target.slice().limit(bytes));
+            for (IndexEntry entry : entries.subList(from, to)) {
+                check(log, head, entry, target.slice().limit(entry.length()));
+                target.position(target.position() + entry.length());
+            }
+        }
+    }
+
+    /**
+     * Fills a buffer from the position of an entry, without checking the content.
+     *
+     * @throws LogDamage if the bytes are not there
+     */
+    void load(LogId log, IndexEntry entry, ByteBuffer place) {
+        int expected = place.remaining();
         int found;
         try {
-            found = database.readBatch(options, entry.position(), place);
+            found = database.readFromJournal(entry.position(), place);
+            if (found == Journal.TAKEN) {
+                found = tables.read(entry.position(), place);
+            }
+            if (found == TableFiles.UNKNOWN) {
+                found = DataTable.isInRun(entry.position())
+                        ? readRun(entry.position(), place)
+                        : readBatch(entry.position(), place);
+            }
+        } catch (IOException e) {
+            throw database.fail("reading a batch", e);
         } catch (RocksDBException e) {
             if (Database.isCorruption(e)) {
                 throw new LogDamage(log, entry.baseOffset(), String.valueOf(e.getMessage()));
@@ -46,12 +91,54 @@ final class DataReader implements AutoCloseable {
         if (found == RocksDB.NOT_FOUND) {
             throw new LogDamage(log, entry.baseOffset(), "the batch is missing");
         }
-        if (found != entry.length()) {
-            throw new LogDamage(log, entry.baseOffset(), "length " + found + ", index says " + entry.length());
+        if (found != expected) {
+            throw new LogDamage(log, entry.baseOffset(), "length " + found + ", index says " + expected);
         }
+    }
+
+    private int readBatch(long position, ByteBuffer target) throws RocksDBException {
+        byte[] key = key(position);
+        int room = target.remaining();
+        if (target.hasArray()) {
+            int at = target.arrayOffset() + target.position();
+            int length = database.rocks().get(database.data(), options, key, 0, key.length, target.array(), at, room);
+            target.position(target.position() + Math.max(0, Math.min(length, room)));
+            return length;
+        }
+        byte[] batch = new byte[room];
+        int length = database.rocks().get(database.data(), options, key, 0, key.length, batch, 0, room);
+        target.put(batch, 0, Math.max(0, Math.min(length, room)));
+        return length;
+    }
+
+    private int readRun(long position, ByteBuffer target) throws RocksDBException {
+        try (RocksIterator runs = database.rocks().newIterator(database.handle(Family.RUNS), options)) {
+            runs.seekForPrev(key(position));
+            runs.status();
+            if (!runs.isValid()) {
+                return RocksDB.NOT_FOUND;
+            }
+            long skipped = position - StateRows.row(runs.key(), Long.BYTES).getLong();
+            byte[] run = runs.value();
+            int bytes = target.remaining();
+            if (skipped < 0 || skipped + bytes > run.length) {
+                return RocksDB.NOT_FOUND;
+            }
+            target.put(run, (int) skipped, bytes);
+            return bytes;
+        }
+    }
+
+    /** Closes the open tables, so that deleted ones free their space. */
+    void closeFiles() {
+        tables.close();
+    }
+
+    @CanIgnoreReturnValue
+    private static RecordBatch check(LogId log, LogHead head, IndexEntry entry, ByteBuffer bytes) {
         RecordBatch batch;
         try {
-            batch = RecordBatch.wrap(place.flip());
+            batch = RecordBatch.wrap(bytes);
         } catch (IllegalArgumentException e) {
             throw new LogDamage(log, entry.baseOffset(), String.valueOf(e.getMessage()));
         }
@@ -62,7 +149,6 @@ final class DataReader implements AutoCloseable {
             throw new LogDamage(log, entry.baseOffset(), "the index points to " + batch);
         }
         checkStamp(log, head, entry, batch);
-        target.position(target.position() + entry.length());
         return batch;
     }
 
@@ -100,6 +186,7 @@ final class DataReader implements AutoCloseable {
 
     @Override
     public void close() {
+        tables.close();
         options.close();
     }
 }

@@ -12,7 +12,6 @@ import org.rocksdb.AbstractEventListener;
 import org.rocksdb.BackgroundErrorReason;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushJobInfo;
-import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
@@ -34,7 +33,7 @@ final class Database implements AutoCloseable {
     private final RocksFiles files;
     private final WriteOptions unlogged = new WriteOptions().setDisableWAL(true);
     private final DatabaseJournal journal;
-    private final TableFiles tables;
+    private final TableIngester ingester;
     private final JournalReplay.Outcome replayed;
     private long nextPosition;
 
@@ -47,8 +46,8 @@ final class Database implements AutoCloseable {
         faults = new Faults(onFault);
         RocksEvents events = new RocksEvents();
         files = RocksFiles.open(directory, settings, events);
-        journal = new DatabaseJournal(directory, files, settings, faults);
-        tables = new TableFiles(files);
+        ingester = new TableIngester(files, DatabaseJournal.folderIn(directory));
+        journal = new DatabaseJournal(directory, files, ingester, settings, faults);
         events.beforeFlush = journal::syncBeforeFlush;
         events.flushed = journal::wake;
         try {
@@ -108,42 +107,19 @@ final class Database implements AutoCloseable {
         return replayed.damage();
     }
 
-    /**
-     * Reads the batch at a position into a buffer, as much of it as that has room for: from the file where it lies, if
-     * that is known, else through RocksDB.
-     *
-     * @return its length, or {@link RocksDB#NOT_FOUND}
-     */
-    int readBatch(ReadOptions options, long position, ByteBuffer target) throws RocksDBException {
-        try {
-            int length = journal.read(position, target);
-            if (length == Journal.TAKEN) {
-                length = tables.read(position, target);
-            }
-            return length != TableFiles.UNKNOWN ? length : readTable(options, position, target);
-        } catch (IOException e) {
-            throw fail("reading a batch in the journal", e);
-        }
+    /** {@link Journal#read}. */
+    int readFromJournal(long position, ByteBuffer target) throws IOException {
+        return journal.read(position, target);
     }
 
-    private int readTable(ReadOptions options, long position, ByteBuffer target) throws RocksDBException {
-        byte[] key = DataReader.key(position);
-        int room = target.remaining();
-        if (target.hasArray()) {
-            int at = target.arrayOffset() + target.position();
-            int length = rocks().get(data(), options, key, 0, key.length, target.array(), at, room);
-            target.position(target.position() + Math.max(0, Math.min(length, room)));
-            return length;
-        }
-        byte[] batch = new byte[room];
-        int length = rocks().get(data(), options, key, 0, key.length, batch, 0, room);
-        target.put(batch, 0, Math.max(0, Math.min(length, room)));
-        return length;
+    /** Makes a finished table file part of a family, durably. The file keeps its own name too. */
+    void ingest(Family family, Path table) throws RocksDBException {
+        ingester.ingest(family, table);
     }
 
-    /** Files of tables were removed, so that nobody should hold them any more. */
-    void tablesRemoved() {
-        tables.close();
+    /** Returns the directory of the database. */
+    Path directory() {
+        return directory;
     }
 
     void write(Rows rows) {
@@ -238,7 +214,7 @@ final class Database implements AutoCloseable {
     }
 
     /** More than a flush writes, because tables store rows more compactly than buffers do. */
-    private long writeBufferBytes() {
+    long writeBufferBytes() {
         try {
             return files.rocks().getAggregatedLongProperty("rocksdb.size-all-mem-tables");
         } catch (RocksDBException e) {
@@ -267,7 +243,7 @@ final class Database implements AutoCloseable {
         } catch (IOException e) {
             throw fail("closing the journal", e);
         } finally {
-            tables.close();
+            ingester.close();
             unlogged.close();
             Natives.closeInReverse(files.natives());
         }

@@ -14,6 +14,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.ReadOptions;
@@ -37,6 +38,9 @@ final class DatabaseJournal implements AutoCloseable {
      */
     private static final long SPARE_PAUSE_MILLIS = 60;
 
+    /** With a pause that grows by a millisecond each time, these take 45 seconds. */
+    private static final int MAX_FLUSH_ATTEMPTS = 300;
+
     private final Path folder;
     private final RocksFiles files;
     private final StorageSettings settings;
@@ -44,7 +48,7 @@ final class DatabaseJournal implements AutoCloseable {
     private final ReadOptions flushedOnly = new ReadOptions().setReadTier(ReadTier.PERSISTED_TIER);
     private final ReadOptions newest = new ReadOptions();
     private final FlushOptions later = new FlushOptions().setWaitForFlush(false);
-    private final JournalTables tables;
+    private final TableIngester tables;
     private final AtomicBoolean woken = new AtomicBoolean();
     private final ScheduledThreadPoolExecutor tidying;
     private volatile @Nullable Journal journal;
@@ -59,10 +63,10 @@ final class DatabaseJournal implements AutoCloseable {
 
     private boolean makingSpare;
 
-    DatabaseJournal(Path directory, RocksFiles files, StorageSettings settings, Faults faults) {
+    DatabaseJournal(Path directory, RocksFiles files, TableIngester tables, StorageSettings settings, Faults faults) {
         folder = folderIn(directory);
         this.files = files;
-        this.tables = new JournalTables(files, folder);
+        this.tables = tables;
         this.settings = settings;
         this.faults = faults;
         tidying = new ScheduledThreadPoolExecutor(
@@ -175,13 +179,15 @@ final class DatabaseJournal implements AutoCloseable {
     /** Returns when the rows of all earlier writes are in tables, where no damage to the journal can undo them. */
     void flushRows() throws RocksDBException {
         long written = AppliedSequence.read(files.rocks(), files.state(), newest);
-        if (flushed() < written) {
-            try (FlushOptions now = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
+        try (FlushOptions now = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
+            for (int attempt = 0; flushed() < written; attempt++) {
+                if (attempt == MAX_FLUSH_ATTEMPTS) {
+                    throw new RocksDBException("the flush ended before write " + written);
+                }
+                // Beside another flush, the call can return before reads see the new tables.
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(attempt));
                 files.rocks().flush(now, files.handles());
             }
-        }
-        if (flushed() < written) {
-            throw new RocksDBException("the flush ended before write " + written);
         }
     }
 
@@ -220,7 +226,7 @@ final class DatabaseJournal implements AutoCloseable {
     private void tidy() {
         woken.set(false);
         try {
-            begun().ingestFullFiles(tables::take);
+            begun().ingestFullFiles(table -> tables.ingest(Family.DATA, table));
             long flushed = flushed();
             begun().release(flushed);
             if (begun().bytes() > settings.maxJournalBytes() && flushed >= askedUpTo) {
@@ -291,7 +297,6 @@ final class DatabaseJournal implements AutoCloseable {
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
-        tables.close();
         flushedOnly.close();
         newest.close();
         later.close();

@@ -4,7 +4,8 @@ package io.thalweg.broker.storage.rocksdb;
 enum Family {
     INDEX("index", 1),
     DATA("data", 2),
-    STATE("state", 3);
+    STATE("state", 3),
+    RUNS("runs", 4);
 
     private static final Family[] ALL = values();
 

@@ -20,6 +20,11 @@ final class Heads implements HeadDraft.Stored {
         return heads;
     }
 
+    /** Returns the bytes that all logs retain. */
+    long sizeBytes() {
+        return heads.values().stream().mapToLong(LogHead::sizeBytes).sum();
+    }
+
     void put(LogId log, LogHead head) {
         heads.put(log, head);
     }

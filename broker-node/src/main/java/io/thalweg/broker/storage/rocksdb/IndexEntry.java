@@ -8,9 +8,9 @@ import io.thalweg.broker.record.RecordBatch;
 import java.nio.ByteBuffer;
 
 /**
- * A row of the index: where a batch lies and what is asked of it without reading it. Layout: docs/design/storage.md.
+ * An entry of the index: where a batch lies and what is asked of it without reading it. Layout: docs/design/storage.md.
  *
- * @param position key of the batch in the data family
+ * @param position where the batch lies: see {@link DataTable}
  * @param length bytes of the batch
  * @param withheld whether clients never get the batch; stored as the highest bit of the length
  * @param sums chain hash and length of everything up to and including the batch
@@ -55,16 +55,15 @@ record IndexEntry(
         return sums.bytesAfter() - length;
     }
 
+    /** Whether this batch lies directly after another one in a run table. */
+    boolean adjoins(IndexEntry before) {
+        return DataTable.isInRun(position) && position == before.position + before.length;
+    }
+
     /** The same batch at another position. */
     IndexEntry at(long newPosition) {
         return new IndexEntry(
                 baseOffset, nextOffset, newPosition, length, appendTimeMillis, maxCreateTimeMillis, withheld, sums);
-    }
-
-    byte[] value() {
-        ByteBuffer value = ByteBuffer.allocate(VALUE_BYTES);
-        writeValue(value);
-        return value.array();
     }
 
     static byte[] key(LogId log, long baseOffset) {

@@ -46,27 +46,34 @@ final class IndexTrimmer {
         trimmedTo.remove(log);
     }
 
+    /** A row was added outside a write, possibly below the offset up to which the log was trimmed. */
+    void rowAdded(LogId log, long offset) {
+        trimmedTo.computeIfPresent(log, (unused, trimmed) -> Math.min(trimmed, offset));
+    }
+
     /** The current write must not have truncated, reset or deleted the log, because the stored rows are read. */
     void trim(LogId log, long logStart) {
         long from = pending.getOrDefault(log, trimmedTo.getOrDefault(log, 0L));
         try (IndexCursor cursor = IndexCursor.below(database, log, logStart)) {
-            IndexEntry kept = cursor.floor(log, logStart - 1);
-            if (kept == null || kept.baseOffset() <= from) {
+            if (cursor.floor(log, logStart - 1) == null) {
+                return;
+            }
+            long kept = cursor.row().get(0).baseOffset();
+            if (kept <= from) {
                 return;
             }
             List<Long> passed = new ArrayList<>();
             IndexEntry entry = cursor.ceiling(log, from);
-            while (entry != null && entry.baseOffset() < kept.baseOffset() && passed.size() <= MAX_SINGLE_DELETES) {
-                passed.add(entry.baseOffset());
-                entry = cursor.next(log);
+            while (entry != null && entry.baseOffset() < kept && passed.size() <= MAX_SINGLE_DELETES) {
+                passed.add(cursor.row().get(0).baseOffset());
+                entry = cursor.nextRow(log);
             }
             if (passed.size() > MAX_SINGLE_DELETES) {
-                rows.deleteRange(
-                        Family.INDEX, IndexEntry.key(log, passed.get(0)), IndexEntry.key(log, kept.baseOffset()));
+                rows.deleteRange(Family.INDEX, IndexEntry.key(log, passed.get(0)), IndexEntry.key(log, kept));
             } else {
                 passed.forEach(offset -> rows.delete(Family.INDEX, IndexEntry.key(log, offset)));
             }
-            pending.put(log, kept.baseOffset());
+            pending.put(log, kept);
         }
     }
 }

@@ -8,6 +8,7 @@ import io.thalweg.broker.log.RetentionLimits;
 import io.thalweg.broker.record.LogId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.IntFunction;
@@ -17,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads of batches and questions to the index. Thread-safe. */
 final class LogReader {
-    private static final int MAX_READ_ATTEMPTS = 3;
 
     private final Database database;
     private final Heads heads;
@@ -28,11 +28,18 @@ final class LogReader {
     private record Plan(@Nullable LogHead head, List<IndexEntry> batches) {
         static final Plan NOTHING = new Plan(null, List.of());
 
-        boolean readsTheSameAs(Plan other) {
+        /** Whether both plans read the batches from the start up to an offset in the same way. */
+        boolean agreesUpTo(long offset, Plan other) {
             return head != null
                     && other.head != null
-                    && batches.equals(other.batches)
+                    && upTo(offset).equals(other.upTo(offset))
                     && head.epochs().equals(other.head.epochs());
+        }
+
+        private List<IndexEntry> upTo(long offset) {
+            return batches.stream()
+                    .takeWhile(entry -> entry.baseOffset() <= offset)
+                    .toList();
         }
     }
 
@@ -56,7 +63,7 @@ final class LogReader {
             boolean forClients) {
         Supplier<Plan> planner = () -> plan(log, fromOffset, endOffsetExclusive, maxBytes, forClients);
         Plan plan = planner.get();
-        for (int attempt = 1; ; attempt++) {
+        while (true) {
             if (forClients && !plan.batches().isEmpty() && plan.batches().get(0).withheld()) {
                 return withheldFrom(log, plan.batches().get(0), endOffsetExclusive);
             }
@@ -65,12 +72,37 @@ final class LogReader {
             } catch (LogDamage damage) {
                 // A write may have come between the head and the index, or the batch may have been trimmed or moved.
                 Plan again = writer.betweenWrites(planner);
-                if (again.readsTheSameAs(plan)
-                        || (attempt == MAX_READ_ATTEMPTS && !again.batches().isEmpty())) {
+                if (again.agreesUpTo(damage.offset(), plan)) {
                     throw damage;
                 }
                 plan = again;
             }
+        }
+    }
+
+    /**
+     * Reads batches again that have failed a check, this time guarded against concurrent changes of their logs.
+     *
+     * @throws LogDamage of the first that fails again, with those of the others suppressed
+     */
+    void confirm(Collection<LogDamage> suspects) {
+        LogDamage first = null;
+        for (LogDamage suspect : suspects) {
+            LogHead head = heads.head(suspect.log());
+            long offset =
+                    Math.max(suspect.offset(), head == null ? 0 : head.state().logStart());
+            try {
+                read(suspect.log(), offset, Long.MAX_VALUE, 1, ByteBuffer::allocate, false);
+            } catch (LogDamage damage) {
+                if (first == null) {
+                    first = damage;
+                } else {
+                    first.addSuppressed(damage);
+                }
+            }
+        }
+        if (first != null) {
+            throw first;
         }
     }
 
@@ -99,7 +131,7 @@ final class LogReader {
         }
         try (IndexCursor cursor = IndexCursor.below(database, log, endOffsetExclusive)) {
             IndexEntry entry =
-                    firstLive(cursor, log, Math.max(fromOffset, head.state().logStart()));
+                    cursor.from(log, Math.max(fromOffset, head.state().logStart()));
             while (entry != null && entry.nextOffset() <= endOffsetExclusive && visitor.test(entry.outline())) {
                 entry = cursor.next(log);
             }
@@ -117,9 +149,7 @@ final class LogReader {
             bytes += entry.length();
         }
         ByteBuffer target = memory.apply(bytes);
-        for (IndexEntry entry : chosen) {
-            data.read(log, head, entry, target);
-        }
+        data.readAll(log, head, chosen, target);
         return new LogSlice(
                 chosen.get(0).baseOffset(), chosen.get(chosen.size() - 1).nextOffset(), target.flip());
     }
@@ -164,8 +194,14 @@ final class LogReader {
         return floor.offset() == offset ? OptionalLong.of(floor.chain()) : OptionalLong.empty();
     }
 
-    long offsetForTime(LogId log, long timeMillis, long endOffsetExclusive) {
-        return firstBatch(log, endOffsetExclusive, entry -> entry.maxCreateTimeMillis() >= timeMillis);
+    long offsetForTime(LogId log, long timeMillis, long fromOffset, long endOffsetExclusive) {
+        LogHead head = heads.head(log);
+        if (head == null) {
+            return endOffsetExclusive;
+        }
+        long start = Math.max(fromOffset, head.state().logStart());
+        long end = Math.min(endOffsetExclusive, head.end().offset());
+        return Math.max(start, TimeMarks.find(database, log, start, end, timeMillis));
     }
 
     long retentionStart(LogId log, RetentionLimits limits, long endOffsetExclusive) {
@@ -176,7 +212,7 @@ final class LogReader {
         long stop = Math.min(endOffsetExclusive, head.end().offset());
         long start = head.state().logStart();
         try (IndexCursor cursor = IndexCursor.below(database, log, stop)) {
-            IndexEntry entry = firstLive(cursor, log, start);
+            IndexEntry entry = cursor.from(log, start);
             while (entry != null && entry.nextOffset() <= stop) {
                 long bytesAfter = head.end().bytes() - entry.sums().bytesAfter();
                 if (limits.passes(entry.appendTimeMillis(), bytesAfter)) {
@@ -188,33 +224,5 @@ final class LogReader {
             }
         }
         return start;
-    }
-
-    /** The first batch that reaches above the log start. */
-    static @Nullable IndexEntry firstLive(IndexCursor cursor, LogId log, long logStart) {
-        IndexEntry first = cursor.floor(log, logStart);
-        if (first == null) {
-            return cursor.ceiling(log, logStart);
-        }
-        return first.nextOffset() > logStart ? first : cursor.next(log);
-    }
-
-    private long firstBatch(LogId log, long end, Predicate<IndexEntry> wanted) {
-        LogHead head = heads.head(log);
-        if (head == null) {
-            return end;
-        }
-        long start = head.state().logStart();
-        long stop = Math.min(end, head.end().offset());
-        try (IndexCursor cursor = IndexCursor.below(database, log, stop)) {
-            IndexEntry entry = firstLive(cursor, log, start);
-            while (entry != null && entry.nextOffset() <= stop) {
-                if (wanted.test(entry)) {
-                    return Math.max(start, entry.baseOffset());
-                }
-                entry = cursor.next(log);
-            }
-        }
-        return Math.max(start, Math.min(end, head.end().offset()));
     }
 }

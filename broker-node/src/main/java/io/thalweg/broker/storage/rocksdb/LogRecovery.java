@@ -148,7 +148,11 @@ final class LogRecovery {
                 startBytes,
                 List.copyOf(kept),
                 head.flags().withDamaged(true));
-        try (Rows rows = new Rows(database, CUT_BYTES)) {
+        try (Rows rows = new Rows(database, CUT_BYTES);
+                IndexCursor cursor = IndexCursor.over(database)) {
+            RunRows.endRowAt(cursor, rows, log, end.offset());
+            CutNotes.add(rows, log, end.offset(), database.counters().nextPosition());
+            TimeMarks.deleteAbove(rows, log, end.offset());
             rows.deleteRange(Family.INDEX, IndexEntry.key(log, end.offset()), IndexEntry.key(log, Long.MAX_VALUE));
             for (EpochOffset entry : head.epochs()) {
                 if (!kept.contains(entry)) {

@@ -8,8 +8,10 @@ import io.thalweg.broker.log.LogChanges;
 import io.thalweg.broker.log.LogHead;
 import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.log.LogStore;
+import io.thalweg.broker.log.ReclaimControl;
 import io.thalweg.broker.log.RetentionLimits;
 import io.thalweg.broker.log.StorageFault;
+import io.thalweg.broker.log.StorageUsage;
 import io.thalweg.broker.log.StoredLog;
 import io.thalweg.broker.log.TableKey;
 import io.thalweg.broker.record.LogId;
@@ -30,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The log store in RocksDB; docs/design/storage.md describes its rows, options and recovery. */
 public final class RocksDbLogStore implements LogStore {
+    /** A read of one old batch must not load a large index, so tables of small batches are read through RocksDB. */
+    private static final int MAX_BLOCKS = 8_192;
+
     /** Readers, writers and syncs share it; only close() takes it alone, so that nobody uses freed native memory. */
     private final ReadWriteLock life = new ReentrantReadWriteLock();
 
@@ -38,26 +43,36 @@ public final class RocksDbLogStore implements LogStore {
     private final DataReader data;
     private final LogReader reader;
     private final SerialWriter writer;
-    private final SpaceReclaimer reclaimer;
+    private final GarbageCollector collector;
+
+    /** Of {@link StorageUsage#reclaimedBytes}, what {@link #reclaim} has returned. */
+    private long reportedBytes;
 
     @GuardedBy("life")
     private boolean closed;
 
     RocksDbLogStore(Database database, StorageSettings settings) {
-        this(database, settings, database::sync, database::freeBytes);
+        this(database, settings, CollectorSettings.DEFAULTS, database::sync, database::freeBytes);
     }
 
     /**
      * @param beforeRemoval makes what was written durable, before files are removed that it no longer needs
      * @param freeBytes of the disk
      */
-    RocksDbLogStore(Database database, StorageSettings settings, Runnable beforeRemoval, LongSupplier freeBytes) {
+    RocksDbLogStore(
+            Database database,
+            StorageSettings settings,
+            CollectorSettings collection,
+            Runnable beforeRemoval,
+            LongSupplier freeBytes) {
         this.database = database;
         heads = new Heads(database);
-        data = new DataReader(database);
-        writer = new SerialWriter(database, heads, data);
+        data = new DataReader(database, MAX_BLOCKS);
+        writer = new SerialWriter(database, heads);
         reader = new LogReader(database, heads, data, writer);
-        reclaimer = new SpaceReclaimer(database, heads, writer, settings, beforeRemoval, freeBytes);
+        GarbageCollector.Surroundings surroundings = new GarbageCollector.Surroundings(
+                settings.journalSegmentBytes(), beforeRemoval, freeBytes, data::closeFiles);
+        collector = new GarbageCollector(database, heads, writer, collection, surroundings);
     }
 
     /**
@@ -69,7 +84,14 @@ public final class RocksDbLogStore implements LogStore {
      * @throws StorageFault if the database cannot be opened
      */
     public static RocksDbLogStore open(Path directory, StorageSettings settings, Consumer<StorageFault> onFault) {
-        return new RocksDbLogStore(new Database(directory, settings, onFault), settings);
+        return open(directory, settings, CollectorSettings.DEFAULTS, onFault);
+    }
+
+    /** As {@link #open(Path, StorageSettings, Consumer)}, with settings for garbage collection. */
+    public static RocksDbLogStore open(
+            Path directory, StorageSettings settings, CollectorSettings collection, Consumer<StorageFault> onFault) {
+        Database database = new Database(directory, settings, onFault);
+        return new RocksDbLogStore(database, settings, collection, database::sync, database::freeBytes);
     }
 
     /** Whether a directory holds a store, sound or not. */
@@ -90,6 +112,7 @@ public final class RocksDbLogStore implements LogStore {
         return whileOpen(() -> {
             database.begin();
             writer.load();
+            collector.begin();
             return new LogRecovery(database, heads, data).recover();
         });
     }
@@ -147,8 +170,8 @@ public final class RocksDbLogStore implements LogStore {
     }
 
     @Override
-    public long offsetForTime(LogId log, long timeMillis, long endOffsetExclusive) {
-        return whileOpen(() -> reader.offsetForTime(log, timeMillis, endOffsetExclusive));
+    public long offsetForTime(LogId log, long timeMillis, long fromOffset, long endOffsetExclusive) {
+        return whileOpen(() -> reader.offsetForTime(log, timeMillis, fromOffset, endOffsetExclusive));
     }
 
     @Override
@@ -202,8 +225,18 @@ public final class RocksDbLogStore implements LogStore {
     }
 
     @Override
-    public long reclaim() {
-        return whileOpen(reclaimer::reclaim);
+    public long reclaim(ReclaimControl control) {
+        return whileOpen(() -> {
+            reader.confirm(collector.run(control));
+            long before = reportedBytes;
+            reportedBytes = collector.usage().reclaimedBytes();
+            return reportedBytes - before;
+        });
+    }
+
+    /** Returns the figures of the latest {@link #reclaim}, without waiting. */
+    public StorageUsage usage() {
+        return collector.usage();
     }
 
     /**
@@ -221,7 +254,7 @@ public final class RocksDbLogStore implements LogStore {
 
     @Override
     public void close() {
-        reclaimer.stop();
+        collector.stop();
         life.writeLock().lock();
         try {
             if (closed) {
@@ -232,6 +265,7 @@ public final class RocksDbLogStore implements LogStore {
                 database.sync();
             } finally {
                 writer.close();
+                collector.close();
                 data.close();
                 database.close();
             }

@@ -36,11 +36,10 @@ record RocksFiles(RocksDB rocks, List<ColumnFamilyHandle> handles, List<AutoClos
         requireCurrent(directory);
         RocksOptions options = new RocksOptions(settings, listener);
         List<ColumnFamilyDescriptor> families = new ArrayList<>();
-        families.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, options.index()));
+        families.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, options.of(Family.STATE)));
         for (Family family : Family.values()) {
-            families.add(new ColumnFamilyDescriptor(
-                    family.title().getBytes(StandardCharsets.UTF_8),
-                    family == Family.DATA ? options.data() : options.index()));
+            families.add(
+                    new ColumnFamilyDescriptor(family.title().getBytes(StandardCharsets.UTF_8), options.of(family)));
         }
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         try {

@@ -34,9 +34,13 @@ final class RocksOptions implements AutoCloseable {
     /** A write buffer is flushed at this number of range deletions, because each new one sorts all of them again. */
     private static final int MAX_RANGE_DELETIONS = 1_000;
 
+    /** A small base level bounds the space of deleted rows, and the free space that a compaction of the index needs. */
+    private static final int INDEX_BUFFERS_IN_BASE_LEVEL = 2;
+
     private final List<AutoCloseable> natives = new ArrayList<>();
     private final DBOptions database;
     private final ColumnFamilyOptions data;
+    private final ColumnFamilyOptions runs;
     private final ColumnFamilyOptions index;
 
     RocksOptions(StorageSettings settings, AbstractEventListener listener) {
@@ -62,9 +66,14 @@ final class RocksOptions implements AutoCloseable {
                 .setStatsPersistPeriodSec(0);
         int count = settings.writeBuffers();
         data = family(table(cache, DATA_BLOCK_BYTES), count).setWriteBufferSize(settings.dataWriteBufferBytes());
+        // Positions name places in these files, so RocksDB must never rewrite them.
+        runs = family(table(cache, DATA_BLOCK_BYTES), count).setDisableAutoCompactions(true);
         BlockBasedTableConfig partitioned =
                 table(cache, INDEX_BLOCK_BYTES).setIndexType(IndexType.kTwoLevelIndexSearch);
-        index = family(partitioned, count).setWriteBufferSize(settings.indexWriteBufferBytes());
+        index = family(partitioned, count)
+                .setWriteBufferSize(settings.indexWriteBufferBytes())
+                .setTargetFileSizeBase(settings.indexWriteBufferBytes())
+                .setMaxBytesForLevelBase(INDEX_BUFFERS_IN_BASE_LEVEL * settings.indexWriteBufferBytes());
     }
 
     /** A quarter of what the process may have; the rest is for connections and what else the broker has open. */
@@ -78,14 +87,12 @@ final class RocksOptions implements AutoCloseable {
         return database;
     }
 
-    /** For values that are whole batches. */
-    ColumnFamilyOptions data() {
-        return data;
-    }
-
-    /** For small rows. */
-    ColumnFamilyOptions index() {
-        return index;
+    ColumnFamilyOptions of(Family family) {
+        return switch (family) {
+            case DATA -> data;
+            case RUNS -> runs;
+            case INDEX, STATE -> index;
+        };
     }
 
     private static BlockBasedTableConfig table(Cache cache, long blockBytes) {

@@ -4,24 +4,20 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.thalweg.broker.log.DoubtedClock;
 import io.thalweg.broker.log.HeadDraft;
 import io.thalweg.broker.log.LogChanges;
-import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogHead;
 import io.thalweg.broker.record.LogId;
-import io.thalweg.broker.record.RecordBatch;
-import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-import org.rocksdb.RocksDBException;
 
 /**
- * Where everything is written, one write after the other. The lock is there for the reclaiming thread, which moves a
- * batch now and then; the writer finds it free otherwise.
+ * Writes everything, one write after the other. The collector takes the lock briefly to change rows; it never reads or
+ * writes a batch while it holds the lock.
  */
 final class SerialWriter implements AutoCloseable {
     private final Object lock = new Object();
     private final Database database;
     private final Heads heads;
-    private final DataReader data;
 
     @GuardedBy("lock")
     private final ChangeWriter writer;
@@ -30,11 +26,11 @@ final class SerialWriter implements AutoCloseable {
     private long nextPosition;
 
     private volatile long sequence;
+    private volatile long appendedBytes;
 
-    SerialWriter(Database database, Heads heads, DataReader data) {
+    SerialWriter(Database database, Heads heads) {
         this.database = database;
         this.heads = heads;
-        this.data = data;
         this.writer = new ChangeWriter(database);
     }
 
@@ -49,6 +45,11 @@ final class SerialWriter implements AutoCloseable {
 
     long sequence() {
         return sequence;
+    }
+
+    /** Bytes of all batches that were appended since the start. */
+    long appendedBytes() {
+        return appendedBytes;
     }
 
     /** Every later batch gets this position or a higher one. */
@@ -75,62 +76,81 @@ final class SerialWriter implements AutoCloseable {
             writer.stored();
             nextPosition = writer.nextPosition();
             heads.publish(draft);
+            appendedBytes = appendedBytes() + writer.appendedBytes();
             sequence = next;
         }
     }
 
-    /**
-     * Stores a live batch again at the newest position, so that the file where it was can go.
-     *
-     * @return bytes moved; 0 if the batch is no longer there
-     * @throws LogDamage if the batch is damaged; it stays where it is
-     */
-    long move(LogId log, IndexEntry entry) {
+    /** Stores rows of the collector as one frame. The write sequence stays the same. */
+    void writeRows(Consumer<Rows> content) {
+        synchronized (lock) {
+            Rows rows = writer.emptyRows();
+            content.accept(rows);
+            database.write(rows);
+        }
+    }
+
+    /** {@link RunRows#redirect}, unless the log start has passed all of the batches. */
+    void redirect(LogId log, List<IndexEntry> copies, long lastPosition) {
+        long end = copies.get(copies.size() - 1).nextOffset();
         synchronized (lock) {
             LogHead head = heads.head(log);
-            if (head == null || entry.nextOffset() <= head.state().logStart() || !isCurrent(log, entry)) {
-                return 0;
+            if (head == null || end <= head.state().logStart()) {
+                return;
             }
-            RecordBatch batch = data.read(log, head, entry, ByteBuffer.allocate(entry.length()));
-            database.write(writer.moved(log, entry, batch, nextPosition, sequence));
-            nextPosition++;
-            return entry.length();
+            Rows rows = writer.emptyRows();
+            try (IndexCursor cursor = IndexCursor.below(database, log, end)) {
+                if (!RunRows.redirect(cursor, rows, log, copies, lastPosition)) {
+                    return;
+                }
+            }
+            database.write(rows);
+            writer.reindexed(log, copies.get(0).baseOffset());
+        }
+    }
+
+    /** Returns the offset from which writes will add time marks to a log; 0 if the log does not exist. */
+    long marksFrom(LogId log) {
+        synchronized (lock) {
+            LogHead head = heads.head(log);
+            return head == null ? 0 : writer.marksFrom(log, head.end().offset());
+        }
+    }
+
+    /** Stores a time mark, unless the log has lost the last batch that the mark covers. */
+    void putMark(LogId log, TimeMarks.Mark mark, IndexEntry last) {
+        synchronized (lock) {
+            try (IndexCursor cursor = IndexCursor.below(database, log, last.nextOffset())) {
+                if (last.equals(cursor.floor(log, last.baseOffset()))) {
+                    writeRows(rows -> TimeMarks.put(rows, log, mark));
+                }
+            }
         }
     }
 
     /** Ends the open journal file. The first frame of the next one only repeats the counters. */
     void rollJournal() {
         synchronized (lock) {
-            byte[] counters = new StateRows.Counters(sequence, nextPosition).value();
-            database.writeToNewFile(writer.note(StateRows.countersKey(), counters));
+            Rows rows = writer.emptyRows();
+            rows.put(Family.STATE, StateRows.countersKey(), new StateRows.Counters(sequence, nextPosition).value());
+            database.writeToNewFile(rows);
         }
     }
 
     /** What {@link #noteTime} was given last, 0 if it never was. */
     long notedTime() {
-        byte[] row = note(StateRows.timeKey());
-        return row == null ? 0 : StateRows.row(row, Long.BYTES).getLong();
+        return StateReader.number(database, StateRows.timeKey(), 0);
     }
 
     /** What {@link #noteDoubt} was given last. */
     DoubtedClock notedDoubt() {
-        byte[] row = note(StateRows.doubtKey());
+        byte[] row = StateReader.value(database, StateRows.doubtKey());
         return row == null ? DoubtedClock.NONE : StateRows.doubt(row);
-    }
-
-    private byte @Nullable [] note(byte[] key) {
-        try {
-            return database.rocks().get(database.state(), key);
-        } catch (RocksDBException e) {
-            throw database.fail("reading what is known of the time", e);
-        }
     }
 
     /** Remembers a time that has passed. */
     void noteTime(long millis) {
-        note(
-                StateRows.timeKey(),
-                ByteBuffer.allocate(Long.BYTES).putLong(millis).array());
+        note(StateRows.timeKey(), StateRows.number(millis));
     }
 
     /** Remembers a clock that is in doubt. */
@@ -138,20 +158,9 @@ final class SerialWriter implements AutoCloseable {
         note(StateRows.doubtKey(), StateRows.doubtValue(clock));
     }
 
-    private void note(byte[] key, byte[] value) {
-        synchronized (lock) {
-            database.write(writer.note(key, value));
-        }
-    }
-
-    private boolean isCurrent(LogId log, IndexEntry entry) {
-        try {
-            byte[] key = IndexEntry.key(log, entry.baseOffset());
-            byte[] value = database.rocks().get(database.index(), key);
-            return value != null && IndexEntry.decode(key, value).equals(entry);
-        } catch (RocksDBException e) {
-            throw database.fail("reading the index", e);
-        }
+    /** Stores a row of the state family that belongs to no log. */
+    void note(byte[] key, byte[] value) {
+        writeRows(rows -> rows.put(Family.STATE, key, value));
     }
 
     @Override

@@ -19,6 +19,10 @@ final class StateRows {
     private static final byte JOURNAL = 4;
     private static final byte TIME = 5;
     private static final byte DOUBT = 6;
+    private static final byte EXTENTS = 7;
+    private static final byte CUT = 8;
+    private static final byte COLLECTOR = 9;
+    private static final byte TIME_MARK = 10;
     private static final int UNSYNCED_ACKS = 1;
     private static final int DAMAGED = 2;
     private static final int COUNTERS_BYTES = 16;
@@ -74,6 +78,42 @@ final class StateRows {
     static DoubtedClock doubt(byte[] value) {
         ByteBuffer row = row(value, DOUBT_BYTES);
         return new DoubtedClock(row.getLong(), row.getLong());
+    }
+
+    /** The numbers that the collector stores, in the order of their keys. */
+    enum CollectorValue {
+        LISTED_POSITION(0),
+        NEXT_RUN_POSITION(1),
+        ERASED_AT(2);
+
+        private final byte code;
+
+        CollectorValue(int code) {
+            this.code = (byte) code;
+        }
+
+        byte[] key() {
+            return new byte[] {COLLECTOR, code};
+        }
+    }
+
+    /** Common beginning of the rows of {@link ExtentLists}. */
+    static byte[] extentsPrefix() {
+        return new byte[] {EXTENTS};
+    }
+
+    /** Common beginning of the rows of {@link CutNotes}. */
+    static byte[] cutsPrefix() {
+        return new byte[] {CUT};
+    }
+
+    /** Of the row of {@link TimeMarks} whose batches end at an offset. */
+    static byte[] timeMarkKey(LogId log, long endOffset) {
+        return key(TIME_MARK, log, Long.BYTES).putLong(endOffset).array();
+    }
+
+    static byte[] number(long value) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(value).array();
     }
 
     /** Where the log rows begin. */

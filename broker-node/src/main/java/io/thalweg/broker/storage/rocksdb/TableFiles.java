@@ -8,125 +8,114 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.LiveFileMetaData;
+import org.rocksdb.RocksDB;
 
 /**
- * Reads batches from the files of the database's tables, without the database: it would copy each of them twice more.
- * Batches check themselves, so a file that is not what it was is found out by the reader. Thread-safe.
+ * Reads batches from the files of the tables without RocksDB, which would copy each of them twice more. The reader
+ * checks every batch, and so finds a damaged file. Thread-safe.
  */
 final class TableFiles implements AutoCloseable {
-    /** This batch is for the database to find. */
+    /** The batch must be read through RocksDB. */
     static final int UNKNOWN = Journal.TAKEN;
 
-    private static final int MOST_OPEN = 32;
+    static final int MAX_OPEN = 32;
 
-    private final RocksFiles files;
-    private final byte[] family;
+    private final RocksDB rocks;
+    private final int maxBlocks;
 
     @GuardedBy("this")
-    private final Map<Path, Table> open = new LinkedHashMap<>(MOST_OPEN, 0.75f, true);
+    private final Map<Path, OpenTable> open = new LinkedHashMap<>(MAX_OPEN, 0.75f, true);
 
-    /** Tables by the position of their first batch. */
-    private volatile NavigableMap<Long, Name> names = new TreeMap<>();
+    /** Tables by their first position. */
+    private volatile NavigableMap<Long, DataTable> tables = new TreeMap<>();
 
-    private record Name(Path path, long last) {}
+    /** @param blocks null for a run table, and for a table that only RocksDB reads */
+    private record OpenTable(FileChannel channel, @Nullable BatchBlocks blocks) {}
 
-    /** @param blocks null if the table is none to be read here */
-    private record Table(FileChannel channel, @Nullable BatchBlocks blocks) {}
-
-    TableFiles(RocksFiles files) {
-        this.files = files;
-        this.family = Family.DATA.title().getBytes(StandardCharsets.UTF_8);
+    /** @param maxBlocks tables of the journal with more batches are left to RocksDB, to bound the memory */
+    TableFiles(RocksDB rocks, int maxBlocks) {
+        this.rocks = rocks;
+        this.maxBlocks = maxBlocks;
     }
 
     /**
-     * Reads a batch into a buffer, as much of it as that has room for.
+     * Reads as much of a batch as a buffer has room for. In a run table the buffer is filled, so it can take several
+     * adjoining batches.
      *
-     * @return its length, or {@link #UNKNOWN}; then the buffer is as it was
+     * @return the length of the batch or the bytes read from a run; or {@link #UNKNOWN}, and the buffer is unchanged
      */
     int read(long position, ByteBuffer target) throws IOException {
         int begin = target.position();
         try {
-            Path path = find(position);
-            Table table = path == null ? null : open(path);
-            BatchBlocks blocks = table == null ? null : table.blocks();
-            return table == null || blocks == null || !blocks.has(position)
-                    ? UNKNOWN
-                    : blocks.read(table.channel(), position, target);
+            DataTable table = find(position);
+            if (table == null) {
+                return UNKNOWN;
+            }
+            OpenTable file = open(table);
+            if (table.hasRuns()) {
+                BatchBlocks.readAt(file.channel(), position - table.first(), target.remaining(), target);
+                return target.position() - begin;
+            }
+            BatchBlocks blocks = file.blocks();
+            return blocks == null || !blocks.has(position) ? UNKNOWN : blocks.read(file.channel(), position, target);
         } catch (ClosedChannelException | NoSuchFileException e) {
-            // The database has removed the file, or a reader was interrupted, which closes it for all.
+            // RocksDB has removed the file, or a reader was interrupted, which closes it for all.
             close();
             target.position(begin);
             return UNKNOWN;
         }
     }
 
-    private @Nullable Path find(long position) {
-        Path known = find(names, position);
+    private @Nullable DataTable find(long position) {
+        DataTable known = find(tables, position);
         if (known != null) {
             return known;
         }
-        names = live();
-        return find(names, position);
+        NavigableMap<Long, DataTable> current = new TreeMap<>();
+        DataTable.list(rocks).forEach(table -> current.put(table.first(), table));
+        tables = current;
+        return find(current, position);
     }
 
-    private static @Nullable Path find(NavigableMap<Long, Name> names, long position) {
-        Map.Entry<Long, Name> floor = names.floorEntry(position);
-        return floor == null || floor.getValue().last() < position
-                ? null
-                : floor.getValue().path();
+    private static @Nullable DataTable find(NavigableMap<Long, DataTable> tables, long position) {
+        Map.Entry<Long, DataTable> floor = tables.floorEntry(position);
+        return floor == null || !floor.getValue().contains(position) ? null : floor.getValue();
     }
 
-    private NavigableMap<Long, Name> live() {
-        NavigableMap<Long, Name> found = new TreeMap<>();
-        for (LiveFileMetaData file : files.rocks().getLiveFilesMetaData()) {
-            if (Arrays.equals(file.columnFamilyName(), family)) {
-                Path path = Path.of(file.path() + file.fileName());
-                found.put(position(file.smallestKey()), new Name(path, position(file.largestKey())));
-            }
-        }
-        return found;
-    }
-
-    private static long position(byte[] key) {
-        return ByteBuffer.wrap(key).getLong();
-    }
-
-    private synchronized Table open(Path path) throws IOException {
-        Table known = open.get(path);
+    private synchronized OpenTable open(DataTable table) throws IOException {
+        OpenTable known = open.get(table.path());
         if (known != null) {
             return known;
         }
-        FileChannel channel = FileChannel.open(path, StandardOpenOption.READ);
-        Table table;
+        FileChannel channel = FileChannel.open(table.path(), StandardOpenOption.READ);
+        OpenTable file;
         try {
-            table = new Table(channel, TableIndex.read(channel));
+            boolean indexed = !table.hasRuns() && table.last() - table.first() < maxBlocks;
+            file = new OpenTable(channel, indexed ? TableIndex.read(channel, maxBlocks) : null);
         } catch (IOException | RuntimeException e) {
             channel.close();
             throw e;
         }
-        open.put(path, table);
-        if (open.size() > MOST_OPEN) {
+        open.put(table.path(), file);
+        if (open.size() > MAX_OPEN) {
             Path eldest = open.keySet().iterator().next();
             close(open.remove(eldest));
         }
-        return table;
+        return file;
     }
 
-    private static void close(@Nullable Table table) {
-        if (table != null) {
+    private static void close(@Nullable OpenTable file) {
+        if (file != null) {
             try {
-                table.channel().close();
+                file.channel().close();
             } catch (IOException e) {
                 throw new IllegalStateException("a file that was only read cannot be closed", e);
             }
@@ -138,6 +127,6 @@ final class TableFiles implements AutoCloseable {
     public synchronized void close() {
         open.values().forEach(TableFiles::close);
         open.clear();
-        names = new TreeMap<>();
+        tables = new TreeMap<>();
     }
 }

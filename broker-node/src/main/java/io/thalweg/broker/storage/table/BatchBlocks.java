@@ -10,7 +10,6 @@ import java.util.Arrays;
 public final class BatchBlocks {
     private static final int RESERVED = 64;
 
-    /** Larger reads would have the JVM keep as much memory for each thread that reads. */
     private static final int READ_BYTES = 1 << 18;
 
     private final long first;
@@ -72,22 +71,26 @@ public final class BatchBlocks {
      */
     public int read(FileChannel file, long position, ByteBuffer target) throws IOException {
         int length = valueBytes(position);
-        long place = place(position) + (long) BatchBlock.valueAt(length);
+        readAt(file, place(position) + (long) BatchBlock.valueAt(length), Math.min(length, target.remaining()), target);
+        return length;
+    }
+
+    /** Reads so many bytes from a place of a file into a buffer. */
+    public static void readAt(FileChannel file, long place, int bytes, ByteBuffer target) throws IOException {
         int limit = target.limit();
-        int end = target.position() + Math.min(length, target.remaining());
+        int begin = target.position();
+        int end = begin + bytes;
         try {
             while (target.position() < end) {
-                target.limit(Math.min(end, target.position() + READ_BYTES));
-                int read = file.read(target, place);
-                if (read < 0) {
+                // A heap buffer is filled through a direct one of the same size, which the JVM keeps for the thread.
+                target.limit(target.isDirect() ? end : Math.min(end, target.position() + READ_BYTES));
+                if (file.read(target, place + target.position() - begin) < 0) {
                     throw new EOFException("the file ends inside a batch");
                 }
-                place += read;
             }
         } finally {
             target.limit(limit);
         }
-        return length;
     }
 
     private long block(long position) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 
 /**
  * What makes a table of a file that holds the blocks of batches and whatever else between them: an index in parts that
@@ -31,6 +32,7 @@ public final class TableEnd {
 
     private final SumOfParts sum = new SumOfParts();
     private final BatchBlocks blocks;
+    private final LongUnaryOperator keys;
     private final long place;
     private final ByteBuffer end;
     private final List<Handle> parts = new ArrayList<>();
@@ -47,8 +49,9 @@ public final class TableEnd {
         }
     }
 
-    private TableEnd(BatchBlocks blocks, long place) {
+    private TableEnd(BatchBlocks blocks, LongUnaryOperator keys, long place) {
         this.blocks = blocks;
+        this.keys = keys;
         this.place = place;
         long count = blocks.next() - blocks.first();
         end = ByteBuffer.allocate(Math.toIntExact((count + count / PART + 1) * MOST_ENTRY_BYTES
@@ -63,7 +66,12 @@ public final class TableEnd {
      * @param place where the file ends
      */
     public static ByteBuffer of(BatchBlocks blocks, long place) {
-        return new TableEnd(blocks, place).write().flip();
+        return of(blocks, LongUnaryOperator.identity(), place);
+    }
+
+    /** @param keys maps the number of each block to its key */
+    static ByteBuffer of(BatchBlocks blocks, LongUnaryOperator keys, long place) {
+        return new TableEnd(blocks, keys, place).write().flip();
     }
 
     private ByteBuffer write() {
@@ -109,7 +117,7 @@ public final class TableEnd {
     /** An entry of an index: the last key of what the handle names. */
     private void putEntry(long position, Handle handle) {
         end.put((byte) 0).put((byte) BatchBlock.KEY_BYTES).put((byte) handle.bytes());
-        end.putLong(position).putLong(BatchBlock.KEY_END);
+        end.putLong(keys.applyAsLong(position)).putLong(BatchBlock.KEY_END);
         handle.put(end);
     }
 

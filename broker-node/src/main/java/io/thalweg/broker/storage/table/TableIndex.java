@@ -9,17 +9,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds out where the blocks of a table lie, from the index that {@link TableEnd} has written. */
 public final class TableIndex {
-    /** Where each block lies takes memory, so tables of small batches are left to the database. */
-    private static final int MOST_BLOCKS = 8_192;
 
     private static final int MOST_INDEX_BYTES = 1 << 20;
 
     private final FileChannel table;
     private final long size;
+    private final int maxBlocks;
     private @Nullable BatchBlocks blocks;
     private boolean foreign;
 
-    private TableIndex(FileChannel table) throws IOException {
+    private TableIndex(FileChannel table, int maxBlocks) throws IOException {
+        this.maxBlocks = maxBlocks;
         this.table = table;
         this.size = table.size();
     }
@@ -27,11 +27,12 @@ public final class TableIndex {
     /**
      * Reads the index of a table.
      *
+     * @param maxBlocks bounds the memory, which is 8 bytes for each block
      * @return where its blocks lie; null if there are too many, or if the table is not of the kind that
      *     {@link TableEnd} ends
      */
-    public static @Nullable BatchBlocks read(FileChannel table) throws IOException {
-        TableIndex index = new TableIndex(table);
+    public static @Nullable BatchBlocks read(FileChannel table, int maxBlocks) throws IOException {
+        TableIndex index = new TableIndex(table, maxBlocks);
         try {
             index.read();
         } catch (BufferUnderflowException e) {
@@ -95,7 +96,7 @@ public final class TableIndex {
         }
         int valueBytes = BatchBlock.valueBytes(length);
         if (position != known.next()
-                || position - known.first() >= MOST_BLOCKS
+                || position - known.first() >= maxBlocks
                 || valueBytes < 0
                 || place < 0
                 || place + length > Math.min(size, Integer.MAX_VALUE)) {

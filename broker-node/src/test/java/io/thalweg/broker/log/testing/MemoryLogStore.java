@@ -7,6 +7,7 @@ import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogHead;
 import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.log.LogStore;
+import io.thalweg.broker.log.ReclaimControl;
 import io.thalweg.broker.log.RetentionLimits;
 import io.thalweg.broker.log.StorageFault;
 import io.thalweg.broker.log.StoredLog;
@@ -264,8 +265,10 @@ public final class MemoryLogStore implements LogStore {
     }
 
     @Override
-    public synchronized long offsetForTime(LogId log, long timeMillis, long endOffsetExclusive) {
-        return firstBatch(log, endOffsetExclusive, batch -> batch.maxCreateTimeMillis() >= timeMillis);
+    public synchronized long offsetForTime(LogId log, long timeMillis, long fromOffset, long endOffsetExclusive) {
+        Predicate<RecordBatch> wanted =
+                batch -> batch.nextOffset() > fromOffset && batch.maxCreateTimeMillis() >= timeMillis;
+        return Math.max(fromOffset, firstBatch(log, endOffsetExclusive, wanted));
     }
 
     @Override
@@ -355,7 +358,7 @@ public final class MemoryLogStore implements LogStore {
     }
 
     @Override
-    public synchronized long reclaim() {
+    public synchronized long reclaim(ReclaimControl control) {
         reclaims++;
         sync();
         if (moved != null) {

@@ -44,11 +44,10 @@ class DeadTablesTest {
         fill(deleted, 80);
         fill(kept, 48);
         deleted.delete();
-        long nextPosition = opened.database().counters().nextPosition();
 
         assertThat(opened.store().reclaim()).isGreaterThan(3L * MEBIBYTE);
 
-        assertThat(opened.database().counters().nextPosition()).isEqualTo(nextPosition);
+        assertThat(opened.store().usage().copiedBytes()).isZero();
         close();
         open();
         assertThat(opened.store().journalDamage()).isEmpty();
@@ -60,15 +59,13 @@ class DeadTablesTest {
         fill(TestLog.created(opened.store()), 8);
         close();
         open();
-        assertThat(DataTable.list(opened.database()))
-                .extracting(DataTable::level)
-                .containsExactly(0);
+        assertThat(opened.tables()).extracting(DataTable::level).containsExactly(0);
         TestLog.existing(opened.store(), TestLog.ID).delete();
         String written = writtenByRocksDb();
 
         opened.store().reclaim();
 
-        assertThat(DataTable.list(opened.database())).isEmpty();
+        assertThat(opened.tables()).isEmpty();
         assertThat(writtenByRocksDb()).isEqualTo(written);
     }
 
@@ -81,13 +78,13 @@ class DeadTablesTest {
             log.append(2);
         }
         opened.database().ingestFullFiles();
-        DataTable table = DataTable.list(opened.database()).get(1);
+        DataTable table = opened.tables().get(1);
         long start = 2 * (atEnd ? table.last() : table.first()) + 1;
         log.state(start, log.end(), log.end());
 
         opened.store().reclaim();
 
-        assertThat(DataTable.list(opened.database()).get(0)).isEqualTo(table);
+        assertThat(opened.tables().get(0)).isEqualTo(table);
         assertThat(opened.store().read(log.id(), start, log.end(), 8 * MEBIBYTE).nextOffset())
                 .isEqualTo(log.end());
     }

@@ -21,7 +21,13 @@ final class ModelInvariants {
             for (ModelLog.Batch batch : log.batches().values()) {
                 assertThat(read(store, log, batch.content()))
                         .isEqualTo(batch.content().bytes());
+                assertThat(store.chainAt(log.id(), batch.content().baseOffset()))
+                        .hasValue(batch.chainBefore());
             }
+            assertThat(store.read(log.id(), log.start(), log.end(), Integer.MAX_VALUE)
+                            .batches()
+                            .remaining())
+                    .isEqualTo(log.sizeBytes());
             assertThat(store.sizeBytes(log.id())).isEqualTo(log.sizeBytes());
             assertThat(store.chainAt(log.id(), log.end())).hasValue(log.chain());
             assertThat(store.read(log.id(), log.end(), Long.MAX_VALUE, 1).isEmpty())
@@ -31,7 +37,7 @@ final class ModelInvariants {
 
     /** Returns the tables without a live batch, found by reading the index row of every live batch. */
     static List<DataTable> deadTables(Database database, List<ModelLog> logs) {
-        List<DataTable> dead = new ArrayList<>(DataTable.list(database));
+        List<DataTable> dead = new ArrayList<>(DataTable.list(database.rocks()));
         try (IndexCursor cursor = IndexCursor.over(database)) {
             for (ModelLog log : logs) {
                 for (long offset : log.batches().keySet()) {
@@ -46,7 +52,7 @@ final class ModelInvariants {
 
     /** A pass deletes every table that was dead when it began. */
     static void hasDeleted(Database database, List<DataTable> dead) {
-        assertThat(DataTable.list(database))
+        assertThat(DataTable.list(database.rocks()))
                 .as("tables after a pass")
                 .noneMatch(table -> dead.stream().anyMatch(gone -> gone.first() == table.first()));
     }

@@ -3,6 +3,7 @@ package io.thalweg.broker.storage.rocksdb;
 import io.thalweg.broker.log.StoredLog;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDBException;
 
@@ -15,22 +16,34 @@ record OpenStore(Path directory, Database database, RocksDbLogStore store, List<
     static final StorageSettings SMALL =
             new StorageSettings(MEBIBYTE, 2, MEBIBYTE, 16L * MEBIBYTE, MEBIBYTE, 4L * MEBIBYTE, 2);
 
+    static final CollectorSettings WITHOUT_SCRUB = new CollectorSettings(null, 0, false, false);
+    static final CollectorSettings FORCED = new CollectorSettings(null, 0, true, true);
+
     static OpenStore in(Path directory, StorageSettings settings) {
         return in(directory, settings, Long.MAX_VALUE);
     }
 
     /** @param freeBytes what the store is told about the free space of its disk */
     static OpenStore in(Path directory, StorageSettings settings, long freeBytes) {
+        return in(directory, settings, WITHOUT_SCRUB, () -> freeBytes);
+    }
+
+    static OpenStore in(
+            Path directory, StorageSettings settings, CollectorSettings collection, LongSupplier freeBytes) {
         Database database = new Database(directory, settings, fault -> {
             throw new AssertionError(fault);
         });
-        RocksDbLogStore store = new RocksDbLogStore(database, settings, database::sync, () -> freeBytes);
+        RocksDbLogStore store = new RocksDbLogStore(database, settings, collection, database::sync, freeBytes);
         try {
             return new OpenStore(directory, database, store, store.recover());
         } catch (RuntimeException e) {
             store.close();
             throw e;
         }
+    }
+
+    List<DataTable> tables() {
+        return DataTable.list(database.rocks());
     }
 
     /** Writes all write buffers to tables. */

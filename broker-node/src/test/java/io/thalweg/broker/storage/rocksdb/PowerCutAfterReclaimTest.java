@@ -74,7 +74,8 @@ class PowerCutAfterReclaimTest {
             copy(DatabaseJournal.folderIn(live), DatabaseJournal.folderIn(cut));
             lost.accept(log[0]);
         };
-        try (RocksDbLogStore store = new RocksDbLogStore(database, SMALL, sync, database::freeBytes)) {
+        try (RocksDbLogStore store =
+                new RocksDbLogStore(database, SMALL, CollectorSettings.DEFAULTS, sync, database::freeBytes)) {
             store.recover();
             log[0] = TestLog.existing(store, TestLog.ID);
             log[0].state(SYNCED_START, BATCHES, BATCHES);

@@ -1,20 +1,14 @@
 package io.thalweg.broker.storage.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.log.StorageFault;
 import io.thalweg.broker.log.testing.TestLog;
 import io.thalweg.broker.record.LogId;
 import java.io.File;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -28,14 +22,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.rocksdb.LiveFileMetaData;
 
 /** Dead space comes back, live batches stay, and readers do not notice. */
 class RocksDbSpaceTest {
     private static final long MEBIBYTE = 1 << 20;
     private static final StorageSettings SMALL =
             new StorageSettings(MEBIBYTE, 2, MEBIBYTE, 8 * MEBIBYTE, MEBIBYTE, 8 * MEBIBYTE, 2);
-    private static final int BATCHES_OF_STEP = 8;
     private static final LogId QUIET = new LogId(3);
     private static final LogId PINS = new LogId(4);
 
@@ -52,7 +44,7 @@ class RocksDbSpaceTest {
 
     private void open(long freeBytes) {
         database = new Database(folder, SMALL, RocksDbSpaceTest::unexpected);
-        store = new RocksDbLogStore(database, SMALL, database::sync, () -> freeBytes);
+        store = new RocksDbLogStore(database, SMALL, CollectorSettings.DEFAULTS, database::sync, () -> freeBytes);
         store.recover();
     }
 
@@ -92,57 +84,10 @@ class RocksDbSpaceTest {
         assertThat(store.read(QUIET, 0, 10, 1 << 20).nextOffset()).isEqualTo(10);
     }
 
-    @Test
-    void shouldMoveALargeQuietLogInOneCall() {
-        TestLog quiet = pinDeadFiles(Long.MAX_VALUE, 64, 0);
-
-        assertThat(movedByOneCall()).isEqualTo(64);
-        reclaimUntilBelow(8 * MEBIBYTE);
-        assertThat(store.read(QUIET, 0, quiet.end(), 8 << 20).nextOffset()).isEqualTo(64);
-    }
-
-    @Test
-    void shouldLeaveLiveBatchesBehindTheDeadOnesWhereTheyAre() {
-        pinDeadFiles(Long.MAX_VALUE, 1, 64);
-
-        assertThat(movedByOneCall()).isEqualTo(BATCHES_OF_STEP);
-    }
-
-    @Test
-    void shouldMoveOnlyOneStepOnANearlyFullDisk() {
-        pinDeadFiles(4 * MEBIBYTE, 64, 0);
-
-        assertThat(movedByOneCall()).isEqualTo(BATCHES_OF_STEP);
-    }
-
-    @Test
-    void shouldReportADamagedBatchThatItMustMoveAndMoveNothingBehindIt() throws IOException {
-        pinDeadFiles(Long.MAX_VALUE, 64, 0);
-        flipABitOfTheFirstBatch();
-        long before = database.counters().nextPosition();
-
-        assertThatThrownBy(store::reclaim)
-                .isInstanceOfSatisfying(
-                        LogDamage.class, damage -> assertThat(damage.log()).isEqualTo(QUIET));
-
-        assertThat(database.counters().nextPosition()).isEqualTo(before);
-    }
-
-    private void flipABitOfTheFirstBatch() throws IOException {
-        LiveFileMetaData table = database.rocks().getLiveFilesMetaData().stream()
-                .filter(file -> Arrays.equals(file.smallestKey(), DataReader.key(0)))
-                .findFirst()
-                .orElseThrow();
-        Path file = Path.of(table.path() + table.fileName());
-        byte[] bytes = Files.readAllBytes(file);
-        bytes[32 << 10] ^= 1;
-        Files.write(file, bytes);
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void shouldKeepTheRestOfALogWhoseBeginningWasMoved(boolean restarts) {
-        TestLog quiet = pinDeadFiles(4 * MEBIBYTE, 64, 0);
+    void shouldKeepALogWhoseTablesAreCollectedOnANearlyFullDisk(boolean restarts) {
+        TestLog quiet = pinDeadFiles();
 
         for (int call = 0; call < 12; call++) {
             store.reclaim();
@@ -199,38 +144,23 @@ class RocksDbSpaceTest {
         assertThat(store.read(log, start, end, 16 << 20).nextOffset()).isEqualTo(end);
     }
 
-    /** Reopens the store, and writes live batches around 20 MiB of dead ones, whose tables a third log pins. */
-    @CanIgnoreReturnValue
-    private TestLog pinDeadFiles(long freeBytes, int before, int behind) {
+    /** Reopens the store, and writes live batches before 20 MiB of dead ones, whose tables a third log pins. */
+    private TestLog pinDeadFiles() {
         store.close();
-        open(freeBytes);
+        open(4 * MEBIBYTE);
         TestLog quiet = TestLog.created(store, QUIET);
         TestLog busy = TestLog.created(store);
         quiet.valueBytes(64 << 10);
         busy.valueBytes(64 << 10);
-        fill(quiet, before);
+        fill(quiet, 64);
         TestLog pins = TestLog.created(store, PINS);
         for (int i = 0; i < 40; i++) {
             pins.append(1);
             fill(busy, 8);
         }
-        fill(quiet, behind);
         busy.state(busy.end(), busy.end(), busy.end());
         database.ingestFullFiles();
         return quiet;
-    }
-
-    /** Counts the batches of the quiet log only. */
-    private long movedByOneCall() {
-        long before = database.counters().nextPosition();
-        store.reclaim();
-        long moved = 0;
-        try (IndexCursor cursor = IndexCursor.over(database)) {
-            for (IndexEntry entry = cursor.ceiling(QUIET, 0); entry != null; entry = cursor.next(QUIET)) {
-                moved += entry.position() >= before ? 1 : 0;
-            }
-        }
-        return moved;
     }
 
     @Test

@@ -2,9 +2,11 @@ package io.thalweg.broker.storage.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.log.ReclaimControl;
 import io.thalweg.broker.record.RecordBatch;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 
@@ -20,12 +22,15 @@ final class StoreModel implements AutoCloseable {
     private final Random random;
     private final ModelWorkload workload;
 
-    /** On a nearly full disk a pass relocates one step only, and so often only the beginning of a log. */
+    /** On a nearly full disk a job takes one table only, and so often only a part of a log. */
     private final long freeBytes;
+
+    private final CollectorSettings collection;
 
     private OpenStore current;
     private long syncedSequence;
     private int directories;
+    private long nowMillis;
 
     private interface Action {
         void run() throws IOException;
@@ -37,19 +42,30 @@ final class StoreModel implements AutoCloseable {
         this.root = root;
         random = new Random(seed * 0x9E3779B97F4A7C15L);
         workload = new ModelWorkload(random);
-        freeBytes = seed % 4 == 0 ? Long.MAX_VALUE : 0;
-        current = OpenStore.in(root.resolve("first"), OpenStore.SMALL, freeBytes);
+        freeBytes = seed % 2 == 0 ? Long.MAX_VALUE : 3L * OpenStore.MEBIBYTE;
+        collection = new CollectorSettings(seed % 3 == 1 ? Duration.ofMinutes(3) : null, 0, true, seed % 3 == 2);
+        current = OpenStore.in(root.resolve("first"), OpenStore.SMALL, collection, () -> freeBytes);
     }
 
     private List<Step> steps() {
         return List.of(
                 new Step("write", 950, () -> current.store().write(workload.nextWrite())),
                 new Step("sync", 10, this::sync),
-                new Step("reclaim", 30, this::reclaim),
+                new Step("reclaim", 20, this::reclaim),
                 new Step("restart", 2, this::restart),
                 new Step("kill", 1, () -> crash(false)),
                 new Step("power loss", 3, () -> crash(true)),
                 new Step("flipped bit", 4, this::flipBitInACopy));
+    }
+
+    /** What can happen between any two steps of the collector. */
+    private List<Step> stepsInAPass() {
+        return List.of(
+                new Step("nothing", 700, () -> {}),
+                new Step("write", 250, () -> current.store().write(workload.nextWrite())),
+                new Step("sync", 10, this::sync),
+                new Step("read", 30, () -> ModelInvariants.holdsExactly(current.store(), workload.logs())),
+                new Step("crash of a copy", 10, this::crashInACopy));
     }
 
     void run(int count) {
@@ -57,14 +73,17 @@ final class StoreModel implements AutoCloseable {
         sync();
         List<Step> steps = steps();
         for (int number = 0; number < count; number++) {
-            Step step = pick(steps);
-            try {
-                step.action().run();
-            } catch (IOException | RuntimeException | AssertionError e) {
-                throw new AssertionError("step " + number + " (" + step.name() + "): " + e.getMessage(), e);
-            }
+            take(pick(steps), "step " + number);
         }
         ModelInvariants.holdsExactly(current.store(), workload.logs());
+    }
+
+    private static void take(Step step, String when) {
+        try {
+            step.action().run();
+        } catch (IOException | RuntimeException | AssertionError e) {
+            throw new AssertionError(when + " (" + step.name() + "): " + e.getMessage(), e);
+        }
     }
 
     private Step pick(List<Step> steps) {
@@ -82,11 +101,44 @@ final class StoreModel implements AutoCloseable {
         syncedSequence = current.store().sync();
     }
 
+    /** A pass is sometimes ended between two steps, as a stop or a crash ends it. */
     private void reclaim() {
         List<DataTable> dead = ModelInvariants.deadTables(current.database(), workload.logs());
-        current.store().reclaim();
-        ModelInvariants.hasDeleted(current.database(), dead);
+        int[] stepsLeft = {random.nextInt(4) == 0 ? random.nextInt(80) : Integer.MAX_VALUE};
+        nowMillis += 30_000;
+        current.store().reclaim(new ReclaimControl() {
+            @Override
+            public long nowMillis() {
+                return nowMillis;
+            }
+
+            @Override
+            public boolean betweenSteps(boolean mayPause) {
+                take(pick(stepsInAPass()), "in a pass");
+                return --stepsLeft[0] > 0;
+            }
+        });
+        if (stepsLeft[0] > 0) {
+            ModelInvariants.hasDeleted(current.database(), dead);
+        }
         ModelInvariants.holdsExactly(current.store(), workload.logs());
+    }
+
+    /** The copy must also come through a pass of its own, which cleans up after the interrupted one. */
+    private void crashInACopy() throws IOException {
+        CrashImage image = image();
+        image.cutJournal(current.database().durableFrame(), random);
+        try (OpenStore crashed = OpenStore.in(image.directory(), OpenStore.SMALL)) {
+            long sequence = crashed.store().writtenSequence();
+            assertThat(sequence).isBetween(syncedSequence, workload.sequence());
+            List<ModelLog> logs = workload.logsAfter(sequence);
+            ModelInvariants.recoveredExactly(crashed, logs);
+            List<DataTable> dead = ModelInvariants.deadTables(crashed.database(), logs);
+            crashed.store().reclaim();
+            ModelInvariants.hasDeleted(crashed.database(), dead);
+            ModelInvariants.holdsExactly(crashed.store(), logs);
+        }
+        CrashImage.delete(image.directory());
     }
 
     private void restart() {
@@ -106,7 +158,7 @@ final class StoreModel implements AutoCloseable {
 
     /** The store must hold a prefix of the writes that includes {@code minSequence}. */
     private void open(Path directory, long minSequence) {
-        current = OpenStore.in(directory, OpenStore.SMALL, freeBytes);
+        current = OpenStore.in(directory, OpenStore.SMALL, collection, () -> freeBytes);
         syncedSequence = current.store().writtenSequence();
         assertThat(syncedSequence).isBetween(minSequence, workload.sequence());
         workload.rollBackTo(syncedSequence);

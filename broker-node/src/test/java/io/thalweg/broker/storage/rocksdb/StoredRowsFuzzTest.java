@@ -23,7 +23,7 @@ final class StoredRowsFuzzTest implements FuzzRules {
     private static final long MOST_ALLOCATED = 64 << 10;
     private static final long PER_BYTE = 64;
     private static final LogId LOG = new LogId(77);
-    private static final int KINDS = 4;
+    private static final int KINDS = 5;
 
     @Override
     public List<byte[]> seeds() {
@@ -41,7 +41,17 @@ final class StoredRowsFuzzTest implements FuzzRules {
                 input(0, StateRows.countersKey(), new StateRows.Counters(5, 6).value()),
                 input(1, StateRows.logKey(LOG), StateRows.logValue(head)),
                 input(2, StateRows.epochKey(LOG, 4), StateRows.epochValue(new EpochOffset(4, 10, 5))),
-                input(3, IndexEntry.key(LOG, 10), entry.value()));
+                input(3, IndexEntry.key(LOG, 10), valueOf(entry)),
+                input(
+                        4,
+                        IndexEntry.key(LOG, 10),
+                        IndexRow.ofRun(List.of(entry.at(DataTable.FIRST_RUN_POSITION), entry))));
+    }
+
+    private static byte[] valueOf(IndexEntry entry) {
+        ByteBuffer value = ByteBuffer.allocate(IndexEntry.VALUE_BYTES);
+        entry.writeValue(value);
+        return value.array();
     }
 
     private static byte[] input(int kind, byte[] key, byte[] value) {
@@ -79,9 +89,10 @@ final class StoredRowsFuzzTest implements FuzzRules {
                 EpochOffset entry = StateRows.epoch(key, value);
                 assertThat(StateRows.epochValue(entry)).isEqualTo(value);
             }
+            case 4 -> assertThat(IndexRow.decode(key, value)).isNotEmpty();
             default -> {
                 IndexEntry entry = IndexEntry.decode(key, value);
-                assertThat(entry.value()).isEqualTo(value);
+                assertThat(valueOf(entry)).isEqualTo(value);
                 assertThat(IndexEntry.key(IndexEntry.logOf(key), entry.baseOffset()))
                         .isEqualTo(key);
             }

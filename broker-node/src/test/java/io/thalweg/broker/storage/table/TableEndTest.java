@@ -98,7 +98,7 @@ final class TableEndTest {
     @ValueSource(ints = {1, 127, 128, 129, 5_000})
     void shouldTellWhereTheBlocksLie(int count) throws Exception {
         try (FileChannel file = FileChannel.open(table(count, 3_000))) {
-            BatchBlocks blocks = TableIndex.read(file);
+            BatchBlocks blocks = TableIndex.read(file, 8_192);
 
             assertThat(blocks).isNotNull();
             assertThat(blocks.first()).isEqualTo(FIRST);
@@ -126,7 +126,7 @@ final class TableEndTest {
         }
 
         try (FileChannel file = FileChannel.open(foreign)) {
-            assertThat(TableIndex.read(file)).isNull();
+            assertThat(TableIndex.read(file, 8_192)).isNull();
         }
     }
 
@@ -140,7 +140,7 @@ final class TableEndTest {
             Path damaged = folder.resolve("wrong-" + at);
             Files.write(damaged, wrong);
             try (FileChannel file = FileChannel.open(damaged)) {
-                BatchBlocks blocks = TableIndex.read(file);
+                BatchBlocks blocks = TableIndex.read(file, 8_192);
                 if (blocks != null) {
                     for (long position = blocks.first(); position < blocks.next(); position++) {
                         blocks.read(file, position, ByteBuffer.allocate(1_000));

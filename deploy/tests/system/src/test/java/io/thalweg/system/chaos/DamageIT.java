@@ -45,7 +45,8 @@ final class DamageIT {
         List<Damage> kinds = kinds(new Random(seed));
         System.out.println("damage seed " + seed + ": " + kinds);
         Path folder = Files.createTempDirectory("thalweg-damage-" + seed + "-");
-        try (BrokerSet brokers = BrokerSet.of(HOME, folder, SESSION.toSeconds() + "s")) {
+        try (BrokerSet brokers =
+                BrokerSet.of(HOME, folder, SESSION.toSeconds() + "s").withForcedCollection()) {
             brokers.heal();
             try (ThalwegClient client = Applications.connect(brokers)) {
                 assertThat(walk(brokers, client, kinds, folder))

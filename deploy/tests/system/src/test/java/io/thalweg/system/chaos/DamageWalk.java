@@ -38,11 +38,18 @@ final class DamageWalk {
         victim.kill();
         if (damage == Damage.TABLE) {
             // A start puts what the journal holds into tables. Without records they are so small that a wrong byte hits
-            // what every
-            // start reads.
+            // what every start reads.
             victim.start();
             nemesis.awaitWhole("the start before damage " + damage);
             victim.kill();
+        }
+        if (damage.name().startsWith("JOURNAL")) {
+            // Forced collection flushes the journal every second, and damage to what is flushed goes unnoticed.
+            victim.forceCollection(false);
+            victim.start();
+            nemesis.awaitWhole("the start before damage " + damage);
+            victim.kill();
+            victim.forceCollection(true);
         }
         Path sound = spare.resolve(damage.name());
         copy(victim.data(), sound);

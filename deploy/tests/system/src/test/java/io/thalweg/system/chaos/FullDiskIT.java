@@ -46,7 +46,8 @@ final class FullDiskIT {
         Optional<SmallDisk> disk = SmallDisk.mount(folder.resolve("broker-1/data"), MEBIBYTES);
         assumeTrue(disk.isPresent(), "a small file system needs Linux and the right to mount (root)");
         try (SmallDisk small = disk.get();
-                BrokerSet brokers = BrokerSet.of(HOME, folder, SESSION.toSeconds() + "s")) {
+                BrokerSet brokers =
+                        BrokerSet.of(HOME, folder, SESSION.toSeconds() + "s").withForcedCollection()) {
             brokers.heal();
             try (ThalwegClient client = Applications.connect(brokers)) {
                 assertThat(fillAndJudge(brokers, client, brokers.broker(1), small))

@@ -96,6 +96,11 @@ public final class BrokerProcess {
         environment.put(name, value);
     }
 
+    /** Says whether garbage collection runs all the time, from the next start on. */
+    public void forceCollection(boolean forced) {
+        setVariable("THALWEG_JAVA_OPTS", "-Dthalweg.collection.forced=" + forced);
+    }
+
     /** Starts it if it does not run; does not wait until it serves. */
     public void start() {
         if (isRunning()) {

@@ -87,6 +87,12 @@ public final class BrokerSet implements AutoCloseable {
         return this;
     }
 
+    /** Makes garbage collection run all the time, from their next start on. Brokers on disks do that anyway. */
+    public BrokerSet withForcedCollection() {
+        brokers.forEach(broker -> broker.forceCollection(true));
+        return this;
+    }
+
     /** Whether the disks of all can fail. */
     public boolean hasDisks() {
         return disks;

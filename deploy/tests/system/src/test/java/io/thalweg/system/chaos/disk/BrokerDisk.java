@@ -12,8 +12,9 @@ import java.util.Random;
 
 /** The disk under one broker's data folder, by way of a {@link Shim}. Used by one thread. */
 public final class BrokerDisk {
-    /** So short a journal that its files become tables all the time. */
-    private static final String SHORT_JOURNAL = " -Dthalweg.journal.bytes=" + (4 << 20);
+    /** So short a journal that its files become tables all the time, which the collector copies all the time. */
+    private static final String SHORT_JOURNAL =
+            " -Dthalweg.collection.forced=true -Dthalweg.journal.bytes=" + (4 << 20);
 
     private final Shim shim;
     private final Path data;

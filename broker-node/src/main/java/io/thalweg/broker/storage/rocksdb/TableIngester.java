@@ -9,12 +9,9 @@ import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Takes files of the journal into RocksDB as tables of the data family: under a second name, without a copy. For one
- * thread.
- */
-final class JournalTables implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(JournalTables.class);
+/** Makes finished files tables of RocksDB: under a second name, without a copy. Thread-safe. */
+final class TableIngester implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(TableIngester.class);
 
     private final RocksFiles files;
     private final Path second;
@@ -24,7 +21,7 @@ final class JournalTables implements AutoCloseable {
     private boolean copies;
 
     /** @param folder of the journal */
-    JournalTables(RocksFiles files, Path folder) {
+    TableIngester(RocksFiles files, Path folder) {
         this.files = files;
         this.second = folder.resolve("table");
     }
@@ -34,12 +31,12 @@ final class JournalTables implements AutoCloseable {
         Files.deleteIfExists(second);
     }
 
-    /** On return the database has the table durably, and the file is still there under its name in the journal. */
-    void take(Path table) throws RocksDBException {
+    /** On return the database has the table durably, and the file is still there under its own name. */
+    synchronized void ingest(Family family, Path table) throws RocksDBException {
         if (!copies && hasSecondName(table)) {
-            files.rocks().ingestExternalFile(files.handle(Family.DATA), List.of(second.toString()), named);
+            files.rocks().ingestExternalFile(files.handle(family), List.of(second.toString()), named);
         } else {
-            files.rocks().ingestExternalFile(files.handle(Family.DATA), List.of(table.toString()), copied);
+            files.rocks().ingestExternalFile(files.handle(family), List.of(table.toString()), copied);
         }
     }
 

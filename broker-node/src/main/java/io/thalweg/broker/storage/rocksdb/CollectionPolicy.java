@@ -1,0 +1,160 @@
+package io.thalweg.broker.storage.rocksdb;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Chooses the tables whose live batches are copied next. docs/design/storage.md gives the reasons for the limits. */
+final class CollectionPolicy {
+    private static final double GARBAGE_PER_LIVE_BYTE = 0.12;
+    private static final int TOLERATED_TABLES = 2;
+
+    /** Garbage may take a third of the space that is neither live nor reserved. */
+    private static final int PARTS_OF_SPARE = 3;
+
+    private static final double MIN_GARBAGE = 0.1;
+    private static final double MIN_GARBAGE_ON_FULL_DISK = 0.03;
+    private static final double WORTH_JOINING = 0.5;
+    private static final double NEARLY_DEAD = 63.0 / 64;
+    private static final int GARBAGE_GRADES = 32;
+
+    private static final int JOB_TABLES = 16;
+    private static final int JOBS_IN_SPARE = 4;
+
+    private static final int SMALL_TABLES_IN_ONE = 16;
+    private static final int MERGED_TABLES = 8;
+    private static final int BITS_OF_SIZE_CLASS = 3;
+
+    private static final int SCATTERED_LOGS = 16;
+    private static final int SMALL_BATCH_BYTES = 8 << 10;
+    private static final int SHORT_RUNS_IN_TABLE = 1_024;
+    private static final int WELL_SORTED_TABLES = 4;
+
+    private final long tableBytes;
+
+    /**
+     * The disk at one moment.
+     *
+     * @param spareBytes free space above the reserve; negative within it
+     * @param usableBytes free space that a flush does not need
+     */
+    record Space(long spareBytes, long usableBytes) {}
+
+    /**
+     * Tables to copy.
+     *
+     * @param urgent whether the copy must not pause for writers
+     */
+    record Job(List<TableUsage> sources, boolean urgent) {
+        static final Job NONE = new Job(List.of(), false);
+
+        long liveBytes() {
+            return live(sources);
+        }
+    }
+
+    CollectionPolicy(long tableBytes) {
+        this.tableBytes = tableBytes;
+    }
+
+    /** Frees space: the emptiest tables first, and of equal ones the newest, whose batches will live the longest. */
+    Job toFreeSpace(List<TableUsage> tables, Space space) {
+        long garbage = tables.stream().mapToLong(TableUsage::garbageBytes).sum();
+        long byDisk = Math.max(0, space.spareBytes() / PARTS_OF_SPARE + garbage / PARTS_OF_SPARE);
+        long byLive = (long) (GARBAGE_PER_LIVE_BYTE * (double) live(tables)) + TOLERATED_TABLES * tableBytes;
+        long allowed = Math.min(byDisk, byLive);
+        double minShare = garbage > byDisk ? MIN_GARBAGE_ON_FULL_DISK : MIN_GARBAGE;
+        List<TableUsage> candidates = tables.stream()
+                .filter(table -> table.garbageShare() >= minShare && (!table.expiring() || space.spareBytes() < 0))
+                .sorted(Comparator.comparingInt((TableUsage table) -> (int) (table.garbageShare() * GARBAGE_GRADES))
+                        .thenComparingLong(table -> table.table().first())
+                        .reversed())
+                .toList();
+        List<TableUsage> chosen = new ArrayList<>();
+        long left = garbage;
+        for (TableUsage table : candidates) {
+            // Once a job is due it takes all good tables, so that it writes large tables and long runs.
+            if (left > allowed || table.garbageShare() >= (garbage > allowed ? WORTH_JOINING : NEARLY_DEAD)) {
+                chosen.add(table);
+                left -= table.garbageBytes();
+            }
+        }
+        return new Job(fit(chosen, space), garbage > byDisk || garbage > 2 * byLive);
+    }
+
+    /** Takes as many of the tables as there is room for, in their order. */
+    Job toCopy(List<TableUsage> tables, Space space) {
+        return new Job(fit(tables, space), false);
+    }
+
+    /** Merges small tables of similar size, so that a batch is copied a logarithmic number of times. */
+    Job toMerge(List<TableUsage> tables, Space space) {
+        Map<Integer, List<TableUsage>> bySize = tables.stream()
+                .filter(table -> table.table().bytes() < tableBytes / SMALL_TABLES_IN_ONE && !table.expiring())
+                .collect(Collectors.groupingBy(
+                        table -> Long.numberOfLeadingZeros(table.table().bytes()) / BITS_OF_SIZE_CLASS));
+        return bySize.values().stream()
+                .map(similar -> toCopy(similar, space))
+                .filter(job -> job.sources().size() >= MERGED_TABLES)
+                .findFirst()
+                .orElse(Job.NONE);
+    }
+
+    /**
+     * Sorts tables in which a reader of one log finds small pieces only. Runs are longer the more tables a job has.
+     *
+     * @param idle whether so little is written that waiting for more tables would take long
+     */
+    Job toSort(List<TableUsage> tables, Space space, boolean idle) {
+        if (space.spareBytes() < JOBS_IN_SPARE * tableBytes) {
+            return Job.NONE;
+        }
+        List<TableUsage> mixed = tables.stream()
+                .filter(table -> table.longLived() && !table.expiring() && table.liveExtents() >= SCATTERED_LOGS)
+                .toList();
+        List<TableUsage> scattered =
+                mixed.stream().filter(CollectionPolicy::hasSmallBatches).toList();
+        if (scattered.size() >= JOB_TABLES || (idle && !scattered.isEmpty())) {
+            return toCopy(scattered, space);
+        }
+        Job again = toCopy(mixed.stream().filter(this::hasShortRuns).toList(), space);
+        return again.liveBytes() >= 2 * WELL_SORTED_TABLES * tableBytes ? again : Job.NONE;
+    }
+
+    private static boolean hasSmallBatches(TableUsage usage) {
+        DataTable table = usage.table();
+        return !table.hasRuns() && table.bytes() / (table.last() - table.first() + 1) < SMALL_BATCH_BYTES;
+    }
+
+    /** The output of a large job never qualifies, so sorting ends however many logs there are. */
+    private boolean hasShortRuns(TableUsage usage) {
+        return usage.table().hasRuns()
+                && usage.header().sortedBytes() < WELL_SORTED_TABLES * tableBytes
+                && usage.liveBytes() / usage.liveExtents() < tableBytes / SHORT_RUNS_IN_TABLE;
+    }
+
+    /** Copies are on the disk twice until their job ends. Only the first table of a job may use the reserve. */
+    private List<TableUsage> fit(List<TableUsage> tables, Space space) {
+        long maxBytes = Math.min(JOB_TABLES * tableBytes, Math.max(tableBytes / 2, space.spareBytes() / JOBS_IN_SPARE));
+        List<TableUsage> taken = new ArrayList<>();
+        long bytes = 0;
+        for (TableUsage table : tables) {
+            long total = bytes + table.liveBytes();
+            if (taken.size() == TableFiles.MAX_OPEN || (!taken.isEmpty() && total > maxBytes)) {
+                break;
+            }
+            // The index rows of small batches take up to half as much again, in the journal and in their flush.
+            if (total + total / 2 + tableBytes / SMALL_TABLES_IN_ONE <= space.usableBytes()) {
+                taken.add(table);
+                bytes = total;
+            }
+        }
+        return taken;
+    }
+
+    private static long live(List<TableUsage> tables) {
+        return tables.stream().mapToLong(TableUsage::liveBytes).sum();
+    }
+}

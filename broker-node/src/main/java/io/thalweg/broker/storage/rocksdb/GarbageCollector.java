@@ -1,0 +1,255 @@
+package io.thalweg.broker.storage.rocksdb;
+
+import io.thalweg.broker.log.LogDamage;
+import io.thalweg.broker.log.ReclaimControl;
+import io.thalweg.broker.log.StorageUsage;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+/**
+ * Runs the passes of garbage collection: deletes dead tables, copies the live batches out of others, and scrubs. The
+ * parts are described in docs/design/storage.md. For one thread at a time, except {@link #stop} and {@link #usage}.
+ */
+final class GarbageCollector implements AutoCloseable {
+    /** The copier reads every batch of its tables, so it pays to load their indexes: up to 1 MiB for each. */
+    private static final int MAX_BLOCKS = 1 << 17;
+
+    /** All tables are counted again after this many passes, unless nothing was written. */
+    private static final int PASSES_PER_COUNT = 20;
+
+    /** A store that was written less than this part of a table between two passes counts as idle. */
+    private static final int IDLE_PART_OF_TABLE = 64;
+
+    private static final int FORCED_TABLES = 4;
+
+    private final Database database;
+    private final Heads heads;
+    private final SerialWriter writer;
+    private final CollectorSettings settings;
+    private final Surroundings surroundings;
+    private final DataReader data;
+    private final Lifetimes lifetimes;
+    private final TableCatalog catalog;
+    private final CollectionPolicy policy;
+    private final RunTableWriter output;
+    private final TableRemover remover;
+    private final Erasure erasure;
+    private final Scrubber scrubber;
+    private final TimeMarkFiller timeMarks;
+
+    /** Tables that a complete job has not emptied, with their live bytes. They are left alone until that changes. */
+    private final Map<Long, Long> stuck = new HashMap<>();
+
+    private long passes;
+    private long sequenceAtCount;
+    private long appendedAtPass;
+    private long diedAtRoll = Long.MIN_VALUE;
+    private long positionAtRoll;
+    private long deletedBytes;
+    private long copiedBytes;
+    private long reclaimedBytes;
+    private volatile StorageUsage usage = StorageUsage.NONE;
+    private volatile boolean stopped;
+
+    /**
+     * What the collector needs of the store.
+     *
+     * @param tableBytes the size of a full table
+     * @param sync makes durable what was written
+     * @param freeBytes of the disk
+     * @param closeFiles closes the tables that readers have open
+     */
+    record Surroundings(long tableBytes, Runnable sync, LongSupplier freeBytes, Runnable closeFiles) {}
+
+    GarbageCollector(
+            Database database,
+            Heads heads,
+            SerialWriter writer,
+            CollectorSettings settings,
+            Surroundings surroundings) {
+        this.database = database;
+        this.heads = heads;
+        this.writer = writer;
+        this.settings = settings;
+        this.surroundings = surroundings;
+        data = new DataReader(database, MAX_BLOCKS);
+        lifetimes = new Lifetimes(database, heads);
+        catalog = new TableCatalog(database, heads, writer, lifetimes);
+        policy = new CollectionPolicy(surroundings.tableBytes());
+        output = new RunTableWriter(database, writer);
+        remover = new TableRemover(database, surroundings.sync());
+        erasure = new Erasure(database, writer, settings.eraseAfter());
+        scrubber = new Scrubber(database, heads, data, catalog, surroundings.tableBytes());
+        timeMarks = new TimeMarkFiller(database, heads, writer);
+    }
+
+    /** Called once, after recovery and before the first write. */
+    void begin() {
+        output.discard();
+        catalog.begin();
+        erasure.begin();
+        positionAtRoll = writer.nextPosition();
+    }
+
+    /** A pass that is under way ends soon. */
+    void stop() {
+        stopped = true;
+    }
+
+    StorageUsage usage() {
+        return usage;
+    }
+
+    /** Runs one pass, and returns the batches that failed their checks. */
+    Collection<LogDamage> run(ReclaimControl control) {
+        Pass pass = new Pass(control, () -> stopped, writer::sequence);
+        try {
+            collect(pass);
+            pass.hurryWhile(() -> false);
+            timeMarks.fill(pass);
+            if (settings.scrubs()) {
+                scrubber.scrub(pass);
+            }
+        } catch (Pass.Ended ended) {
+            return List.of();
+        } finally {
+            publishUsage(pass);
+        }
+        return pass.suspects();
+    }
+
+    private void collect(Pass pass) {
+        long nowMillis = pass.nowMillis();
+        boolean idle = writer.appendedBytes() - appendedAtPass < surroundings.tableBytes() / IDLE_PART_OF_TABLE;
+        appendedAtPass = writer.appendedBytes();
+        boolean sweeps = erasure.isDue(nowMillis);
+        if (settings.forced() || (sweeps && catalog.diedBytes() != diedAtRoll)) {
+            endJournalFile();
+        }
+        database.ingestFullFiles();
+        lifetimes.observe();
+        passes++;
+        boolean exactly = writer.sequence() != sequenceAtCount
+                && (sweeps || passes % PASSES_PER_COUNT == 0 || space().spareBytes() < 0);
+        sequenceAtCount = exactly ? writer.sequence() : sequenceAtCount;
+        catalog.refresh(pass, exactly);
+        if (sweeps) {
+            erasure.beginSweep(nowMillis, catalog.usages().values());
+        }
+        removeDead(pass);
+        CollectionPolicy.Job job = settings.forced() ? forcedJob() : nextJob(idle);
+        while (!job.sources().isEmpty() && copy(job, pass) && pass.hasTimeLeft()) {
+            job = nextJob(idle);
+        }
+    }
+
+    /** Makes a table of the open journal file, if that has a batch. */
+    private void endJournalFile() {
+        diedAtRoll = catalog.diedBytes();
+        long position = writer.nextPosition();
+        if (position > positionAtRoll) {
+            positionAtRoll = position;
+            writer.rollJournal();
+        }
+    }
+
+    private CollectionPolicy.Space space() {
+        long free = surroundings.freeBytes().getAsLong();
+        return new CollectionPolicy.Space(free - settings.reserveBytes(), free - database.writeBufferBytes());
+    }
+
+    private List<TableUsage> candidates() {
+        return catalog.usages().values().stream()
+                .filter(table -> !table.isDead()
+                        && table.liveBytes() != stuck.getOrDefault(table.table().first(), 0L))
+                .toList();
+    }
+
+    private CollectionPolicy.Job nextJob(boolean idle) {
+        List<TableUsage> tables = candidates();
+        CollectionPolicy.Space space = space();
+        CollectionPolicy.Job job = policy.toFreeSpace(tables, space);
+        if (job.sources().isEmpty()) {
+            job = policy.toCopy(tables.stream().filter(erasure::isPending).toList(), space);
+        }
+        if (job.sources().isEmpty()) {
+            job = policy.toMerge(tables, space);
+        }
+        return job.sources().isEmpty() ? policy.toSort(tables, space, idle) : job;
+    }
+
+    /** The oldest tables: those of the journal, and then in rotation those that earlier passes have written. */
+    private CollectionPolicy.Job forcedJob() {
+        return policy.toCopy(candidates().stream().limit(FORCED_TABLES).toList(), space());
+    }
+
+    /** Returns whether the job was completed. */
+    private boolean copy(CollectionPolicy.Job job, Pass pass) {
+        long jobBytes = job.liveBytes();
+        long minFreeBytes = settings.reserveBytes() + 2 * jobBytes;
+        pass.hurryWhile(() -> job.urgent() || surroundings.freeBytes().getAsLong() < minFreeBytes);
+        List<TableCopier.Piece> pieces = new ArrayList<>();
+        for (TableUsage source : job.sources()) {
+            for (Extent extent : catalog.extents(source)) {
+                if (extent.liveBytes(heads.head(extent.log())) > 0) {
+                    pieces.add(new TableCopier.Piece(source.table(), extent, lifetimes.of(extent.log())));
+                }
+            }
+        }
+        catalog.willCopyFrom(job.sources());
+        TableCopier copier = new TableCopier(database, heads, data, output, pass, surroundings.tableBytes());
+        boolean completed = copier.copy(pieces, jobBytes);
+        copiedBytes += copier.copiedBytes();
+        catalog.refresh(pass, false);
+        removeDead(pass);
+        stuck.keySet().retainAll(catalog.usages().keySet());
+        for (TableUsage source : job.sources()) {
+            TableUsage left = catalog.usages().get(source.table().first());
+            if (completed && left != null) {
+                stuck.put(left.table().first(), left.liveBytes());
+            }
+        }
+        publishUsage(pass);
+        return completed;
+    }
+
+    private void removeDead(Pass pass) {
+        List<DataTable> dead = catalog.usages().values().stream()
+                .filter(TableUsage::isDead)
+                .map(TableUsage::table)
+                .toList();
+        if (!dead.isEmpty()) {
+            remover.remove(dead, pass);
+            surroundings.closeFiles().run();
+            List<DataTable> left = DataTable.list(database.rocks());
+            catalog.forgetAllBut(left);
+            deletedBytes += dead.stream()
+                    .filter(table -> !catalog.usages().containsKey(table.first()))
+                    .mapToLong(DataTable::bytes)
+                    .sum();
+        }
+        erasure.remaining(catalog.usages().keySet());
+    }
+
+    private void publishUsage(Pass pass) {
+        reclaimedBytes = Math.max(reclaimedBytes, deletedBytes - copiedBytes);
+        usage = new StorageUsage(
+                heads.sizeBytes(),
+                catalog.usages().values().stream()
+                        .mapToLong(TableUsage::garbageBytes)
+                        .sum(),
+                reclaimedBytes,
+                copiedBytes,
+                scrubber.scrubbedBytes(),
+                erasure.overdueMillis(pass.nowMillis()));
+    }
+
+    @Override
+    public void close() {
+        data.close();
+    }
+}

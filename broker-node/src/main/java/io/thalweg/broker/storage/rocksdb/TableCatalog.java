@@ -1,0 +1,164 @@
+package io.thalweg.broker.storage.rocksdb;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Keeps the {@link TableUsage} of every table up to date. It holds a few numbers for each table in memory, and reads
+ * the list of a table only when something may have changed. For one thread at a time.
+ */
+final class TableCatalog {
+    /** All tables are counted again when this many bytes have died for each live extent, which bounds the cost. */
+    private static final int DEAD_BYTES_PER_EXTENT = 1 << 10;
+
+    private final Database database;
+    private final Heads heads;
+    private final SerialWriter writer;
+    private final Lifetimes lifetimes;
+    private final ExtentLists lists;
+    private final NavigableMap<Long, TableUsage> usages = new TreeMap<>();
+
+    /** Tables whose stored header the collector has changed since they were counted. */
+    private final Set<Long> changed = new HashSet<>();
+
+    private long listedPosition;
+    private boolean loaded;
+    private long diedBytesAtCount;
+
+    TableCatalog(Database database, Heads heads, SerialWriter writer, Lifetimes lifetimes) {
+        this.database = database;
+        this.heads = heads;
+        this.writer = writer;
+        this.lifetimes = lifetimes;
+        this.lists = new ExtentLists(database);
+    }
+
+    /** Called once, after recovery and before the first write. */
+    void begin() {
+        listedPosition =
+                StateReader.number(database, StateRows.CollectorValue.LISTED_POSITION.key(), writer.nextPosition());
+    }
+
+    /** The tables by their first positions. */
+    NavigableMap<Long, TableUsage> usages() {
+        return usages;
+    }
+
+    List<Extent> extents(TableUsage usage) {
+        return lists.extents(usage.table().first(), usage.header());
+    }
+
+    /** Returns a number that grows by the length of every batch that dies. */
+    long diedBytes() {
+        return writer.betweenWrites(() -> writer.appendedBytes() - heads.sizeBytes());
+    }
+
+    /**
+     * Lists new tables, verifies lists that may be out of date, and counts what may have changed.
+     *
+     * @param exactly whether to count all tables, however little has died
+     */
+    void refresh(Pass pass, boolean exactly) {
+        long diedBytes = diedBytes();
+        // A table that this pass lists is indexed after the cuts of these notes. Later cuts have notes of their own.
+        CutNotes cuts = CutNotes.read(database);
+        long nextPosition = writer.nextPosition();
+        List<DataTable> tables = DataTable.list(database.rocks()).stream()
+                .filter(table -> table.hasRuns() || table.last() < nextPosition)
+                .toList();
+        forgetAllBut(tables);
+        listNew(tables, pass);
+        long extents =
+                usages.values().stream().mapToLong(TableUsage::liveExtents).sum();
+        boolean all = exactly || !cuts.isEmpty() || diedBytes - diedBytesAtCount > extents * DEAD_BYTES_PER_EXTENT;
+        for (DataTable table : tables) {
+            TableUsage known = usages.get(table.first());
+            if (all || known == null || changed.contains(table.first()) || mayHaveChanged(known, table)) {
+                usages.put(table.first(), count(table, cuts, pass));
+                changed.remove(table.first());
+                pass.step();
+            }
+        }
+        if (!cuts.isEmpty()) {
+            writer.writeRows(cuts::delete);
+        }
+        diedBytesAtCount = all ? diedBytes : diedBytesAtCount;
+    }
+
+    private boolean mayHaveChanged(TableUsage known, DataTable table) {
+        Extent witness = known.witness();
+        return !known.table().equals(table)
+                || known.expiring()
+                || (witness != null && witness.liveBytes(heads.head(witness.log())) == 0);
+    }
+
+    /** Deletes the lists of tables that are gone, or that a crash kept from being ingested. */
+    void forgetAllBut(List<DataTable> tables) {
+        Set<Long> gone = loaded ? new HashSet<>(usages.keySet()) : lists.tables();
+        tables.forEach(table -> gone.remove(table.first()));
+        gone.forEach(this::forget);
+        loaded = true;
+    }
+
+    private void forget(long table) {
+        List<byte[]> keys = lists.keys(table);
+        writer.writeRows(rows -> keys.forEach(key -> rows.delete(Family.STATE, key)));
+        usages.remove(table);
+        changed.remove(table);
+    }
+
+    private void listNew(List<DataTable> tables, Pass pass) {
+        List<DataTable> unlisted = new ArrayList<>();
+        for (DataTable table : tables) {
+            TableUsage known = usages.get(table.first());
+            ExtentLists.Header header = known == null ? lists.header(table.first()) : known.header();
+            if (header == null || header.last() != table.last()) {
+                unlisted.add(table);
+                if (header != null) {
+                    forget(table.first());
+                }
+            }
+        }
+        if (!unlisted.isEmpty()) {
+            listedPosition = new TableLister(database, heads, writer, pass).list(unlisted, listedPosition);
+        }
+    }
+
+    private TableUsage count(DataTable table, CutNotes cuts, Pass pass) {
+        ExtentLists.Header stored = Objects.requireNonNull(lists.header(table.first()));
+        List<Extent> extents = lists.extents(table.first(), stored);
+        if (!stored.unverified() && extents.stream().noneMatch(cuts::affects)) {
+            return TableUsage.count(table, stored, extents, heads, lifetimes);
+        }
+        List<Extent> verified = new ArrayList<>();
+        for (Extent extent : extents) {
+            if (!stored.unverified() && !cuts.affects(extent)) {
+                verified.add(extent);
+                continue;
+            }
+            extent.liveBatches(database, heads, table, batches -> {
+                batches.forEach(batch -> ExtentLists.add(verified, Extent.of(extent.log(), batch)));
+                pass.step();
+                return true;
+            });
+        }
+        ExtentLists.Header header = stored.asVerified();
+        writer.writeRows(rows -> {
+            ExtentLists.putPart(rows, table.first(), 1, verified);
+            ExtentLists.putHeader(rows, table.first(), header);
+        });
+        return TableUsage.count(table, header, verified, heads, lifetimes);
+    }
+
+    /** Stores that batches are about to be copied out of these tables, so that their lists are verified afterwards. */
+    void willCopyFrom(List<TableUsage> sources) {
+        sources.forEach(source -> changed.add(source.table().first()));
+        writer.writeRows(rows -> sources.forEach(source -> ExtentLists.putHeader(
+                rows, source.table().first(), source.header().asUnverified())));
+    }
+}

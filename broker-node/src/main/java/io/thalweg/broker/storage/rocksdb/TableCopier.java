@@ -1,0 +1,169 @@
+package io.thalweg.broker.storage.rocksdb;
+
+import io.thalweg.broker.log.LogDamage;
+import io.thalweg.broker.log.LogHead;
+import io.thalweg.broker.record.LogId;
+import io.thalweg.broker.record.RecordBatch;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies the live batches of some tables into run tables, sorted by lifetime, log and offset. Batches are read and
+ * written without the writers' lock. An instance does one job.
+ */
+final class TableCopier {
+    private static final Logger LOG = LoggerFactory.getLogger(TableCopier.class);
+
+    private static final int MAX_RUN_BYTES = 1 << 20;
+    private static final int MAX_RUN_BATCHES = 1_024;
+
+    private final Database database;
+    private final Heads heads;
+    private final DataReader data;
+    private final RunTableWriter output;
+    private final Pass pass;
+    private final long tableBytes;
+    private final List<IndexEntry> run = new ArrayList<>();
+    private ByteBuffer content = ByteBuffer.allocate(MAX_RUN_BYTES);
+    private long runBytes;
+    private long copiedBytes;
+
+    /** An extent in its table. */
+    record Piece(DataTable table, Extent extent, Lifetimes.Lifetime lifetime) {}
+
+    TableCopier(Database database, Heads heads, DataReader data, RunTableWriter output, Pass pass, long tableBytes) {
+        this.database = database;
+        this.heads = heads;
+        this.data = data;
+        this.output = output;
+        this.pass = pass;
+        this.tableBytes = tableBytes;
+    }
+
+    long copiedBytes() {
+        return copiedBytes;
+    }
+
+    /** Returns false if a file could not be written. The batches that were not copied stay where they are. */
+    boolean copy(List<Piece> pieces, long jobBytes) {
+        List<Piece> sorted = new ArrayList<>(pieces);
+        sorted.sort(Comparator.comparing(Piece::lifetime)
+                .thenComparingInt(piece -> piece.extent().log().partitionUid())
+                .thenComparingLong(piece -> piece.extent().firstOffset()));
+        try {
+            for (int index = 0; index < sorted.size(); index++) {
+                Piece piece = sorted.get(index);
+                LogId log = piece.extent().log();
+                piece.extent().liveBatches(database, heads, piece.table(), batches -> add(log, batches, jobBytes));
+                Piece next = index + 1 < sorted.size() ? sorted.get(index + 1) : null;
+                if (next == null || !next.extent().log().equals(log)) {
+                    writeRun(log, jobBytes);
+                }
+                if (next == null || next.lifetime() != piece.lifetime()) {
+                    output.finish(pass, jobBytes);
+                }
+            }
+            return true;
+        } catch (IOException | UncheckedIOException e) {
+            LOG.warn(
+                    "Garbage collection cannot write to {}, and will try again: {}",
+                    database.directory(),
+                    e.toString());
+            return false;
+        } finally {
+            output.discard();
+            data.closeFiles();
+        }
+    }
+
+    private boolean add(LogId log, List<IndexEntry> batches, long jobBytes) {
+        for (IndexEntry batch : batches) {
+            if (!run.isEmpty() && !continuesRun(batch)) {
+                writeRun(log, jobBytes);
+            }
+            run.add(batch);
+            runBytes += batch.length();
+        }
+        return true;
+    }
+
+    private boolean continuesRun(IndexEntry batch) {
+        IndexEntry last = run.get(run.size() - 1);
+        return batch.baseOffset() == last.nextOffset()
+                && batch.bytesBefore() == last.sums().bytesAfter()
+                && run.size() < MAX_RUN_BATCHES
+                && runBytes + batch.length() <= MAX_RUN_BYTES;
+    }
+
+    private void writeRun(LogId log, long jobBytes) {
+        LogHead head = heads.head(log);
+        try {
+            if (head != null && !run.isEmpty()) {
+                read(log, head);
+                pass.step();
+            }
+            if (output.bytes() >= tableBytes) {
+                output.finish(pass, jobBytes);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        run.clear();
+        runBytes = 0;
+    }
+
+    private void read(LogId log, LogHead head) throws IOException {
+        if (content.capacity() < runBytes) {
+            content = ByteBuffer.allocate((int) runBytes);
+        }
+        try {
+            data.readAll(log, head, run, content.clear());
+            append(log, run);
+        } catch (LogDamage damage) {
+            pass.suspect(damage);
+            salvage(log);
+        }
+    }
+
+    /**
+     * Copies damaged batches as they are, so that they keep no table from being deleted and still fail every check. A
+     * batch of which nothing is recognised stays in its table, where it may yet be found by hand.
+     */
+    private void salvage(LogId log) throws IOException {
+        content.clear();
+        int from = 0;
+        for (int index = 0; index < run.size(); index++) {
+            IndexEntry entry = run.get(index);
+            if (isRecognised(log, entry, content.slice().limit(entry.length()))) {
+                content.position(content.position() + entry.length());
+            } else {
+                append(log, run.subList(from, index));
+                from = index + 1;
+            }
+        }
+        append(log, run.subList(from, run.size()));
+    }
+
+    private boolean isRecognised(LogId log, IndexEntry entry, ByteBuffer place) {
+        try {
+            data.load(log, entry, place);
+        } catch (LogDamage missing) {
+            return false;
+        }
+        return RecordBatch.resembles(place.flip(), entry.baseOffset());
+    }
+
+    private void append(LogId log, List<IndexEntry> batches) throws IOException {
+        if (!batches.isEmpty()) {
+            copiedBytes += content.position();
+            output.append(log, batches, content.flip());
+        }
+        content.clear();
+    }
+}

@@ -1,0 +1,131 @@
+package io.thalweg.broker.storage.rocksdb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.broker.log.LogChanges;
+import io.thalweg.broker.record.LogId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Deleted records leave the disk within the limit, however they were deleted and wherever they lay. */
+class ErasureTest {
+    private static final int LIMIT_PASSES = 10;
+    private static final int KEPT = 1;
+    private static final int SECRET = 2;
+
+    @TempDir
+    Path directory;
+
+    private VirtualBroker broker;
+
+    enum Place {
+        OPEN_JOURNAL,
+        TABLE_OF_A_REPLAY,
+        TABLE_OF_THE_JOURNAL,
+        RUN
+    }
+
+    @BeforeEach
+    void open() {
+        broker = new VirtualBroker(directory, 1L << 40, Duration.ofSeconds(30 * LIMIT_PASSES), false);
+        broker.create(KEPT, VirtualBroker.FOR_EVER);
+        broker.create(SECRET, VirtualBroker.FOR_EVER);
+    }
+
+    @AfterEach
+    void close() {
+        broker.close();
+    }
+
+    /** Writes two records of the secret log, and ends just after a sweep has begun. */
+    private void write(Place place) throws IOException {
+        broker.append(KEPT, 100_000);
+        broker.append(SECRET, 10);
+        broker.append(SECRET, 10);
+        switch (place) {
+            case OPEN_JOURNAL -> {}
+            case TABLE_OF_A_REPLAY -> broker.restart();
+            case TABLE_OF_THE_JOURNAL -> IntStream.range(0, 20).forEach(batch -> broker.append(KEPT, 100_000));
+            case RUN -> {
+                broker.create(3, 0);
+                broker.append(3, 10);
+            }
+        }
+        broker.pass();
+        assertThat(broker.isOnDisk(SECRET, 0)).isTrue();
+    }
+
+    private void assertErased(long offset) throws IOException {
+        broker.passes(LIMIT_PASSES);
+        assertThat(broker.isOnDisk(SECRET, offset)).isFalse();
+        assertThat(broker.usage().erasureOverdueMillis()).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource(Place.class)
+    void shouldEraseADeletedLog(Place place) throws IOException {
+        write(place);
+        broker.delete(SECRET);
+
+        assertErased(1);
+        broker.assertComplete();
+    }
+
+    @ParameterizedTest
+    @EnumSource(Place.class)
+    void shouldEraseWhatTheLogStartHasPassed(Place place) throws IOException {
+        write(place);
+        broker.retain(SECRET, 1);
+
+        assertErased(0);
+        broker.assertComplete();
+    }
+
+    @ParameterizedTest
+    @EnumSource(Place.class)
+    void shouldEraseATruncatedEndAlsoAfterARestart(Place place) throws IOException {
+        write(place);
+        broker.opened().store().write(new LogChanges().truncate(new LogId(SECRET), 1));
+        broker.restart();
+
+        assertErased(1);
+        assertThat(broker.opened()
+                        .store()
+                        .read(new LogId(SECRET), 0, 2, 1 << 20)
+                        .nextOffset())
+                .isEqualTo(1);
+    }
+
+    @Test
+    void shouldKeepTheLimitOverFrequentRestarts() throws IOException {
+        write(Place.RUN);
+        broker.delete(SECRET);
+        for (int pass = 0; pass < LIMIT_PASSES; pass++) {
+            broker.restart();
+            broker.pass();
+        }
+
+        assertThat(broker.isOnDisk(SECRET, 0)).isFalse();
+    }
+
+    @Test
+    void shouldReportErasureThatAFullDiskHoldsUp() throws IOException {
+        broker.close();
+        broker = new VirtualBroker(directory.resolve("full"), 0, Duration.ofSeconds(30 * LIMIT_PASSES), false);
+        broker.create(KEPT, VirtualBroker.FOR_EVER);
+        broker.create(SECRET, 0);
+        write(Place.OPEN_JOURNAL);
+
+        broker.passes(LIMIT_PASSES + 2);
+
+        assertThat(broker.usage().erasureOverdueMillis()).isEqualTo(60_000);
+    }
+}
