@@ -41,6 +41,18 @@ final class ArchitectureTest implements ArchitectureRules {
                 .shell("credential", "config", "security", "metrics")
                 .shell("check", "config", "net", "storage", MODEL)
                 .shell("quarantine", "record", "log", "storage")
-                .row("app", ALL, MODEL, COMMAND, IMAGE, APPLY, PLANNING, CODEC, METADATA_NODE, PROTO, STREAM);
+                .row(
+                        "app",
+                        ALL,
+                        COMPRESSION,
+                        MODEL,
+                        COMMAND,
+                        IMAGE,
+                        APPLY,
+                        PLANNING,
+                        CODEC,
+                        METADATA_NODE,
+                        PROTO,
+                        STREAM);
     }
 }

@@ -21,6 +21,7 @@ final class ServerProcess {
      */
     void run() throws StartRefusal, InterruptedException {
         Thread.setDefaultUncaughtExceptionHandler(ServerProcess::onThreadEnded);
+        InstalledJars.retain();
         BrokerNode node = BrokerNode.start(settings, ServerProcess::halt);
         Thread onSignal = new Thread(() -> stop(node), "thalweg-stop");
         Runtime.getRuntime().addShutdownHook(onSignal);

@@ -44,14 +44,14 @@ public final class ConsoleHost {
         threads.allowCoreThreadTimeOut(true);
     }
 
-    /** Loads nothing of the console yet. */
+    /** Finds the console now, because an upgrade may remove its jar, but opens it only on first use. */
     public static ConsoleHost of(WebConsole.Site site) {
         if (!site.settings().console().enabled()) {
             return off();
         }
-        return new ConsoleHost(() -> ServiceLoader.load(WebConsole.Provider.class, WebConsole.class.getClassLoader())
-                .findFirst()
-                .map(provider -> provider.open(site))
+        var found = ServiceLoader.load(WebConsole.Provider.class, WebConsole.class.getClassLoader()).stream()
+                .findFirst();
+        return new ConsoleHost(() -> found.map(provider -> provider.get().open(site))
                 .orElseGet(() -> new Absent("this broker has no console: it was not started by `thalweg server`\n")));
     }
 
