@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Marker;
@@ -18,6 +19,9 @@ import org.slf4j.helpers.MessageFormatter;
  * Bounds what the Raft library says about a voter that is down or stops: it warns several times a second for as long as
  * that lasts. A warning is written when it is new, which means after a minute without it, and once an hour while it
  * goes on. What every restart of a voter causes is first written when it has gone on for two minutes.
+ *
+ * <p>gRPC logs a stack trace for every new channel to a host name that does not resolve. These are replaced by one line
+ * per host, on the same schedule.
  *
  * <p>Named in {@code logback.xml}. Thread-safe.
  */
@@ -41,6 +45,13 @@ public final class LibraryWarnings extends TurboFilter {
             "Failed to recognize \\S+ as leader for \\w+ since peerTerm"));
     /** Counters; not who speaks to whom, which comes before the first colon. */
     private static final Pattern CHANGING = Pattern.compile("\\(Repeated[^)]*\\)|[0-9.]+|\\s+");
+
+    /** The logger of gRPC, and of the copy of gRPC in the Raft library. */
+    private static final String CHANNEL_LOGGER = "io.grpc.internal.ManagedChannelImpl";
+
+    /** The host in the descriptions of gRPC's resolver and of the voters' resolver. */
+    private static final Pattern UNRESOLVED_HOST =
+            Pattern.compile("Failed to resolve name.*?(?:Unable to resolve host|no address of voter \\S+) ([^\\s,]+)");
 
     private static final long NEW_AFTER_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long RESTART_NANOS = TimeUnit.MINUTES.toNanos(2);
@@ -78,9 +89,17 @@ public final class LibraryWarnings extends TurboFilter {
             Object @Nullable [] params,
             @Nullable Throwable cause) {
         // Without a text it is only asked whether the level is on.
-        if (format == null
-                || !level.isGreaterOrEqual(Level.WARN)
-                || !logger.getName().startsWith(LIBRARY)) {
+        if (format == null || !level.isGreaterOrEqual(Level.WARN)) {
+            return FilterReply.NEUTRAL;
+        }
+        if (logger.getName().endsWith(CHANNEL_LOGGER)) {
+            Matcher unresolved = UNRESOLVED_HOST.matcher(format);
+            if (unresolved.find()) {
+                warnUnresolved(logger, unresolved.group(1));
+                return FilterReply.DENY;
+            }
+        }
+        if (!logger.getName().startsWith(LIBRARY)) {
             return FilterReply.NEUTRAL;
         }
         // After a text with placeholders, the exception comes as the last parameter.
@@ -91,6 +110,16 @@ public final class LibraryWarnings extends TurboFilter {
                         logger.getName() + stem(text),
                         OF_A_RESTART.matcher(text).find() ? RESTART_NANOS : 0);
         return written ? FilterReply.NEUTRAL : FilterReply.DENY;
+    }
+
+    private void warnUnresolved(Logger channel, String host) {
+        if (isDue("unresolved " + host, 0)) {
+            channel.getLoggerContext()
+                    .getLogger(LibraryWarnings.class)
+                    .warn(
+                            "Cannot resolve the host name {}; retrying. Check its DNS record, or that its pod runs.",
+                            host);
+        }
     }
 
     /** The text without what changes from one warning to the next. */

@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import ch.qos.logback.core.spi.FilterReply;
+import io.grpc.Status;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -104,6 +108,39 @@ final class LibraryWarningsTest {
 
         assertThat(isWritten(own, "full")).isTrue();
         assertThat(isWritten(own, "full")).isTrue();
+    }
+
+    @Test
+    void shouldWriteOneLineForEachHostThatDoesNotResolve() {
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.start();
+        context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(log);
+        context.addTurboFilter(warnings);
+        Logger grpc = context.getLogger("io.grpc.internal.ManagedChannelImpl");
+        Logger ratis = context.getLogger("org.apache.ratis.thirdparty.io.grpc.internal.ManagedChannelImpl");
+
+        for (int channel = 0; channel < 80; channel++, seconds++) {
+            grpc.warn(unresolved(channel, "Unable to resolve host b2.test"));
+            ratis.warn(unresolved(channel, "no address of voter 2-b: b2.test"));
+            grpc.warn(unresolved(channel, "Unable to resolve host b3.test"));
+        }
+        seconds += 60;
+        grpc.warn(unresolved(99, "Unable to resolve host b2.test"));
+        grpc.warn("another problem");
+
+        assertThat(log.list)
+                .extracting(event -> event.getFormattedMessage().replaceFirst("; retrying.*", ""))
+                .containsExactly(
+                        "Cannot resolve the host name b2.test",
+                        "Cannot resolve the host name b3.test",
+                        "Cannot resolve the host name b2.test",
+                        "another problem");
+    }
+
+    /** The text of gRPC, which includes the stack trace. */
+    private static String unresolved(int channel, String description) {
+        Status status = Status.UNAVAILABLE.withDescription(description).withCause(new UnknownHostException());
+        return "[Channel<" + channel + ">: (target)] Failed to resolve name. status=" + status;
     }
 
     private static String failed(String who, int count) {
