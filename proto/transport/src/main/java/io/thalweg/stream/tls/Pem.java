@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 
 /** Reads certificates and private keys in PEM (RFC 7468). Text between blocks, and other blocks, are skipped. */
 public final class Pem {
-    /** Several times the list of all public authorities. */
+    /** Several times the list of all public CAs. */
     private static final int MOST_BYTES = 1 << 20;
 
     private static final Pattern BEGIN = Pattern.compile("-----BEGIN ([A-Z0-9 ]{1,40})-----");
@@ -50,6 +50,7 @@ public final class Pem {
                     "Certificate " + (certificates.size() + 1) + " of " + source + " is damaged.", "Copy it again.");
         }
         if (certificates.isEmpty()) {
+            rejectOtherFormat(text, source, "certificate");
             throw new TlsFileException(
                     source + " holds no certificate.", "Give a PEM file with a line -----BEGIN CERTIFICATE-----.");
         }
@@ -64,6 +65,9 @@ public final class Pem {
     /** @param source what errors call the text */
     public static PrivateKey privateKey(String text, String source) throws TlsFileException {
         List<Block> keys = blocks(text, source, "PRIVATE KEY");
+        if (keys.isEmpty()) {
+            rejectOtherFormat(text, source, "private key");
+        }
         if (keys.size() != 1) {
             throw new TlsFileException(
                     source + " holds " + (keys.isEmpty() ? "no private key." : "several private keys."),
@@ -74,6 +78,11 @@ public final class Pem {
             throw new TlsFileException(
                     "The key in " + source + " has a password.", "Remove it: openssl pkey -in OLD -out NEW.");
         }
+        if (key.label().startsWith("OPENSSH")) {
+            throw new TlsFileException(
+                    "The key in " + source + " is in OpenSSH format.",
+                    "Convert a copy: ssh-keygen -p -m PKCS8 -f FILE.");
+        }
         try {
             return switch (key.label()) {
                 case "RSA PRIVATE KEY" -> decode("RSA", Pkcs8.ofRsa(key.bytes()));
@@ -83,7 +92,15 @@ public final class Pem {
         } catch (GeneralSecurityException | RuntimeException e) {
             // Without the cause, which may quote the key.
             throw new TlsFileException(
-                    "The key in " + source + " is damaged, or neither EC nor RSA.", "Use an ECDSA P-256 or RSA key.");
+                    "The key in " + source + " is damaged, or neither EC nor RSA.",
+                    "Use an ECDSA P-256 or RSA key. Ed25519, DSA and RSA-PSS keys are not supported.");
+        }
+    }
+
+    private static void rejectOtherFormat(String text, String source, String wanted) throws TlsFileException {
+        OtherFormat format = OtherFormat.of(text);
+        if (format != null) {
+            throw format.insteadOf(wanted, source);
         }
     }
 
@@ -112,7 +129,10 @@ public final class Pem {
         if (bytes.length > MOST_BYTES) {
             throw new TlsFileException(file + " is larger than 1 MiB.", "Give a PEM file.");
         }
-        return new String(bytes, StandardCharsets.ISO_8859_1);
+        String text = new String(bytes, StandardCharsets.ISO_8859_1);
+        // Windows PowerShell redirects output as UTF-16 with a byte order mark.
+        boolean utf16 = text.startsWith("\377\376") || text.startsWith("\376\377");
+        return utf16 ? new String(bytes, StandardCharsets.UTF_16) : text;
     }
 
     private static List<Block> blocks(String text, String source, String labelEnd) throws TlsFileException {

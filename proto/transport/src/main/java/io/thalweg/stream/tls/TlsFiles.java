@@ -67,13 +67,20 @@ public record TlsFiles(
         }
     }
 
-    private static boolean fits(PrivateKey key, X509Certificate certificate) {
+    private boolean fits(PrivateKey secret, X509Certificate own) throws TlsFileException {
+        Signature signature;
+        byte[] signed;
         try {
-            Signature signature =
-                    Signature.getInstance(key.getAlgorithm().equals("EC") ? "SHA256withECDSA" : "SHA256withRSA");
-            signature.initSign(key);
-            byte[] signed = signature.sign();
-            signature.initVerify(certificate.getPublicKey());
+            signature = Signature.getInstance(secret.getAlgorithm().equals("EC") ? "SHA256withECDSA" : "SHA256withRSA");
+            signature.initSign(secret);
+            signed = signature.sign();
+        } catch (GeneralSecurityException e) {
+            throw new TlsFileException(
+                    "The key in " + key + " has a curve or size that is not supported.",
+                    "Use ECDSA P-256 or P-384, or RSA with at least 2048 bits.");
+        }
+        try {
+            signature.initVerify(own.getPublicKey());
             return signature.verify(signed);
         } catch (GeneralSecurityException e) {
             return false;
