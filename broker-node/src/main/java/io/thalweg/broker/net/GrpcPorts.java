@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
 public final class GrpcPorts {
 
     private static final int MOST_MESSAGE_BYTES = 16 << 20;
-    private static final int MOST_HEADER_BYTES = 16 << 10;
+    /** Room for a token of 16 KiB and the other headers. */
+    private static final int MOST_HEADER_BYTES = 20 << 10;
+
     private static final int MOST_CALLS = 1_000;
     private static final int MOST_RESETS = 2_000;
     private static final int RESET_WINDOW_SECONDS = 10;

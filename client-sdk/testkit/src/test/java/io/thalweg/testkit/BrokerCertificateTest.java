@@ -16,6 +16,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +58,22 @@ final class BrokerCertificateTest {
                     .isInstanceOfSatisfying(
                             FatalException.class,
                             e -> assertThat(e.details()).as("%s", e).containsEntry("cause", cause));
+        }
+    }
+
+    @Test
+    void shouldNameATlsServerThatDoesNotSpeakHttp2(@TempDir Path folder) throws Exception {
+        Tls tls = Tls.trusting(Files.writeString(folder.resolve("ca.crt"), TRUSTED.certificatePem()));
+        try (HandshakeServer server = new HandshakeServer(TRUSTED.issue(GOOD), "TLSv1.3")) {
+            ThalwegClientBuilder client =
+                    ThalwegClient.builder().bootstrap(server.address()).tls(tls).connectTimeout(Duration.ofMillis(500));
+
+            // On a busy machine, the timeout can expire before the first handshake ends.
+            Awaitility.await()
+                    .atMost(Duration.ofSeconds(25))
+                    .untilAsserted(() -> assertThatThrownBy(client::connect)
+                            .hasMessageContaining("not the client port")
+                            .hasMessageContaining("not HTTP/2"));
         }
     }
 }

@@ -40,6 +40,8 @@ import io.thalweg.client.api.serde.Serdes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.KeyPairGenerator;
+import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -110,6 +112,31 @@ final class SecuredClusterIT {
             consumer.poll(LONG).forEach(record -> values.add(String.valueOf(record.value())));
         }
         return values;
+    }
+
+    @Test
+    void shouldJudgeATokenOfTheMaximumLength() {
+        var client = cluster.clientBuilder().credentials(Credentials.token("t".repeat(16 << 10)));
+
+        failure(ErrorReason.UNAUTHENTICATED, () -> client.connect().close());
+    }
+
+    @Test
+    void shouldNameAClientKeyThatTheBrokerDoesNotSupport(@TempDir Path directory) throws Exception {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(new ECGenParameterSpec("secp521r1"));
+        Path certificate = directory.resolve("ann.crt");
+        Path key = directory.resolve("ann.key");
+        LocalAuthority.create("any")
+                .issue(CertificateRequest.client("ann"), generator.generateKeyPair())
+                .write(certificate, key);
+        var client = cluster.clientBuilder()
+                .credentials(Credentials.certificate(certificate, key))
+                .connectTimeout(LONG);
+
+        assertThat(failure(ErrorReason.TLS_FAILED, () -> client.connect().close())
+                        .details())
+                .containsEntry("cause", "unsupported_key");
     }
 
     @Test

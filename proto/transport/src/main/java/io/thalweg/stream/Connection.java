@@ -34,7 +34,8 @@ final class Connection extends ChannelDuplexHandler {
     /** Until its call is open, nobody knows who has dialled: it gets little time and little room. */
     private static final long OPENING_SECONDS = 10;
 
-    private static final int MOST_OPENING_BYTES = 16 << 10;
+    /** Room for a token of 16 KiB and the other headers. */
+    private static final int MOST_OPENING_BYTES = 20 << 10;
 
     private static final long PING_SECONDS = 5;
     private static final StreamControl PING = StreamControl.getDefaultInstance();

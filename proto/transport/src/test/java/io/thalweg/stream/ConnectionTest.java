@@ -57,8 +57,15 @@ final class ConnectionTest {
     }
 
     @Test
-    void shouldRefuseALargeFrameBeforeTheCallIsOpen() {
+    void shouldLeaveRoomForTheLongestTokenBeforeTheCallIsOpen() {
         channel.writeInbound(Unpooled.copyInt(17 << 10));
+
+        assertThat(channel.isOpen()).isTrue();
+    }
+
+    @Test
+    void shouldRefuseALargeFrameBeforeTheCallIsOpen() {
+        channel.writeInbound(Unpooled.copyInt(21 << 10));
 
         assertThat(channel.isOpen()).isFalse();
     }

@@ -41,6 +41,10 @@ public abstract sealed class ThalwegException extends RuntimeException
      * attempt.
      */
     public final String remedy() {
+        if (reason == ErrorReason.UNREACHABLE && details.containsKey("cause")) {
+            return "the server accepts connections: check that the address is the client port of a broker of this"
+                    + " cluster, and whether that broker is restarting, stalled or at its connection limit";
+        }
         boolean timeRanOut = reason == ErrorReason.DELIVERY_EXPIRED || reason == ErrorReason.TIMED_OUT;
         return timeRanOut && getCause() instanceof ThalwegException last ? last.remedy() : reason.remedy();
     }

@@ -49,6 +49,9 @@ final class Channels {
 
     private final Map<BrokerAddress, Link> channels = new ConcurrentHashMap<>();
     private final Map<BrokerAddress, ManagedChannel> streams = new ConcurrentHashMap<>();
+    /** The newest socket of each gRPC channel. gRPC's own state does not tell a TCP connect from a handshake. */
+    private final Map<BrokerAddress, NioSocketChannel> sockets = new ConcurrentHashMap<>();
+
     private final Dialler dialler;
     private final ClientInterceptor identify;
     private final EventLoopGroup loops;
@@ -113,7 +116,7 @@ final class Channels {
     private ManagedChannel open(BrokerAddress broker) {
         return security.secure(NettyChannelBuilder.forTarget(NameLookups.target(broker)))
                 .eventLoopGroup(loops)
-                .channelType(NioSocketChannel.class)
+                .channelFactory(() -> newSocket(broker), InetSocketAddress.class)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
                 .userAgent(clientId)
                 .directExecutor()
@@ -124,6 +127,17 @@ final class Channels {
                 .disableRetry()
                 .intercept(identify)
                 .build();
+    }
+
+    private NioSocketChannel newSocket(BrokerAddress broker) {
+        NioSocketChannel socket = new NioSocketChannel();
+        sockets.put(broker, socket);
+        return socket;
+    }
+
+    boolean isConnected(BrokerAddress broker) {
+        NioSocketChannel socket = sockets.get(broker);
+        return socket != null && socket.isActive();
     }
 
     void connectNow(BrokerAddress broker) {
@@ -139,6 +153,7 @@ final class Channels {
         channels.values().forEach(link -> link.grpc.shutdownNow());
         channels.clear();
         streams.clear();
+        sockets.clear();
         loops.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
     }
 }

@@ -218,6 +218,11 @@ public final class GrpcNetwork implements Network {
     }
 
     @Override
+    public boolean isConnected(BrokerAddress broker) {
+        return channels.isConnected(broker);
+    }
+
+    @Override
     public void connectNow(BrokerAddress broker) {
         channels.connectNow(broker);
     }

@@ -26,7 +26,10 @@ final class StatusMapper {
             return toError(details);
         }
         BrokerError tls = TlsFailure.in(status);
-        return tls != null ? tls : BrokerError.of(reasonOf(status), explain(status));
+        if (tls != null && tls.reason() == ErrorReason.TLS_FAILED) {
+            return tls;
+        }
+        return TransportFailure.explain(status, tls != null ? tls : BrokerError.of(reasonOf(status), explain(status)));
     }
 
     /** The failure of one request on a stream that lives on. */

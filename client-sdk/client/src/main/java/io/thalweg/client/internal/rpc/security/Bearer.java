@@ -3,6 +3,7 @@ package io.thalweg.client.internal.rpc.security;
 import io.grpc.Metadata;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A credential as it was fetched once, and what brokers have said to it since. Thread-safe. */
@@ -10,6 +11,9 @@ final class Bearer {
 
     private static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
+    /** Brokers accept no longer token. */
+    private static final int MAX_TOKEN_CHARS = 16 << 10;
 
     private final @Nullable String header;
     private final long version;
@@ -26,6 +30,14 @@ final class Bearer {
         // gRPC would drop another header and log its value.
         if (token != null && (token.isEmpty() || !token.chars().allMatch(c -> c >= ' ' && c <= '~'))) {
             throw ThalwegException.of(ErrorReason.INVALID_CONFIG, "a token must be one line of printable ASCII");
+        }
+        if (token != null && token.length() > MAX_TOKEN_CHARS) {
+            throw ThalwegException.of(
+                    ErrorReason.UNAUTHENTICATED,
+                    "the token is too long: it has " + token.length() + " characters, and brokers accept "
+                            + MAX_TOKEN_CHARS + "; request a token with fewer claims",
+                    Map.of("cause", "invalid"),
+                    null);
         }
         this.header = token == null ? null : "Bearer " + token;
         this.version = version;

@@ -61,7 +61,10 @@ final class CredentialInterceptor implements ClientInterceptor {
             return refusals.refused(attempt, now()) ? refusal : refusal.provisional();
         }
         return error.reason().outcomeUnknown()
-                ? BrokerError.of(ErrorReason.UNREACHABLE, "the log-in at " + broker + " failed: " + error.message())
+                ? new BrokerError(
+                        ErrorReason.UNREACHABLE,
+                        "the log-in at " + broker + " failed: " + error.message(),
+                        error.details())
                 : error;
     }
 

@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.internal.retry.BrokerError;
+import io.thalweg.client.internal.retry.ConnectionFault;
 import java.nio.channels.ClosedChannelException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
@@ -25,20 +26,23 @@ import org.jspecify.annotations.Nullable;
 public enum TlsFailure {
     TLS_REQUIRED(
             "the broker requires TLS, and this client speaks plaintext",
-            "switch TLS on, with the authority that signed the brokers' certificates"),
+            "switch TLS on, with the CA that signed the brokers' certificates"),
     TLS_NOT_OFFERED(
             "this client speaks TLS, and the broker answers in plaintext",
             "give the broker a certificate, or connect without TLS"),
     UNKNOWN_AUTHORITY(
-            "the broker's certificate is not signed by an authority that this client trusts",
-            "give the client the cluster's file of authorities"),
+            "the broker's certificate is not signed by a CA that this client trusts",
+            "give the client the cluster's CA file"),
     WRONG_NAME(
             "the broker's certificate does not cover the name that it was called by",
             "use a name that it has, or issue one with this name"),
     EXPIRED("the broker's certificate has expired or is not valid yet", "renew it, or set the clocks right"),
     CERTIFICATE_REFUSED(
             "the broker refuses the certificate of this client, or asks for one",
-            "check that this is its client port, and that the certificate is valid, for client use and signed by its tls.authorities"),
+            "check that this is its client port, and that the certificate is valid, for client use and signed by its tls.ca"),
+    UNSUPPORTED_KEY(
+            "the broker does not support the type, curve or size of the key in this client's certificate",
+            "use an ECDSA P-256 or P-384 key, or an RSA key with at least 2048 bits"),
     CREDENTIAL_NEEDS_TLS("credentials are not sent in plaintext to an address beyond loopback", "switch TLS on"),
     HANDSHAKE(
             "the TLS handshake failed",
@@ -85,12 +89,26 @@ public enum TlsFailure {
         if (has(causes, NotSslRecordException.class)) {
             return TLS_NOT_OFFERED.error("");
         }
+        if (mentions(text, "no_common_signature_algorithms", "no supported certificateverify signature")) {
+            return UNSUPPORTED_KEY.error(detail);
+        }
         if (text.contains("alert") && mentions(text, "certificate", "unknown_ca")) {
             return CERTIFICATE_REFUSED.error(detail);
         }
-        return mentions(text, "protocol_version", "handshake_failure", "no_application_protocol", "unrecognized_name")
+        return mentions(
+                        text,
+                        "protocol_version",
+                        "handshake_failure",
+                        "no_application_protocol",
+                        "unrecognized_name",
+                        "insufficient_security",
+                        "illegal_parameter",
+                        "decrypt_error",
+                        "access_denied",
+                        "unsupported_protocol")
                 ? HANDSHAKE.error(detail)
-                : BrokerError.of(ErrorReason.CONNECTION_LOST, "the connection ended (" + causes.get(0) + ")");
+                : ConnectionFault.CLOSED.error(
+                        ErrorReason.CONNECTION_LOST, "the connection ended (" + causes.get(0) + ")");
     }
 
     private static TlsFailure ofCertificate(List<Throwable> causes, String text) {

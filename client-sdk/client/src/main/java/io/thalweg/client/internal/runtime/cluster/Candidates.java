@@ -3,6 +3,7 @@ package io.thalweg.client.internal.runtime.cluster;
 import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.internal.retry.BrokerError;
+import io.thalweg.client.internal.retry.ConnectionFault;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -58,15 +59,16 @@ final class Candidates {
     }
 
     /**
-     * Why waiting will not help, or null: no broker serves, and one has refused a fresh credential, or TLS fails with
-     * every one. A broker that is down may come back with a good certificate.
+     * Why waiting will not help, or null: no broker serves, and one has refused a fresh credential, or TLS or the
+     * size of the headers fails with every one. A broker that is down may come back with a good certificate.
      */
     @Nullable
     BrokerError lockOut() {
         if (!exhausted()) {
             return null;
         }
-        if (errors().allMatch(error -> error.reason() == ErrorReason.TLS_FAILED)) {
+        if (errors().allMatch(error ->
+                error.reason() == ErrorReason.TLS_FAILED || ConnectionFault.HEADERS_TOO_LARGE.caused(error))) {
             return summary();
         }
         return errors().filter(BrokerError::isLockOut).findFirst().orElse(null);
@@ -78,7 +80,31 @@ final class Candidates {
                         error.reason() == ErrorReason.UNAUTHENTICATED || error.reason() == ErrorReason.TLS_FAILED)
                 .findFirst()
                 .map(error -> new BrokerError(error.reason(), explainRefusal(error), error.details()))
+                .or(this::brokerResponse)
+                .or(this::connectionFault)
                 .orElseGet(() -> BrokerError.of(ErrorReason.UNREACHABLE, "no broker answered: " + explain()));
+    }
+
+    private Optional<BrokerError> brokerResponse() {
+        return errors().filter(error ->
+                        error.reason() == ErrorReason.BROKER_NOT_READY || error.reason() == ErrorReason.OVERLOADED)
+                .findFirst()
+                .map(error -> new BrokerError(error.reason(), explain(), error.details()));
+    }
+
+    /** A wrong address is final only if all are wrong: a broker that is down may come back. */
+    private Optional<BrokerError> connectionFault() {
+        for (ConnectionFault fault : ConnectionFault.values()) {
+            if (errors().anyMatch(fault::caused)) {
+                boolean everywhere = errors().allMatch(fault::caused);
+                return Optional.of(fault.error(everywhere ? fault.finalReason() : ErrorReason.UNREACHABLE, explain()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    boolean hasFailed(BrokerAddress broker) {
+        return failures.containsKey(broker);
     }
 
     private String explainRefusal(BrokerError first) {

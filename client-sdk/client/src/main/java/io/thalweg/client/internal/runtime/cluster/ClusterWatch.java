@@ -7,6 +7,7 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.observe.ClientState;
 import io.thalweg.client.internal.retry.Backoff;
 import io.thalweg.client.internal.retry.BrokerError;
+import io.thalweg.client.internal.retry.ConnectionFault;
 import io.thalweg.client.internal.routing.ClusterUpdate;
 import io.thalweg.client.internal.routing.ClusterView;
 import io.thalweg.client.internal.routing.PartitionRoute;
@@ -214,7 +215,7 @@ public final class ClusterWatch {
         // Ticks, not time: a process that stood still itself has not had the chance to hear anything.
         long silentMillis = ++now.silentTicks * TICK_MILLIS;
         if (silentMillis > SILENT_AFTER_MILLIS) {
-            lost(now, "no answer for " + silentMillis + " ms");
+            lost(now, silence(now));
             if (connected.isDone() || overdue.putIfAbsent(now.broker, now) != null) {
                 now.close();
             }
@@ -224,8 +225,11 @@ public final class ClusterWatch {
         }
     }
 
-    private void lost(Attempt lost, String why) {
-        lost(lost, BrokerError.of(ErrorReason.UNREACHABLE, why));
+    private BrokerError silence(Attempt silent) {
+        String message = "no answer for " + silent.silentTicks * TICK_MILLIS + " ms";
+        return network.isConnected(silent.broker)
+                ? ConnectionFault.SILENT.error(ErrorReason.UNREACHABLE, "the connection was accepted, but " + message)
+                : BrokerError.of(ErrorReason.UNREACHABLE, message);
     }
 
     private void lost(Attempt lost, BrokerError why) {
@@ -266,7 +270,8 @@ public final class ClusterWatch {
         String known = view.clusterId();
         if (!known.isEmpty() && !known.equals(update.clusterId())) {
             from.close();
-            lost(from, "it belongs to cluster " + update.clusterId() + ", not to " + known);
+            String why = "it belongs to cluster " + update.clusterId() + ", not to " + known;
+            lost(from, ConnectionFault.OTHER_CLUSTER.error(ErrorReason.UNREACHABLE, why));
             return;
         }
         current = from.broker;
@@ -302,7 +307,13 @@ public final class ClusterWatch {
     /** What went wrong while nobody answered. */
     public CompletableFuture<ThalwegException> unreachable() {
         CompletableFuture<ThalwegException> answer = new CompletableFuture<>();
-        loop.execute(() -> answer.complete(candidates.summary().toException()));
+        loop.execute(() -> {
+            Attempt now = attempt;
+            if (now != null && !candidates.hasFailed(now.broker)) {
+                candidates.failed(now.broker, silence(now));
+            }
+            answer.complete(candidates.summary().toException());
+        });
         return answer;
     }
 

@@ -12,6 +12,9 @@ public interface Network extends ProduceConnections {
     /** Opens a stream of metadata. */
     MetadataStream watch(BrokerAddress broker, MetadataStream.Listener listener);
 
+    /** Whether the TCP connection for metadata is established. It says nothing about TLS or the server. */
+    boolean isConnected(BrokerAddress broker);
+
     /** Opens a stream of records. */
     FetchStream fetch(BrokerAddress broker, FetchStream.Listener listener);
 
