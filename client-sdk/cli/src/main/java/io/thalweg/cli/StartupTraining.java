@@ -22,7 +22,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -48,8 +51,30 @@ final class StartupTraining {
         this.ports = ports;
     }
 
-    /** Ends with exit code 0, or fails with what went wrong. */
-    public static void main(String[] args) throws Exception {
+    /** Exits with 0, or with 1 after printing the cause. */
+    public static void main(String[] args) {
+        int exitCode = 0;
+        try {
+            train();
+        } catch (Exception e) {
+            System.err.println(explain(e));
+            exitCode = 1;
+        }
+        // Threads of libraries may linger; the archive is written on the way out.
+        System.exit(exitCode);
+    }
+
+    static String explain(Exception failure) {
+        Throwable cause =
+                failure instanceof ExecutionException && failure.getCause() != null ? failure.getCause() : failure;
+        return cause instanceof TimeoutException
+                ? "the three temporary brokers of the trial run did not start within " + LONGEST_STEP.toSeconds()
+                        + " s; the host is probably busy"
+                : "the trial run with three temporary brokers failed: "
+                        + Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+    }
+
+    private static void train() throws Exception {
         Path folder = Files.createTempDirectory("thalweg-training");
         try {
             // All, not only those that the work below meets: what a refusal or a repair needs is wanted at once.
@@ -58,8 +83,6 @@ final class StartupTraining {
         } finally {
             delete(folder);
         }
-        // Threads of libraries may linger; the archive is written on the way out.
-        System.exit(0);
     }
 
     private void run() throws Exception {

@@ -200,6 +200,20 @@ final class LauncherIT {
     }
 
     @Test
+    void shouldSayThatTheClassArchiveIsOptionalWhenItCannotBeMade() throws Exception {
+        ProcessBuilder builder = launcher("archive-classes");
+        builder.environment().put("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + folder.resolve("missing"));
+
+        Process process = builder.start();
+
+        assertThat(process.getInputStream())
+                .asString(StandardCharsets.UTF_8)
+                .contains("the trial run", "everything works without the class archive")
+                .doesNotContain("\tat ");
+        assertThat(process.waitFor()).isOne();
+    }
+
+    @Test
     void shouldReadAPlanFromAPipe() throws Exception {
         Process process = launcher("partition", "reassign", "--file", "-").start();
 
