@@ -18,6 +18,7 @@
   <properties>
     <checkout>${project.basedir}/../..</checkout>
     <distribution.lib>${checkout}/client-sdk/cli/target/thalweg/lib</distribution.lib>
+    <manual.directory>${project.build.directory}/manual</manual.directory>
     <deb.compression>none</deb.compression>
     <!-- Debian requires the field, and the project has no address. Whoever distributes the package sets their own. -->
     <deb.maintainer>Local build &lt;nobody@unmaintained.invalid&gt;</deb.maintainer>
@@ -152,6 +153,50 @@
       </resource>
     </resources>
     <plugins>
+      <plugin>
+        <!-- The manual of both packages, with every file that it links to. PackagedLinksTest checks the list. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>manual</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${manual.directory}</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${checkout}</directory>
+                  <includes>
+                    <include>LICENSE</include>
+                    <include>*.md</include>
+                    <include>docs/**</include>
+                    <include>deploy/README.md</include>
+                    <include>deploy/helm/**</include>
+                    <include>deploy/kubernetes/**</include>
+                    <include>deploy/local/**</include>
+                    <include>deploy/monitoring/**</include>
+                    <include>deploy/tests/outside-application/**</include>
+                    <include>proto/src/main/proto/**</include>
+                    <include>broker-node/src/main/resources/io/thalweg/broker/app/logback.xml</include>
+                    <include>client-sdk/examples/**</include>
+                    <include>client-sdk/node/**</include>
+                    <include>client-sdk/spring-boot-examples/**</include>
+                  </includes>
+                  <excludes>
+                    <exclude>**/target/**</exclude>
+                    <exclude>**/node_modules/**</exclude>
+                    <exclude>client-sdk/node/src/generated/**</exclude>
+                    <exclude>**/*.tgz</exclude>
+                  </excludes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <!-- The image on a base from a registry: mvn -pl deploy/package -am -DskipTests package jib:buildTar -->
         <groupId>com.google.cloud.tools</groupId>
@@ -290,8 +335,7 @@
                     </data>
                     <data>
                       <type>directory</type>
-                      <src>${checkout}</src>
-                      <includes>*.md,docs/**</includes>
+                      <src>${manual.directory}</src>
                       <mapper>
                         <type>perm</type>
                         <prefix>/usr/share/doc/thalweg</prefix>

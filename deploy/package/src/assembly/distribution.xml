@@ -29,16 +29,21 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>${checkout}</directory>
+      <directory>${manual.directory}</directory>
+      <outputDirectory/>
+      <excludes>
+        <exclude>**/*.sh</exclude>
+      </excludes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${manual.directory}</directory>
       <outputDirectory/>
       <includes>
-        <include>LICENSE</include>
-        <include>*.md</include>
-        <include>docs/**</include>
-        <include>deploy/local/**</include>
-        <include>deploy/monitoring/**</include>
+        <include>**/*.sh</include>
       </includes>
-      <fileMode>0644</fileMode>
+      <fileMode>0755</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
   </fileSets>

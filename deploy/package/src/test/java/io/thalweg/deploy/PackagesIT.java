@@ -46,6 +46,12 @@ final class PackagesIT {
     }
 
     @Test
+    void shouldResolveEveryLinkOfTheManualInTheArchive() throws Exception {
+        assertThat(folder.resolve("some where/docs/README.md")).exists();
+        assertThat(ManualLinks.broken(folder.resolve("some where"))).isEmpty();
+    }
+
+    @Test
     void shouldRunALocalClusterInTheHomeOfTheUser() throws Exception {
         String said = bash("""
                 trap 'thalweg local down' EXIT
@@ -81,6 +87,9 @@ final class PackagesIT {
         assertThat(unit).containsEntry("RestartPreventExitStatus", "2 4").containsEntry("LimitNOFILE", "100000");
         assertThat(Files.readAllLines(folder.resolve("root/DEBIAN/conffiles")))
                 .contains("/etc/thalweg/server.properties", "/etc/default/thalweg");
+        assertThat(folder.resolve("root/usr/share/doc/thalweg/docs/README.md")).exists();
+        assertThat(ManualLinks.broken(folder.resolve("root/usr/share/doc/thalweg")))
+                .isEmpty();
     }
 
     @Test
