@@ -116,7 +116,7 @@ final class SessionEvents implements MembershipListener {
                         + " all that is in data.dir, on Kubernetes the claim of this pod's volume and then the pod.";
             case ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED -> "Start this broker with the newer version of the software.";
             case ERROR_REASON_BROKER_NOT_SECURED ->
-                "Set tls.certificate, tls.key and tls.authorities, and remove tls.mode. To go back to plaintext, run"
+                "Set tls.certificate, tls.key and tls.ca, and remove tls.mode. To go back to plaintext, run"
                         + " `thalweg access open` first, while the brokers still require TLS.";
             default -> "See the log of the metadata leader.";
         };

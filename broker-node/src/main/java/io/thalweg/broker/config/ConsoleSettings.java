@@ -1,6 +1,5 @@
 package io.thalweg.broker.config;
 
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param enabled whether it is served
  * @param changes who may change something through it
  * @param hosts names that the HTTP port accepts, besides addresses and the advertised names; in lower case
- * @param authorities who signs the brokers' client ports; null for {@code tls.authorities}
+ * @param authorities who signs the brokers' client ports; null for {@code tls.ca}
  */
 public record ConsoleSettings(
         boolean enabled,
@@ -24,7 +23,7 @@ public record ConsoleSettings(
     private static final String ENABLED = "console.enabled";
     private static final String CHANGES = "console.changes";
     private static final String HOSTS = "console.hosts";
-    private static final String AUTHORITIES = "console.tls.authorities";
+    private static final String CA = "console.tls.ca";
 
     static final List<Setting> CATALOGUE = List.of(
             new Setting(ENABLED, "true", "true or false", "Whether http.bind serves the web console."),
@@ -39,10 +38,10 @@ public record ConsoleSettings(
                     "host names without ports, separated by commas",
                     "Host names, besides the advertised ones, that the console, metrics and health accept without http.tls."),
             new Setting(
-                    AUTHORITIES,
+                    CA,
                     "",
                     "the path of a PEM file",
-                    "The CAs that sign tls.certificate of the brokers; by default tls.authorities, or else the JVM's."));
+                    "The CAs that sign tls.certificate of the brokers; by default tls.ca, or else the JVM's."));
 
     /** From where changes are taken. Where rules are enforced, the first two leave it to the user's rights. */
     public enum Changes {
@@ -60,7 +59,7 @@ public record ConsoleSettings(
                 values.choice(ENABLED, new Boolean[] {true, false}),
                 values.choice(CHANGES, Changes.values()),
                 hostsOf(values),
-                authoritiesOf(values));
+                new SecurityReader(values).fileIfSet(CA));
     }
 
     private static Set<String> hostsOf(WrittenSettings values) throws SettingsException {
@@ -74,13 +73,5 @@ public record ConsoleSettings(
             }
         }
         return hosts;
-    }
-
-    private static @Nullable Path authoritiesOf(WrittenSettings values) throws SettingsException {
-        try {
-            return values.isSet(AUTHORITIES) ? Path.of(values.text(AUTHORITIES)).toAbsolutePath() : null;
-        } catch (InvalidPathException e) {
-            throw values.notAllowed(AUTHORITIES);
-        }
     }
 }

@@ -45,7 +45,7 @@ final class ForeignSettings {
             entry("ssl\\.principal\\.mapping\\.rules", "Set tls.user to cn, uri or dn."),
             entry(
                     "(ssl|security|inter\\.broker)\\..*|listener\\.(security|name).*",
-                    "Set tls.certificate, tls.key and tls.authorities, PEM files; without them all ports are plaintext."),
+                    "Set tls.certificate, tls.key and tls.ca, PEM files; without them all ports are plaintext."),
             entry("sasl\\.oauthbearer\\..*", "Set oidc.issuer, oidc.audience and oidc.keys."),
             entry(
                     "(sasl|super)\\..*|superusers|admin\\.(secret|password)",

@@ -33,7 +33,8 @@ final class RackSetting {
         try (InputStream content = new FileInputStream(file)) {
             bytes = content.readNBytes(MOST_BYTES + 1);
         } catch (IOException e) {
-            throw refusal(file, "It cannot be read: " + e.getMessage() + ".");
+            String strange = StrayText.inPath(file);
+            throw refusal(file, "It cannot be read: " + e.getMessage() + "." + (strange == null ? "" : " " + strange));
         }
         String rack =
                 new String(bytes, StandardCharsets.UTF_8).replace("\uFEFF", "").strip();

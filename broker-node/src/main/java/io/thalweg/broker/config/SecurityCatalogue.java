@@ -7,18 +7,18 @@ final class SecurityCatalogue {
 
     static final String TLS_CERTIFICATE = "tls.certificate";
     static final String TLS_KEY = "tls.key";
-    static final String TLS_AUTHORITIES = "tls.authorities";
+    static final String TLS_CA = "tls.ca";
     static final String TLS_MODE = "tls.mode";
     static final String TLS_USER = "tls.user";
     static final String PEER_CERTIFICATE = "peer.tls.certificate";
     static final String PEER_KEY = "peer.tls.key";
-    static final String PEER_AUTHORITIES = "peer.tls.authorities";
+    static final String PEER_CA = "peer.tls.ca";
     static final String HTTP_TLS = "http.tls";
     static final String ADMIN_SECRET_FILE = "admin.secret.file";
     static final String OIDC_ISSUER = "oidc.issuer";
     static final String OIDC_AUDIENCE = "oidc.audience";
     static final String OIDC_KEYS = "oidc.keys";
-    static final String OIDC_KEYS_AUTHORITIES = "oidc.keys.authorities";
+    static final String OIDC_KEYS_CA = "oidc.keys.ca";
     static final String OIDC_KEYS_TOKEN_FILE = "oidc.keys.token.file";
     static final String OIDC_USER_CLAIM = "oidc.user.claim";
     static final String INSECURE = "insecure";
@@ -32,7 +32,7 @@ final class SecurityCatalogue {
     static final List<Setting> ALL = List.of(
             new Setting(TLS_CERTIFICATE, "", PEM, "The broker's certificate, then its chain; without it, plaintext."),
             new Setting(TLS_KEY, "", PEM, "The private key of that certificate, not encrypted."),
-            new Setting(TLS_AUTHORITIES, "", PEM, "The CAs that sign clients and brokers; no other is trusted."),
+            new Setting(TLS_CA, "", PEM, "The CAs that sign clients and brokers; no other is trusted."),
             new Setting(
                     TLS_MODE,
                     "required",
@@ -41,7 +41,7 @@ final class SecurityCatalogue {
             new Setting(TLS_USER, "cn", "cn, uri or dn", "The part of a client's certificate that names its user."),
             new Setting(PEER_CERTIFICATE, "", PEM, "The certificate among brokers; by default tls.certificate."),
             new Setting(PEER_KEY, "", PEM, "The private key among brokers; by default tls.key."),
-            new Setting(PEER_AUTHORITIES, "", PEM, "The CAs that sign brokers; by default tls.authorities."),
+            new Setting(PEER_CA, "", PEM, "The CAs that sign brokers; by default tls.ca."),
             new Setting(
                     HTTP_TLS,
                     "false",
@@ -55,7 +55,7 @@ final class SecurityCatalogue {
             new Setting(OIDC_ISSUER, "", WORD, "The issuer whose JWTs are taken, exactly as in their claim iss."),
             new Setting(OIDC_AUDIENCE, "", WORD, "What the claim aud of a JWT must contain."),
             new Setting(OIDC_KEYS, "", FILE + ", or an https URL", "The issuer's public keys, a JSON Web Key Set."),
-            new Setting(OIDC_KEYS_AUTHORITIES, "", PEM, "The CAs of the server at oidc.keys; by default the JVM's."),
+            new Setting(OIDC_KEYS_CA, "", PEM, "The CAs of the server at oidc.keys; by default the JVM's."),
             new Setting(OIDC_KEYS_TOKEN_FILE, "", FILE, "Holds a bearer token for the server at oidc.keys."),
             new Setting(OIDC_USER_CLAIM, "sub", WORD, "The claim of a JWT that names its user."),
             new Setting(

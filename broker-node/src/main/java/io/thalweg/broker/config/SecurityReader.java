@@ -6,13 +6,13 @@ import static io.thalweg.broker.config.SecurityCatalogue.INSECURE;
 import static io.thalweg.broker.config.SecurityCatalogue.OIDC_AUDIENCE;
 import static io.thalweg.broker.config.SecurityCatalogue.OIDC_ISSUER;
 import static io.thalweg.broker.config.SecurityCatalogue.OIDC_KEYS;
-import static io.thalweg.broker.config.SecurityCatalogue.OIDC_KEYS_AUTHORITIES;
+import static io.thalweg.broker.config.SecurityCatalogue.OIDC_KEYS_CA;
 import static io.thalweg.broker.config.SecurityCatalogue.OIDC_KEYS_TOKEN_FILE;
 import static io.thalweg.broker.config.SecurityCatalogue.OIDC_USER_CLAIM;
-import static io.thalweg.broker.config.SecurityCatalogue.PEER_AUTHORITIES;
+import static io.thalweg.broker.config.SecurityCatalogue.PEER_CA;
 import static io.thalweg.broker.config.SecurityCatalogue.PEER_CERTIFICATE;
 import static io.thalweg.broker.config.SecurityCatalogue.PEER_KEY;
-import static io.thalweg.broker.config.SecurityCatalogue.TLS_AUTHORITIES;
+import static io.thalweg.broker.config.SecurityCatalogue.TLS_CA;
 import static io.thalweg.broker.config.SecurityCatalogue.TLS_CERTIFICATE;
 import static io.thalweg.broker.config.SecurityCatalogue.TLS_KEY;
 import static io.thalweg.broker.config.SecurityCatalogue.TLS_MODE;
@@ -44,7 +44,7 @@ final class SecurityReader {
             throw new SettingsException(
                     ADMIN_SECRET_FILE + " is set without TLS",
                     "The broker listens beyond loopback, where a secret in plaintext protects nothing.",
-                    "Set tls.certificate, tls.key and tls.authorities, or bind the client, peer and Raft listeners to"
+                    "Set tls.certificate, tls.key and tls.ca, or bind the client, peer and Raft listeners to"
                             + " 127.0.0.1.");
         }
         return security;
@@ -53,14 +53,14 @@ final class SecurityReader {
     private @Nullable TlsSettings tls() throws SettingsException {
         requireTogether(TLS_CERTIFICATE, TLS_KEY);
         requireTogether(PEER_CERTIFICATE, PEER_KEY);
-        requireFor(TLS_CERTIFICATE, TLS_AUTHORITIES, TLS_MODE, TLS_USER, PEER_CERTIFICATE, PEER_AUTHORITIES);
+        requireFor(TLS_CERTIFICATE, TLS_CA, TLS_MODE, TLS_USER, PEER_CERTIFICATE, PEER_CA);
         if (flag(HTTP_TLS)) {
             requireFor(TLS_CERTIFICATE, HTTP_TLS);
         }
         if (!values.isSet(TLS_CERTIFICATE)) {
             return null;
         }
-        TlsPaths client = new TlsPaths("tls", file(TLS_CERTIFICATE), file(TLS_KEY), fileIfSet(TLS_AUTHORITIES));
+        TlsPaths client = new TlsPaths("tls", file(TLS_CERTIFICATE), file(TLS_KEY), fileIfSet(TLS_CA));
         return new TlsSettings(
                 values.choice(TLS_MODE, TlsSettings.Mode.values()),
                 client,
@@ -70,13 +70,13 @@ final class SecurityReader {
     }
 
     private TlsPaths peerFiles(TlsPaths client) throws SettingsException {
-        Path authorities = values.isSet(PEER_AUTHORITIES) ? file(PEER_AUTHORITIES) : client.authorities();
+        Path authorities = values.isSet(PEER_CA) ? file(PEER_CA) : client.authorities();
         if (authorities == null) {
             throw new SettingsException(
-                    TLS_AUTHORITIES + " is needed",
+                    TLS_CA + " is needed",
                     "Brokers know each other by their certificates, and trust no CA that is not named.",
-                    "Set " + TLS_AUTHORITIES + " to the certificate of the CA that signed the brokers', or "
-                            + PEER_AUTHORITIES + " if clients are to have no certificates.");
+                    "Set " + TLS_CA + " to the certificate of the CA that signed the brokers', or " + PEER_CA
+                            + " if clients are to have no certificates.");
         }
         return values.isSet(PEER_CERTIFICATE)
                 ? new TlsPaths("peer.tls", file(PEER_CERTIFICATE), file(PEER_KEY), authorities)
@@ -85,7 +85,7 @@ final class SecurityReader {
 
     private @Nullable OidcSettings oidc() throws SettingsException {
         requireTogether(OIDC_ISSUER, OIDC_AUDIENCE, OIDC_KEYS);
-        requireFor(OIDC_ISSUER, OIDC_USER_CLAIM, OIDC_KEYS_AUTHORITIES, OIDC_KEYS_TOKEN_FILE);
+        requireFor(OIDC_ISSUER, OIDC_USER_CLAIM, OIDC_KEYS_CA, OIDC_KEYS_TOKEN_FILE);
         if (!values.isSet(OIDC_ISSUER)) {
             return null;
         }
@@ -94,12 +94,12 @@ final class SecurityReader {
                 word(OIDC_AUDIENCE),
                 word(OIDC_USER_CLAIM),
                 values.text(OIDC_KEYS).contains("://") ? keysUrl() : keysFile(),
-                fileIfSet(OIDC_KEYS_AUTHORITIES),
+                fileIfSet(OIDC_KEYS_CA),
                 fileIfSet(OIDC_KEYS_TOKEN_FILE));
     }
 
     private URI keysFile() throws SettingsException {
-        for (String key : List.of(OIDC_KEYS_AUTHORITIES, OIDC_KEYS_TOKEN_FILE)) {
+        for (String key : List.of(OIDC_KEYS_CA, OIDC_KEYS_TOKEN_FILE)) {
             if (values.isSet(key)) {
                 throw new SettingsException(
                         key + " is set, and " + OIDC_KEYS + " is a file",
@@ -140,13 +140,15 @@ final class SecurityReader {
         }
     }
 
-    private @Nullable Path fileIfSet(String key) throws SettingsException {
+    @Nullable
+    Path fileIfSet(String key) throws SettingsException {
         return values.isSet(key) ? file(key) : null;
     }
 
     private Path file(String key) throws SettingsException {
         String text = values.text(key);
-        String strange = text.contains("-----BEGIN") ? "It is the content of a file, not a path." : StrayText.in(text);
+        String strange =
+                text.contains("-----BEGIN") ? "It is the content of a file, not a path." : StrayText.inPath(text);
         if (strange != null) {
             throw refusedUnshown(key, strange);
         }

@@ -1,6 +1,8 @@
 package io.thalweg.broker.config;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,25 @@ public record Setting(String key, @Nullable String defaultValue, String allowed,
 
     /** Name of the environment variable that overrides the file. */
     public String environmentName() {
-        return "THALWEG_" + key.toUpperCase(Locale.ROOT).replace('.', '_');
+        return environmentName(key);
+    }
+
+    /** The name in release 0.2.0, which is still accepted; null if the key has not been renamed. */
+    private @Nullable String formerKey() {
+        return key.endsWith(".ca") ? key.replaceFirst("ca$", "authorities") : null;
+    }
+
+    /** The key, followed by the former key if there is one. */
+    public List<String> names() {
+        return Stream.concat(Stream.of(key), Stream.ofNullable(formerKey())).toList();
+    }
+
+    /** Returns this setting as it is listed under one of its {@link #names}. */
+    Setting named(String name) {
+        return name.equals(key) ? this : new Setting(name, defaultValue, allowed, "The former name of " + key + ".");
+    }
+
+    static String environmentName(String name) {
+        return "THALWEG_" + name.toUpperCase(Locale.ROOT).replace('.', '_');
     }
 }

@@ -2,7 +2,6 @@ package io.thalweg.broker.config;
 
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -143,19 +142,22 @@ public final class SettingCatalogue {
             .flatMap(List::stream)
             .toList();
 
-    private static final Map<String, Setting> BY_KEY =
-            ALL.stream().collect(Collectors.toUnmodifiableMap(Setting::key, Function.identity()));
+    private static final Map<String, Setting> BY_KEY = ALL.stream()
+            .flatMap(setting -> setting.names().stream().map(name -> Map.entry(name, setting)))
+            .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
     private SettingCatalogue() {}
 
-    /** Returns the setting of that key, or null. */
+    /** Returns the setting of that key or former key, or null. */
     static @Nullable Setting find(String key) {
         return BY_KEY.get(key);
     }
 
     /** Returns the known key that looks most like {@code key}. */
     static String nearest(String key) {
-        return NearestName.of(key, ALL.stream().map(Setting::key).toList());
+        return NearestName.of(
+                key.replaceFirst("authorit\\w*$", "ca"),
+                ALL.stream().map(Setting::key).toList());
     }
 
     /** Returns the known environment variable that looks most like {@code name}. */

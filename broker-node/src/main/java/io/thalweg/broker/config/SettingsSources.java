@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,7 @@ final class SettingsSources {
 
     private void addFile(Path file) throws SettingsException {
         new ConfigurationFile(file).read((key, value, line) -> {
-            SettingValue earlier = values.get(key);
+            SettingValue earlier = values.get(currentName(key));
             add(key, value, "file " + file + ", line " + line);
             if (earlier != null && !earlier.text().equals(value.trim())) {
                 warnings.accept(key + " is set twice: " + earlier.text() + " (" + earlier.origin()
@@ -69,8 +70,10 @@ final class SettingsSources {
 
     private void addEnvironment(Map<String, String> environment) throws SettingsException {
         Map<String, String> keyByVariable = new HashMap<>();
-        SettingCatalogue.ALL.forEach(setting -> keyByVariable.put(setting.environmentName(), setting.key()));
-        for (Map.Entry<String, String> variable : environment.entrySet()) {
+        SettingCatalogue.ALL.forEach(
+                setting -> setting.names().forEach(key -> keyByVariable.put(Setting.environmentName(key), key)));
+        // Sorted, so that a variable ending in _CA overrides its former name, which ends in _AUTHORITIES.
+        for (Map.Entry<String, String> variable : new TreeMap<>(environment).entrySet()) {
             String name = variable.getKey();
             String key = keyByVariable.get(name);
             if (key != null) {
@@ -115,6 +118,11 @@ final class SettingsSources {
                             ? remedy
                             : "Did you mean " + SettingCatalogue.nearest(key) + "? Otherwise remove it.");
         }
-        values.put(key, new SettingValue(text.trim(), origin));
+        values.put(currentName(key), new SettingValue(text.trim(), origin));
+    }
+
+    private static String currentName(String key) {
+        Setting setting = SettingCatalogue.find(key);
+        return setting == null ? key : setting.key();
     }
 }

@@ -41,6 +41,11 @@ final class StrayText {
         return last == ';' || last == ',' ? "The '" + last + "' at the end is taken as part of the value." : null;
     }
 
+    /** As {@link #in}, for the path of a file. */
+    static @Nullable String inPath(String path) {
+        return path.startsWith("~") ? "'~' is replaced by shells only, not here." : in(path);
+    }
+
     /** Returns which invisible character the text has, one sentence, or null when it has none. */
     static @Nullable String invisible(String text) {
         return text.codePoints()

@@ -46,14 +46,15 @@ final class WrittenSettings {
         return value;
     }
 
-    /** Without the query of a URL, which may hold a key. */
+    /** Without the query of a URL, which may hold a key. A renamed setting is listed under both names. */
     List<ShownSetting> shown() {
         return SettingCatalogue.ALL.stream()
-                .map(setting -> {
+                .flatMap(setting -> {
                     SettingValue value =
                             Objects.requireNonNullElse(value(setting.key()), new SettingValue("", "default"));
-                    return new ShownSetting(
-                            setting, value.text().replaceFirst("^(https://[^?]*\\?).*", "$1…"), value.origin());
+                    String text = value.text().replaceFirst("^(https://[^?]*\\?).*", "$1…");
+                    return setting.names().stream()
+                            .map(name -> new ShownSetting(setting.named(name), text, value.origin()));
                 })
                 .toList();
     }

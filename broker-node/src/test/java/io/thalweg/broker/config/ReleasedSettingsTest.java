@@ -14,7 +14,7 @@ final class ReleasedSettingsTest {
         ReleasedList.assertKept(
                 "settings",
                 SettingCatalogue.ALL.stream()
-                        .map(setting -> line(setting.key(), setting.defaultValue()))
+                        .flatMap(setting -> setting.names().stream().map(name -> line(name, setting.defaultValue())))
                         .toList());
     }
 

@@ -11,6 +11,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class SecuritySettingsTest {
 
@@ -34,7 +35,7 @@ final class SecuritySettingsTest {
             tls.certificate=/c                                 | tls.certificate is set without tls.key
             tls.mode=required                                  | tls.mode is set without tls.certificate
             http.tls=true                                      | http.tls is set without tls.certificate
-            tls.certificate=/c tls.key=/k                      | tls.authorities is needed
+            tls.certificate=/c tls.key=/k                      | tls.ca is needed
             +tls peer.tls.key=/p                               | without peer.tls.certificate
             +tls tls.mode=off                                  | tls.mode = off
             admin.secret.file=/s                               | without TLS
@@ -65,6 +66,45 @@ final class SecuritySettingsTest {
             """)
     void shouldKnowWhetherTheBrokerIsExposed(String assignments, boolean exposed) throws SettingsException {
         assertThat(read(assignments).isExposed()).isEqualTo(exposed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tls", "peer.tls", "oidc.keys", "console.tls"})
+    void shouldTakeEachCaUnderBothNames(String prefix) throws SettingsException {
+        String base = "+tls +oidc oidc.keys=https://i/keys " + prefix;
+        ServerSettings former = read(base + ".authorities=/given");
+        ServerSettings current = read(base + ".ca=/given");
+
+        assertThat(current).isEqualTo(former);
+        assertThat(current.shown())
+                .filteredOn(shown -> shown.value().equals("/given"))
+                .extracting(shown -> shown.setting().key())
+                .containsExactly(prefix + ".ca", prefix + ".authorities");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"THALWEG_TLS_CA", "THALWEG_TLS_AUTHORITIES"})
+    void shouldTakeTheCaFromBothVariables(String variable) throws SettingsException {
+        List<String> assignments = List.of((BROKER + "tls.certificate=/c tls.key=/k").split(" ", -1));
+
+        ServerSettings settings = ServerSettings.load(null, Map.of(variable, "/a"), assignments);
+
+        assertThat(settings.security()).isEqualTo(read("+tls").security());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            tls.key=~/k           | replaced by shells
+            admin.secret.file=~/s | replaced by shells
+            console.tls.ca=~/c    | replaced by shells
+            broker.rack.file=~/r  | replaced by shells
+            console.tls.ca="/c"   | Quotes
+            broker.rack.file="/r" | Quotes
+            """)
+    void shouldSayWhyAPathIsNotWhatItSeems(String assignment, String why) {
+        assertThatThrownBy(() -> read("+tls " + assignment))
+                .isInstanceOfSatisfying(
+                        SettingsException.class, e -> assertThat(e.why()).contains(why));
     }
 
     @Test

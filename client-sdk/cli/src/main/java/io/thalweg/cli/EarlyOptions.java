@@ -16,6 +16,7 @@ final class EarlyOptions {
             "-o",
             "--output",
             "--profile",
+            "--tls-ca",
             "--tls-authorities",
             "--tls-certificate",
             "--tls-key",

@@ -36,7 +36,7 @@ final class CertCommandsTest {
     void shouldMakeClientsThatAreNoBrokers() {
         shell.ok("cert create client User:shop/a --dir ~", "CN=shop/a");
 
-        shell.ok("cert check ~/shop_a.crt --client", "not checked: --key, --authorities");
+        shell.ok("cert check ~/shop_a.crt --client", "not checked: --key, --ca");
         shell.run("cert check ~/b1.crt --peer ~/shop_a.crt").ended(1, "would not take");
     }
 
@@ -44,7 +44,7 @@ final class CertCommandsTest {
     void shouldTellAllProblemsAtOnce() {
         shell.ok("cert create ca --dir ~/other");
 
-        shell.run("cert check ~/b1.crt --key ~/ca.key --authorities ~/other/ca.crt --host b9 --min-validity 31d")
+        shell.run("cert check ~/b1.crt --key ~/ca.key --ca ~/other/ca.crt --host b9 --min-validity 31d")
                 .ended(1, "does not belong", "not accepted", "does not cover b9", "lasts only until");
         shell.run("cert check ~/missing -o json").ended(1, "\"valid\":false");
     }

@@ -47,7 +47,7 @@ final class SecureLocalIT {
         shell.ok("whoami", "admin-secret", "enforce");
         shell.ok("cluster health --strict");
         shell.ok("access status -o json", "\"tlsMode\":\"required\"");
-        shell.run("topic list --profile none -b " + bootstrap).ended(4, "TLS_FAILED", "--tls-authorities");
+        shell.run("topic list --profile none -b " + bootstrap).ended(4, "TLS_FAILED", "--tls-ca");
         shell.run("topic list --profile none --tls-authorities ~/c/security/ca.crt -b " + bootstrap)
                 .ended(4, "UNAUTHENTICATED", "--token-file");
         assertThat(shell.mode("c/security")).isEqualTo("rwx------");

@@ -156,7 +156,7 @@ public final class ThalwegCluster implements AutoCloseable {
     }
 
     /**
-     * A profile file with the addresses, the authority and an API token of that user; always the same one.
+     * A profile file with the addresses, the CA and an API token of that user; always the same one.
      *
      * @throws IllegalStateException when the cluster is not secured
      * @throws java.util.concurrent.CompletionException when there is no such user
@@ -176,8 +176,13 @@ public final class ThalwegCluster implements AutoCloseable {
     }
 
     /** The PEM file that clients of a secured cluster trust. */
-    public Path authorities() {
+    public Path ca() {
         return secrets().authorities();
+    }
+
+    /** The former name of {@link #ca}. */
+    public Path authorities() {
+        return ca();
     }
 
     /** The file with the admin secret of a secured cluster. */

@@ -52,7 +52,7 @@ public final class ThalwegClusterBuilder {
         return this;
     }
 
-    /** TLS on all ports, with an authority of the cluster's own, an admin secret, and the mode {@code enforce}. */
+    /** TLS on all ports, with a CA of the cluster's own, an admin secret, and the mode {@code enforce}. */
     public ThalwegClusterBuilder secure() {
         secure = true;
         return this;

@@ -53,7 +53,7 @@ final class InsecureWarning {
     void repeat() {
         if (active.get()) {
             String remedy = settings.isExposed()
-                    ? "Set tls.certificate, tls.key, tls.authorities and admin.secret.file, with tls.mode = required"
+                    ? "Set tls.certificate, tls.key, tls.ca and admin.secret.file, with tls.mode = required"
                     : "Run thalweg access enforce";
             log.accept("This broker is not secured: whoever reaches its ports may read, write and delete everything. "
                     + remedy + " (docs/operations/security.md), or set insecure = true if the network is trusted.");

@@ -101,7 +101,7 @@ public final class CertificateCheck {
     private void checkSignature() {
         if (material.authorities().isEmpty()) {
             if (role == Role.BROKER) {
-                add("comes without authorities, which brokers need to check each other", "Set tls.authorities.");
+                add("comes without a CA, which brokers need to check each other", "Set tls.ca.");
             }
             return;
         }
@@ -110,9 +110,9 @@ public final class CertificateCheck {
                     .checkClientTrusted(material.chain().toArray(X509Certificate[]::new), KEY_EXCHANGE);
         } catch (CertificateException e) {
             add(
-                    "is not accepted by the authorities (" + e.getMessage() + ")",
+                    "is not accepted by the trusted CAs (" + e.getMessage() + ")",
                     "Add its issuer " + material.certificate().getIssuerX500Principal()
-                            + " to the authorities, or append the intermediate certificates to its file.");
+                            + " to the CA file, or append the intermediate certificates to its file.");
         }
     }
 

@@ -167,7 +167,7 @@ public final class TlsIdentity {
         material = next;
         failure = null;
         LOG.info(
-                "Reloaded the TLS files for {}: certificate valid until {}, authorities: {}",
+                "Reloaded the TLS files for {}: certificate valid until {}, CAs: {}",
                 side(),
                 next.certificate().getNotAfter().toInstant(),
                 next.authorities().size());

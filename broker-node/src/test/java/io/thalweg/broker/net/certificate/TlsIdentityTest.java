@@ -59,7 +59,7 @@ final class TlsIdentityTest {
     @Test
     void shouldRefuseWhatWouldCutTheBrokerOff() throws IOException {
         files.trust(OTHERS);
-        assertKept("not accepted by the authorities");
+        assertKept("not accepted by the trusted CAs");
 
         files.write(OURS.issue(CertificateRequest.of("b", List.of("renamed"), Usage.SERVER_AND_CLIENT)), OURS);
         assertKept("other brokers would refuse");

@@ -43,7 +43,10 @@ final class CertCheck implements Callable<Integer> {
     @Option(names = "--key", paramLabel = "FILE", description = "must be its key")
     private @Nullable Path key;
 
-    @Option(names = "--authorities", paramLabel = "FILE", description = "must have signed it")
+    @Option(
+            names = {"--ca", "--authorities"},
+            paramLabel = "FILE",
+            description = "a CA in this PEM file must have signed it")
     private @Nullable Path authorities;
 
     @Option(
@@ -151,7 +154,8 @@ final class CertCheck implements Callable<Integer> {
             text.append(
                     unchecked().isEmpty()
                             ? "valid\n"
-                            : "valid; not checked: --" + String.join(", --", unchecked()) + "\n");
+                            : "valid; not checked: --"
+                                    + String.join(", --", unchecked()).replace("authorities", "ca") + "\n");
         }
         output.print(terminal, () -> json, text::toString);
     }

@@ -12,7 +12,7 @@ public final class CertCommands {
         return CommandGroup.of("cert", "Make and check certificates.", new CertCheck(terminal))
                 .addSubcommand(CommandGroup.of(
                         "create",
-                        "Make an authority, and certificates that it signs.",
+                        "Make a CA, and certificates that it signs.",
                         new CreateAuthority(terminal),
                         new CreateBroker(terminal),
                         new CreateClient(terminal)));

@@ -33,7 +33,7 @@ public record CertificateFolder(Path path) {
 
     /** Never replaces one: all that it signed would become worthless. */
     public X509Certificate createAuthority(String commonName, Duration lifetime) {
-        requireAbsent(AUTHORITY, "use that authority, or give another --dir");
+        requireAbsent(AUTHORITY, "use that CA, or give another --dir");
         var request = CertificateRequest.of(commonName, List.of(), CertificateRequest.Usage.AUTHORITY);
         return write(
                 AUTHORITY, LocalAuthority.create(request.validFor(lifetime)).own());
@@ -43,7 +43,7 @@ public record CertificateFolder(Path path) {
     public X509Certificate issue(String name, CertificateRequest request, boolean replace) {
         if (name.equalsIgnoreCase(AUTHORITY) || !name.matches("\\w[\\w.@-]*")) {
             throw new IllegalArgumentException("the files cannot be named '" + name
-                    + "': a name has letters, digits, dots and dashes, and ca is the authority's");
+                    + "': a name has letters, digits, dots and dashes, and ca is the CA's");
         }
         if (!replace) {
             requireAbsent(name, "choose another name, or give --replace to renew it");
@@ -54,7 +54,7 @@ public record CertificateFolder(Path path) {
             throw new CommandFailure(
                     ExitCode.REFUSED,
                     "INVALID_CONFIG",
-                    "the authority in " + path + " expired at " + last,
+                    "the CA in " + path + " expired at " + last,
                     "make a new one in another --dir");
         }
         return write(

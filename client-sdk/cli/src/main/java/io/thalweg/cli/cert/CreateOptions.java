@@ -16,7 +16,7 @@ final class CreateOptions {
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "folder of the authority and its certificates (default: certs)")
+            description = "directory of the CA and its certificates (default: certs)")
     private Path directory = Path.of("certs");
 
     CertificateFolder folder() {

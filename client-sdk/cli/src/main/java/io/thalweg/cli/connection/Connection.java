@@ -82,7 +82,7 @@ public record Connection(
 
     /** Itself, if its values fit together; the errors name options. */
     Connection checked() {
-        values.forEach((key, value) -> require(!value.isBlank(), "--" + key.replace('.', '-') + " is empty"));
+        values.forEach((key, value) -> require(!value.isBlank(), optionOf(key) + " is empty"));
         require(has(Profile.BOOTSTRAP), "no broker address: give --bootstrap, or a --profile that has one");
         require(
                 KINDS.stream().filter(this::has).count() <= 1,
@@ -92,6 +92,11 @@ public record Connection(
                 "--tls-certificate and --tls-key need each other");
         require(has(Profile.USER) || !has(Profile.PASSWORD_FILE), "--password-file needs --user");
         return this;
+    }
+
+    /** The command-line option for a key of a {@link Profile}. */
+    public static String optionOf(String key) {
+        return key.equals(Profile.TLS_AUTHORITIES) ? "--tls-ca" : "--" + key.replace('.', '-');
     }
 
     private static void require(boolean met, String otherwise) {

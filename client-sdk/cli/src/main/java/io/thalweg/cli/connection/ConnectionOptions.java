@@ -24,13 +24,13 @@ public final class ConnectionOptions {
                     "brokers, TLS and credential; none for no profile (default: THALWEG_PROFILE, or the current one)")
     private @Nullable String profile;
 
-    @Option(names = "--tls", description = "TLS, trusting the authorities that Java trusts")
+    @Option(names = "--tls", description = "TLS, trusting the CAs that Java trusts")
     private boolean tls;
 
     @Option(
-            names = "--tls-authorities",
+            names = {"--tls-ca", "--tls-authorities"},
             paramLabel = "FILE",
-            description = "TLS, trusting only those in this PEM file (default: THALWEG_CA_FILE)")
+            description = "TLS, trusting only the CAs in this PEM file (default: THALWEG_CA_FILE)")
     private @Nullable String authorities;
 
     @Option(names = "--tls-certificate", paramLabel = "FILE", description = "a client certificate, as PEM")
@@ -59,7 +59,7 @@ public final class ConnectionOptions {
     public Connection resolve(Invocation invocation) {
         ProfileStore profiles = invocation.profiles();
         if (profile != null && !profile.equals(ProfileStore.NONE)) {
-            return typed(profiles);
+            return typed(invocation);
         }
         Map<String, String> variables = variables(invocation);
         String addresses = bootstrap == null ? variables.get(Profile.BOOTSTRAP) : bootstrap;
@@ -68,7 +68,8 @@ public final class ConnectionOptions {
                     "no broker address: --bootstrap, or THALWEG_BOOTSTRAP in its place, is empty");
         }
         String name = profile == null ? invocation.variable("THALWEG_PROFILE") : profile;
-        Connection saved = Connection.of(profiles.find(name == null ? profiles.current() : name));
+        Connection saved =
+                Connection.of(profiles.find(name == null ? profiles.current() : invocation.expandHome(name)));
         ProfileFile source = saved.source();
         if (source != null && addresses != null && !saved.lists(addresses)) {
             invocation
@@ -80,13 +81,13 @@ public final class ConnectionOptions {
         if (saved.source() == null) {
             saved = saved.with(Map.of(Profile.BOOTSTRAP, DEFAULT_BOOTSTRAP));
         }
-        return saved.with(variables).with(options()).checked();
+        return saved.with(variables).with(options(invocation)).checked();
     }
 
     /** Only what the command line says: its options, over the profile that one of them names. */
-    public Connection typed(ProfileStore profiles) {
-        return Connection.of(profile == null ? null : profiles.find(profile))
-                .with(options())
+    public Connection typed(Invocation invocation) {
+        return Connection.of(profile == null ? null : invocation.profiles().find(invocation.expandHome(profile)))
+                .with(options(invocation))
                 .checked();
     }
 
@@ -96,10 +97,10 @@ public final class ConnectionOptions {
         put(values, Profile.BOOTSTRAP, invocation.environment().get("THALWEG_BOOTSTRAP"));
         put(values, Profile.TLS_AUTHORITIES, invocation.variable("THALWEG_CA_FILE"));
         put(values, Profile.TOKEN_FILE, invocation.variable("THALWEG_TOKEN_FILE"));
-        return values;
+        return expandHome(values, invocation);
     }
 
-    private Map<String, String> options() {
+    private Map<String, String> options(Invocation invocation) {
         Map<String, String> values = new HashMap<>();
         put(values, Profile.BOOTSTRAP, bootstrap);
         put(values, Profile.TLS, tls ? "true" : null);
@@ -109,6 +110,11 @@ public final class ConnectionOptions {
         put(values, Profile.TOKEN_FILE, tokenFile);
         put(values, Profile.USER, user);
         put(values, Profile.PASSWORD_FILE, passwordFile);
+        return expandHome(values, invocation);
+    }
+
+    private static Map<String, String> expandHome(Map<String, String> values, Invocation invocation) {
+        values.replaceAll((name, value) -> name.equals(Profile.USER) ? value : invocation.expandHome(value));
         return values;
     }
 

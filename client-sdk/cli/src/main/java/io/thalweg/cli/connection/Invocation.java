@@ -28,10 +28,16 @@ public record Invocation(Terminal terminal, Map<String, String> environment, Pas
         return value == null || value.isEmpty() ? null : value;
     }
 
+    /** Replaces a leading {@code ~/}. Shells leave it in {@code --option=~/file}, and so do environment files. */
+    String expandHome(String path) {
+        String home = variable("HOME");
+        return home != null && path.startsWith("~/") ? home + path.substring(1) : path;
+    }
+
     public ProfileStore profiles() {
         String folder = variable("THALWEG_PROFILE_DIR");
         if (folder != null) {
-            return new ProfileStore(Path.of(folder));
+            return new ProfileStore(Path.of(expandHome(folder)));
         }
         String home = variable("HOME");
         return new ProfileStore(home == null ? null : Path.of(home, ".thalweg", "profiles"));

@@ -62,7 +62,9 @@ public final class ProfileStore {
             return NONE;
         }
         try {
-            String name = Files.readString(folder.resolve(CURRENT)).strip();
+            String name = Files.readString(folder.resolve(CURRENT))
+                    .replace("\uFEFF", "")
+                    .strip();
             return name.isEmpty() ? NONE : name;
         } catch (IOException e) {
             throw FileFailure.reading(folder.resolve(CURRENT), e);

@@ -13,7 +13,7 @@ final class Failures {
             case "UNAUTHENTICATED" -> "check the password or token, and log in again";
             case "TLS_FAILED" ->
                 "the console calls the brokers as a client does; the setting"
-                        + " `console.tls.authorities` must name the CA that signed their certificates";
+                        + " `console.tls.ca` must name the CA that signed their certificates";
             default -> report.remedy();
         };
         return new FailureReport(report.exitCode(), report.reason(), report.message(), remedy, report.details());

@@ -131,7 +131,7 @@ public final class NodeZone implements Callable<Integer> {
                     ExitCode.UNREACHABLE,
                     "NO_ZONE",
                     "cannot ask " + server + ": " + e.getMessage(),
-                    "check that network policies let this pod reach the API server, and that ca.crt is its authority");
+                    "check that network policies let this pod reach the API server, and that ca.crt is its CA");
         } finally {
             request.disconnect();
         }

@@ -55,7 +55,7 @@ final class ProfileCreate implements Callable<Integer> {
     public Integer call() {
         Invocation invocation = Invocation.of(command);
         ProfileFile file = invocation.profiles().named(name);
-        Connection connection = options.typed(invocation.profiles());
+        Connection connection = options.typed(invocation);
         for (String key : List.of(
                 Profile.TLS_AUTHORITIES,
                 Profile.TLS_CERTIFICATE,
@@ -65,7 +65,7 @@ final class ProfileCreate implements Callable<Integer> {
             String path = connection.values().get(key);
             if (path != null && (path.equals(SecretText.STANDARD_INPUT) || !Files.isRegularFile(Path.of(path)))) {
                 throw new IllegalArgumentException(
-                        "--" + key.replace('.', '-') + " names no file that exists; a profile holds paths, no secrets");
+                        Connection.optionOf(key) + " names no file that exists; a profile holds paths, no secrets");
             }
         }
         if (!replace) {

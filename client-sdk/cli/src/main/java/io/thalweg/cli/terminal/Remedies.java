@@ -14,6 +14,8 @@ final class Remedies {
         return switch (failure.reason()) {
             // Whoever waited in vain does not know for whom; the check does, also where no metadata leader answers.
             case TIMED_OUT -> failure.remedy() + "; `thalweg cluster health` tells what is wrong";
+            case INVALID_CONFIG ->
+                cause.equals("wrong_protocol") ? "give a broker's client port with --bootstrap" : failure.remedy();
             case UNAUTHENTICATED -> credential(cause);
             case TLS_FAILED -> tls(cause, failure.remedy());
             case FORBIDDEN -> rule(failure.details());
@@ -35,12 +37,12 @@ final class Remedies {
     private static String tls(String cause, String otherwise) {
         return switch (cause) {
             case "tls_required", "credential_needs_tls" ->
-                "give --profile, or --tls-authorities FILE (--tls for a public authority);"
+                "give --profile, or --tls-ca FILE (--tls for a public CA);"
                         + " for a local cluster `thalweg local status` names the profile";
             case "tls_not_offered" ->
                 "check the address; for a cluster without TLS give --profile none and no TLS options";
-            case "unknown_authority" -> "give the authority that signed the brokers with --tls-authorities FILE";
-            case "certificate_refused" -> "`thalweg cert check FILE --client --authorities FILE` tells what is wrong";
+            case "unknown_authority" -> "give the CA that signed the brokers' certificates with --tls-ca FILE";
+            case "certificate_refused" -> "`thalweg cert check FILE --client --ca FILE` tells what is wrong";
             default -> otherwise;
         };
     }

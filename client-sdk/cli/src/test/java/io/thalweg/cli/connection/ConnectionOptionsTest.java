@@ -100,6 +100,16 @@ final class ConnectionOptionsTest {
         assertThatThrownBy(this::resolve).hasMessage("there is no profile prdo");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"--tls-ca", "--tls-authorities"})
+    void shouldTakeTheCaUnderBothNamesAndExpandTheHomeDirectory(String option) {
+        variables.put("THALWEG_TOKEN_FILE", "~/token");
+
+        assertThat(resolve(option + "=~/ca.crt"))
+                .containsEntry("tls.authorities", variables.get("HOME") + "/ca.crt")
+                .containsEntry("token.file", variables.get("HOME") + "/token");
+    }
+
     private void use(String name, Map<String, String> values) {
         invocation.profiles().named(name).write(Profile.of(values));
         invocation.profiles().use(name);

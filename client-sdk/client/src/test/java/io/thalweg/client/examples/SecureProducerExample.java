@@ -7,7 +7,7 @@ import io.thalweg.client.api.security.Tls;
 import io.thalweg.client.api.serde.Serdes;
 import java.nio.file.Path;
 
-/** Sends an order over TLS. Arguments: brokers, file of authorities, token file. */
+/** Sends an order over TLS. Arguments: brokers, CA file, token file. */
 public final class SecureProducerExample {
 
     public static void main(String[] args) {

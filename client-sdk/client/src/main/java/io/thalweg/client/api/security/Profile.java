@@ -11,6 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,15 +24,20 @@ import java.util.stream.Stream;
  * The brokers of one cluster, whom to trust and a credential, as a properties file (UTF-8) has them. It holds paths and
  * no secrets. Immutable.
  *
- * <p>Keys: {@code bootstrap}; {@code tls = true} or {@code tls.authorities}; and at most one of {@code token.file},
- * {@code user} with {@code password.file}, and {@code tls.certificate} with {@code tls.key}. A relative path begins at
- * the folder of the file. Any other key is an error, since a misspelt one could switch encryption off.
+ * <p>Keys: {@code bootstrap}; {@code tls = true} or {@code tls.ca}; and at most one of {@code token.file}, {@code user}
+ * with {@code password.file}, and {@code tls.certificate} with {@code tls.key}. Any other key is an error, since a
+ * misspelt one could switch encryption off. Values may be quoted. A relative path is resolved against the directory of
+ * the file, and {@code ~/} is the home directory.
  */
 public final class Profile {
 
     public static final String BOOTSTRAP = "bootstrap";
     public static final String TLS = "tls";
+    public static final String TLS_CA = "tls.ca";
+
+    /** The former name of {@link #TLS_CA}. {@link #values} uses it, so that older clients can read saved profiles. */
     public static final String TLS_AUTHORITIES = "tls.authorities";
+
     public static final String TLS_CERTIFICATE = "tls.certificate";
     public static final String TLS_KEY = "tls.key";
     public static final String TOKEN_FILE = "token.file";
@@ -39,7 +45,7 @@ public final class Profile {
     public static final String PASSWORD_FILE = "password.file";
 
     private static final List<String> KEYS =
-            List.of(BOOTSTRAP, TLS, TLS_AUTHORITIES, TLS_CERTIFICATE, TLS_KEY, TOKEN_FILE, USER, PASSWORD_FILE);
+            List.of(BOOTSTRAP, TLS, TLS_CA, TLS_CERTIFICATE, TLS_KEY, TOKEN_FILE, USER, PASSWORD_FILE);
     private static final Set<String> PATHS =
             Set.of(TLS_AUTHORITIES, TLS_CERTIFICATE, TLS_KEY, TOKEN_FILE, PASSWORD_FILE);
 
@@ -51,16 +57,25 @@ public final class Profile {
         given.forEach((key, value) -> {
             // If the file is not a profile but a token, that is the key.
             String shown = key.matches("[A-Za-z._-]{1,24}") && !value.isEmpty() ? "the key " + key : "a key";
-            require(KEYS.contains(key), shown + " is unknown; the keys are " + String.join(", ", KEYS));
+            require(
+                    KEYS.contains(key) || key.equals(TLS_AUTHORITIES),
+                    shown + " is unknown; the keys are " + String.join(", ", KEYS));
             require(!value.isBlank(), key + " has no value");
-            resolved.put(
-                    key, PATHS.contains(key) ? folder.resolve(value.strip()).toString() : value.strip());
+            String name = key.equals(TLS_CA) ? TLS_AUTHORITIES : key;
+            String text = PATHS.contains(name)
+                    ? folder.resolve(ProfileText.expand(value.strip())).toString()
+                    : value.strip();
+            String other = resolved.put(name, text);
+            require(
+                    other == null || other.equals(text),
+                    "tls.ca and its former name tls.authorities differ; remove one");
         });
+        resolved.computeIfPresent(TLS, (key, value) -> value.toLowerCase(Locale.ROOT));
         values = Collections.unmodifiableMap(resolved);
         String addresses = values.get(BOOTSTRAP);
         bootstrap = addresses == null ? List.of() : BrokerAddress.parseList(addresses);
         String tls = values.getOrDefault(TLS, "true");
-        require(tls.equals("true") || tls.equals("false"), "tls must be true or false");
+        require(tls.equals("true") || tls.equals("false"), "tls must be true or false, with nothing else on its line");
         require(tls.equals("true") || !hasTlsFiles(), "tls is false, but files for TLS are named");
         require(has(TLS_CERTIFICATE) == has(TLS_KEY), "tls.certificate and tls.key need each other");
         require(has(USER) || !has(PASSWORD_FILE), "password.file needs user");
@@ -71,9 +86,7 @@ public final class Profile {
 
     /** Where named profiles are: {@code THALWEG_PROFILE_DIR}, by default {@code ~/.thalweg/profiles}. */
     public static Path defaultFolder() {
-        // In a container without an entry for its user, user.home is "?".
-        String home = variable("HOME").orElseGet(() -> System.getProperty("user.home"));
-        return variable("THALWEG_PROFILE_DIR").map(Path::of).orElseGet(() -> Path.of(home, ".thalweg", "profiles"));
+        return ProfileText.expand(variable("THALWEG_PROFILE_DIR").orElse("~/.thalweg/profiles"));
     }
 
     private static Optional<String> variable(String name) {
@@ -107,7 +120,7 @@ public final class Profile {
             Properties properties = new Properties();
             properties.load(text);
             Map<String, String> values = new TreeMap<>();
-            properties.forEach((key, value) -> values.put(key.toString(), value.toString()));
+            properties.forEach((key, value) -> values.put(key.toString(), ProfileText.unquote(value.toString())));
             return new Profile(
                     values, Objects.requireNonNull(file.toAbsolutePath().getParent()));
         } catch (NoSuchFileException e) {
@@ -128,7 +141,7 @@ public final class Profile {
         return new Profile(values, Path.of("").toAbsolutePath());
     }
 
-    /** The keys that are given, with absolute paths. */
+    /** The keys that are given, with absolute paths. The CA file is under {@link #TLS_AUTHORITIES}. */
     public Map<String, String> values() {
         return values;
     }

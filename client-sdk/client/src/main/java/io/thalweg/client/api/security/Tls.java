@@ -5,7 +5,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encrypts all connections with TLS 1.3. The certificate of a broker must be signed by a trusted authority and cover
+ * Encrypts all connections with TLS 1.3. The certificate of a broker must be signed by a trusted CA and cover
  * the name under which the broker is called. Neither check can be switched off, and plaintext is never tried instead.
  */
 public final class Tls {
@@ -15,17 +15,22 @@ public final class Tls {
         this.authorities = authorities;
     }
 
-    /** Trusts the authorities in this PEM file and no others. The file is read again when it changes. */
-    public static Tls trusting(Path authorities) {
-        return new Tls(Objects.requireNonNull(authorities, "the file of authorities must not be null"));
+    /** Trusts the CAs in this PEM file and no others. The file is read again when it changes. */
+    public static Tls trusting(Path ca) {
+        return new Tls(Objects.requireNonNull(ca, "the CA file must not be null"));
     }
 
-    /** Trusts the authorities of the JVM's trust store: for brokers with certificates of a public authority. */
+    /** Trusts the CAs of the JVM's trust store: for brokers with certificates of a public CA. */
     public static Tls trustingSystem() {
         return new Tls(null);
     }
 
-    /** PEM file of the trusted authorities, or null for those of the JVM. */
+    /** The PEM file of the trusted CAs, or null for the JVM's trust store. */
+    public @Nullable Path ca() {
+        return authorities;
+    }
+
+    /** The former name of {@link #ca}. */
     public @Nullable Path authorities() {
         return authorities;
     }
@@ -42,6 +47,6 @@ public final class Tls {
 
     @Override
     public String toString() {
-        return "Tls[authorities=" + authorities + "]";
+        return "Tls[ca=" + authorities + "]";
     }
 }

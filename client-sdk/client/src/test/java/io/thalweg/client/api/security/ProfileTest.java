@@ -33,6 +33,7 @@ final class ProfileTest {
         "tls=yes, true or false",
         "tls.authorities=, no value",
         "tls=false;tls.authorities=ca, tls is false",
+        "tls.ca=a;tls.authorities=b, differ",
         "tls.key=k, need each other",
         "password.file=p, needs user",
         "user=u;token.file=t, only one",
@@ -46,6 +47,32 @@ final class ProfileTest {
                 .isInstanceOf(RejectedException.class)
                 .hasMessageContainingAll(file.toString(), why)
                 .hasMessageNotContaining("hush");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tls = True", "tls=TRUE \t", "tls = \"true\"", "tls: 'True'\u00a0", "\ufefftls = true\r\n"})
+    void shouldReadABooleanAsToolsWriteIt(String line, @TempDir Path folder) throws Exception {
+        Profile profile = Profile.read(Files.writeString(folder.resolve("profile"), line));
+
+        assertThat(profile.tls()).contains(Tls.trustingSystem());
+        assertThat(profile.values()).containsEntry("tls", "true");
+    }
+
+    @Test
+    void shouldReadQuotedValuesAndPathsInTheHomeDirectory(@TempDir Path folder) throws Exception {
+        Path home = Path.of(System.getenv().getOrDefault("HOME", System.getProperty("user.home")));
+
+        Profile profile = Profile.read(Files.writeString(folder.resolve("profile"), """
+                bootstrap = "a:1"
+                tls.ca = ~/ca.crt
+                user = 'ann'
+                password.file = "~/my password"
+                """));
+
+        assertThat(profile.bootstrap()).isEqualTo(BrokerAddress.parseList("a:1"));
+        assertThat(profile.tls().orElseThrow().ca()).isEqualTo(home.resolve("ca.crt"));
+        assertThat(profile.credentials().orElseThrow())
+                .hasToString("the password of ann in " + home.resolve("my password"));
     }
 
     @Test
