@@ -2,10 +2,10 @@ import type { EventEmitter } from 'node:events';
 import * as grpc from '@grpc/grpc-js';
 import { fromStatus } from './errors.js';
 import { v1 } from './protocol.js';
+import { readTls, type TlsOptions } from './tls.js';
 
-/** The contents of PEM files. Without `authorities`, those of Node.js are trusted. */
 export interface Security {
-  tls?: { authorities?: Buffer; certificate?: Buffer; key?: Buffer };
+  tls?: TlsOptions;
   /** An API token or a JWT. A function is asked before each call. Needs `tls`. */
   token?: string | (() => string | Promise<string>);
 }
@@ -16,6 +16,7 @@ export interface Bound {
   readonly signal?: AbortSignal;
 }
 
+const MAX_TOKEN_LENGTH = 16 << 10;
 const ATTEMPT_MILLIS = 10_000;
 const CHANNEL: grpc.ChannelOptions = {
   'grpc.max_receive_message_length': 16 << 20,
@@ -31,12 +32,14 @@ export function credentialsOf({ tls, token }: Security): grpc.ChannelCredentials
     if (token !== undefined) throw new TypeError('a token is never sent in plaintext: set tls too');
     return grpc.credentials.createInsecure();
   }
-  const channel = grpc.credentials.createSsl(tls.authorities, tls.key, tls.certificate);
+  const { ca, key, certificate } = readTls(tls);
+  const channel = grpc.credentials.createSsl(ca, key, certificate);
   if (token === undefined) return channel;
   const bearer = async () => {
     const text = (typeof token === 'string' ? token : await token()).trim();
     // gRPC's own complaint would quote the secret.
     if (!/^[!-~]+$/.test(text)) throw new TypeError('a token is one word of printable ASCII');
+    if (text.length > MAX_TOKEN_LENGTH) throw new TypeError(`the token exceeds ${MAX_TOKEN_LENGTH} characters`);
     const metadata = new grpc.Metadata();
     metadata.set('authorization', `Bearer ${text}`);
     return metadata;

@@ -4,3 +4,4 @@ export { ThalwegError } from './errors.js';
 export type { GroupOptions, Handler } from './group-member.js';
 export type { ProducerRecord } from './producer.js';
 export type { ConsumerRecord, Partition, RecordMetadata } from './records.js';
+export type { TlsOptions } from './tls.js';

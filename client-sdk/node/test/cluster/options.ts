@@ -8,6 +8,6 @@ function variable(name: string): string {
 
 export const OPTIONS: ClientOptions = {
   bootstrap: variable('BOOTSTRAP'),
-  tls: { authorities: readFileSync(variable('AUTHORITIES')) },
+  tls: { ca: readFileSync(variable('CA_FILE'), 'utf8') },
   token: readFileSync(variable('TOKEN_FILE'), 'utf8'),
 };

@@ -41,8 +41,10 @@ final class NodeClientIT {
                     npm.output());
             npm.assertSuccess();
         }
-        try (var npm = new NodeProcess("npm run build", Map.of())) {
+        // Packing builds the client, so that a fresh checkout cannot yield a package without code.
+        try (var npm = new NodeProcess("npm pack --dry-run", Map.of())) {
             npm.assertSuccess();
+            assertThat(npm.output()).contains("tsc", "target/src/index.js", "target/proto/client.proto");
         }
     }
 
@@ -59,7 +61,8 @@ final class NodeClientIT {
                 ThalwegCluster.builder().brokers(1).secure().start()) {
             createTopics(cluster, "records", "failing", "shared", "frozen", "stuck");
 
-            String tests = "node --test target/test/documents.test.js target/test/cluster/client.test.js";
+            String tests = "node --test target/test/documents.test.js target/test/tls.test.js"
+                    + " target/test/cluster/client.test.js";
             try (var node = new NodeProcess(tests, environment(cluster))) {
                 node.assertSuccess();
             }
@@ -102,7 +105,7 @@ final class NodeClientIT {
     private static Map<String, String> environment(ThalwegCluster cluster) {
         return Map.of(
                 "BOOTSTRAP", cluster.bootstrap(),
-                "AUTHORITIES", cluster.authorities().toString(),
+                "CA_FILE", cluster.ca().toString(),
                 "TOKEN_FILE", cluster.adminSecretFile().toString());
     }
 
