@@ -93,7 +93,8 @@ final class NodeStorage {
             });
             SyncObservingStore store = new SyncObservingStore(rocks);
             NodeStorage storage = new NodeStorage(folder, rocks, store, store.recover());
-            LOG.info("store open after a restart of kind {}", storage.kind);
+            boolean isNew = folder.previousEpoch() == 0 && storage.recovered.isEmpty();
+            LOG.info("store open {}", isNew ? "in a new data directory" : "after a restart of kind " + storage.kind);
             storage.recovered.stream()
                     .filter(log -> log.damage() != null)
                     .forEach(log -> LOG.warn("{} is damaged: {}", log.id(), log.damage()));
