@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a running process outlive its installation. dpkg and tar unlink the old jars during an upgrade. An open file
+ * Lets a running broker outlive its installation. dpkg and tar unlink the old jars during an upgrade. An open file
  * stays readable, but the JVM reads a jar in three ways:
  *
  * <ul>
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>So this class opens every jar in the first two ways, and runs the readers of the third kind in advance.
  */
-public final class InstalledJars {
+final class InstalledJars {
     private static final Logger LOG = LoggerFactory.getLogger(InstalledJars.class);
 
     /**
@@ -40,8 +40,8 @@ public final class InstalledJars {
 
     private InstalledJars() {}
 
-    /** Call it once, at the start of a long-running process. A failure is logged and does not prevent the start. */
-    public static void retain() {
+    /** Call it once, before the broker starts. A failure is logged and does not prevent the start. */
+    static void retain() {
         try {
             openAll();
             for (Registry registry : REGISTRIES) {

@@ -124,7 +124,7 @@ final class KeyRefresh {
         if (!problem.equals(lastProblem)) {
             LOG.warn(
                     "Cannot read the issuer's keys; the {} known ones stay. Check oidc.keys, and for a server"
-                            + " oidc.keys.authorities and oidc.keys.token.file: {}",
+                            + " oidc.keys.ca and oidc.keys.token.file: {}",
                     verifier.keyCount(),
                     problem);
         }

@@ -1,6 +1,8 @@
 package io.thalweg.broker.credential;
 
 import io.thalweg.broker.config.OidcSettings;
+import io.thalweg.stream.tls.Pem;
+import io.thalweg.stream.tls.TlsFileException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -72,8 +74,7 @@ final class KeyServer {
     }
 
     private static SSLContext trusting(Path authorities) throws IOException {
-        byte[] pem = SmallFile.read(authorities, "oidc.keys.authorities").getBytes(StandardCharsets.UTF_8);
-        String unusable = "The file that oidc.keys.authorities names must hold certificates in PEM.";
+        byte[] pem = SmallFile.read(authorities, "oidc.keys.ca").getBytes(StandardCharsets.UTF_8);
         try {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
@@ -82,7 +83,7 @@ final class KeyServer {
                 store.setCertificateEntry("authority-" + store.size(), authority);
             }
             if (store.size() == 0) {
-                throw new IOException(unusable);
+                throw unusable(authorities);
             }
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(store);
@@ -90,7 +91,18 @@ final class KeyServer {
             context.init(null, trust.getTrustManagers(), null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IOException(unusable, e);
+            throw unusable(authorities);
+        }
+    }
+
+    /** The file exists, so its path is not a secret that was set by mistake, and the error may contain it. */
+    private static IOException unusable(Path file) {
+        String message = "The file that oidc.keys.ca names must hold certificates in PEM.";
+        try {
+            Pem.certificates(file);
+            return new IOException(message);
+        } catch (TlsFileException e) {
+            return new IOException(message + " " + e.getMessage(), e);
         }
     }
 

@@ -134,6 +134,15 @@ final class KeyRefreshTest {
     }
 
     @Test
+    void shouldNameACaFileInDerFormat() throws Exception {
+        Files.write(folder.resolve("ca.crt"), AUTHORITY.own().certificate().getEncoded());
+
+        assertThatThrownBy(() -> open("127.0.0.1", "/keys"))
+                .isInstanceOfSatisfying(
+                        SettingsException.class, e -> assertThat(e.why()).contains("oidc.keys.ca", "DER format"));
+    }
+
+    @Test
     void shouldFollowNoRedirect() throws Exception {
         assertThat(open("127.0.0.1", "/moved").verifier().keyCount()).isZero();
         assertThat(requests).hasValue(1);
