@@ -209,7 +209,8 @@ final class NodeStorage {
     /** Partitions that may have lost acknowledged records although the rest did not. */
     List<PartitionUid> lossyPartitions() {
         return RestartDecision.lossyLogs(kind, recovered).stream()
-                .map(log -> new PartitionUid(log.partitionUid()))
+                .map(log -> new PartitionUid(log.owner()))
+                .distinct()
                 .toList();
     }
 

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LayoutTracker {
 
-    /** The derived table with the row. */
-    static final byte STORE_TABLE = 2;
+    /** The derived table with the row. Its other keys mark incomplete and previous logs. */
+    public static final byte STORE_TABLE = 2;
 
     private static final byte[] KEY = {0};
     private static final byte FORMAT = 1;

@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
+import java.util.function.LongPredicate;
 
 /**
  * Extracts the records that compaction has copied into control batches, for one quarantine file. Several cleanings can
@@ -25,11 +26,11 @@ final class CompactedRecords {
         this.endOffsetExclusive = endOffsetExclusive;
     }
 
-    /** Visits the records inside a batch of the file, if it is a part of a cleaning. */
-    void visit(RecordBatch batch, Consumer<QuarantinedRecord> visitor) {
+    /** If a batch of the file is a part of a cleaning, passes on the batches inside and their wanted offsets. */
+    void visit(RecordBatch batch, BiConsumer<RecordBatch, LongPredicate> reader) {
         List<RecordBatch> survivors = survivors(batch);
         for (RecordBatch survivor : survivors) {
-            Quarantine.visit(survivor, offset -> offset < endOffsetExclusive && !wasSeen(offset), visitor);
+            reader.accept(survivor, offset -> offset < endOffsetExclusive && !wasSeen(offset));
         }
         if (!survivors.isEmpty()) {
             // A later cleaning keeps no record in this range that this one has removed.

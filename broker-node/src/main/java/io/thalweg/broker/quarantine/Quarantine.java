@@ -12,7 +12,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
@@ -73,16 +76,29 @@ public final class Quarantine {
 
     private void readRecords(QuarantinedPart part, Consumer<QuarantinedRecord> visitor) {
         CompactedRecords compacted = new CompactedRecords(part.from());
+        NavigableSet<Long> unreadable = new TreeSet<>();
+        BiConsumer<RecordBatch, LongPredicate> reader = (batch, wanted) -> {
+            try {
+                visit(batch, wanted, visitor);
+            } catch (MalformedBatchException e) {
+                unreadable.add(batch.baseOffset());
+            }
+        };
         try {
-            folder.read(part, batch -> compacted.visit(batch, visitor));
+            folder.read(part, batch -> compacted.visit(batch, reader));
         } finally {
             // Also in a damaged file: the records before the damage are intact.
-            folder.read(part, batch -> visit(batch, offset -> offset >= part.from(), visitor));
+            folder.read(part, batch -> reader.accept(batch, offset -> offset >= part.from()));
+        }
+        if (!unreadable.isEmpty()) {
+            throw new QuarantineFailure(folder.batches(part) + " has " + unreadable.size()
+                    + " batches that cannot be unpacked, the first at offset " + unreadable.first()
+                    + "; all other records were read");
         }
     }
 
     /** Visits the records of a client's batch that have wanted offsets. */
-    static void visit(RecordBatch batch, LongPredicate wanted, Consumer<QuarantinedRecord> visitor) {
+    private static void visit(RecordBatch batch, LongPredicate wanted, Consumer<QuarantinedRecord> visitor) {
         if (batch.isControl()) {
             return;
         }

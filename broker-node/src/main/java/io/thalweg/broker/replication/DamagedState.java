@@ -93,7 +93,7 @@ final class DamagedState implements ReplicaState {
             return;
         } else if (mayForget(view)) {
             context.handleFault();
-            context.log().forget(context.outbox());
+            context.replacement().dropCurrent(() -> context.log().forget(context.outbox()));
             context.reconsider();
         } else if (!isReported(view) && context.nowMillis() >= reportAtMillis) {
             reportAtMillis = context.nowMillis() + context.settings().retryMillis();

@@ -151,6 +151,8 @@ final class FollowingState implements ReplicaState, LeaderMessage.Handler {
             retryLater();
         } else if (context.recoveredCuts().startsTooLate(message.logStart())) {
             beginAnew();
+        } else if (!context.recoveredCuts().mayAdoptStart(message.logStart())) {
+            waitForCopy();
         } else if (context.recoveredCuts().producersAhead()) {
             long kept = Math.min(context.log().highWatermark(), message.highWatermark());
             if (isPlace(kept)) {
@@ -223,8 +225,12 @@ final class FollowingState implements ReplicaState, LeaderMessage.Handler {
     }
 
     private void beginAnew() {
-        context.log().forget(context.outbox());
-        follow();
+        if (context.replacement().isReady()) {
+            context.replacement().beginAgain(() -> context.log().forget(context.outbox()));
+            follow();
+        } else {
+            retryLater();
+        }
     }
 
     private void stopBelowWatermark(String what) {
@@ -266,7 +272,7 @@ final class FollowingState implements ReplicaState, LeaderMessage.Handler {
 
     private void startAnew(long logStart, @Nullable EpochOffset epochAtStart, ProducerRows producerRows) {
         ReplicaLog log = context.log();
-        if (rewinding || epochAtStart == null) {
+        if (rewinding || epochAtStart == null || !context.replacement().isReady()) {
             retryLater();
         } else if (log.highWatermark() > logStart && !context.recoveredCuts().mayCutBelowWatermark()) {
             stopBelowWatermark("begins at " + logStart);
@@ -274,8 +280,11 @@ final class FollowingState implements ReplicaState, LeaderMessage.Handler {
             waitForCopy();
         } else {
             long epoch = context.leaderEpoch().value();
-            TableCopy begun =
-                    new TableCopy(logStart, rows -> log.reset(logStart, epochAtStart, epoch, rows, context.outbox()));
+            TableCopy begun = new TableCopy(
+                    logStart,
+                    rows -> context.replacement()
+                            .beginAgain(
+                                    () -> context.log().reset(logStart, epochAtStart, epoch, rows, context.outbox())));
             copy = begun;
             take(begun, producerRows);
         }

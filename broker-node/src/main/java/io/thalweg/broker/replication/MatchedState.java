@@ -112,8 +112,12 @@ final class MatchedState implements ReplicaState, LeaderMessage.Handler {
     void positions(long logStart, long highWatermark) {
         ReplicaLog log = context.log();
         log.commit(Math.min(highWatermark, log.logEnd()), context.leaderEpoch().value(), context.outbox());
+        boolean caughtUp = log.logEnd() >= highWatermark;
+        if (caughtUp) {
+            context.replacement().completed();
+        }
         // What lies below the start of a compacted log goes only when its copy further on is here.
-        if (!context.view().compacted() || log.logEnd() >= highWatermark) {
+        if (caughtUp || !(context.view().compacted() || log.isIncomplete())) {
             log.startAt(logStart);
         }
     }
@@ -160,6 +164,13 @@ final class MatchedState implements ReplicaState, LeaderMessage.Handler {
         if (!message.batches().isEmpty()) {
             context.log().persist(context.outbox());
         }
+        if (context.log().isIncomplete() && message.batches().stream().anyMatch(MatchedState::closesCleaning)) {
+            context.replacement().completed();
+        }
+    }
+
+    private static boolean closesCleaning(RecordBatch batch) {
+        return CompactionRecords.content(batch, CompactionRecords.Kind.CLEAN_SECTION) != null;
     }
 
     @Override
@@ -195,6 +206,7 @@ final class MatchedState implements ReplicaState, LeaderMessage.Handler {
 
     /** The leader goes on without this replica. Its own control records, which are few and small, are still taken. */
     private void waitForSpace() {
+        context.replacement().needsSpace();
         context.outbox()
                 .add(new ReplicaAction.SendToLeader(stream, new FollowerMessage.Unfollow(context.leaderEpoch(), true)));
         context.become(FollowingState.waitingForSpace(context, leader, stream));

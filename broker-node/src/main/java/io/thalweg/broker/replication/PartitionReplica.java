@@ -10,6 +10,7 @@ import io.thalweg.broker.replication.message.FollowerMessage;
 import io.thalweg.broker.replication.message.LeaderMessage;
 import io.thalweg.broker.replication.message.PeerStream;
 import io.thalweg.broker.replication.view.LogHistory;
+import io.thalweg.broker.replication.view.LogOffer;
 import io.thalweg.broker.replication.view.PartitionView;
 import io.thalweg.broker.replication.view.RecoveredLog;
 import io.thalweg.broker.replication.view.ReplicaIdentity;
@@ -17,6 +18,8 @@ import io.thalweg.broker.replication.view.ReplicaPositions;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.LeaderEpoch;
 import java.util.List;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One broker's replica of one partition: leader, follower or neither, as the metadata says. Every call says what
@@ -45,18 +48,34 @@ public final class PartitionReplica {
      */
     public PartitionReplica(
             ReplicaIdentity identity, RecoveredLog recovered, LogHistory history, ReplicationSettings settings) {
-        this(identity, recovered, history, settings, ReplicationRules.ALL);
+        this(
+                identity,
+                new Logs(recovered, history, null, offset -> OptionalLong.empty()),
+                settings,
+                ReplicationRules.ALL);
     }
 
-    /** As above, with rules switched off: for tests that show what each rule is there for. */
-    public PartitionReplica(
-            ReplicaIdentity identity,
-            RecoveredLog recovered,
+    /** @param rules all of them, except in tests that show what each rule is there for */
+    public PartitionReplica(ReplicaIdentity identity, Logs logs, ReplicationSettings settings, ReplicationRules rules) {
+        this.context = new ReplicaContext(identity, logs, settings, rules);
+    }
+
+    /**
+     * The logs of a replica as the store recovered them.
+     *
+     * @param history of the stored log that is current now, also after it has changed places
+     * @param previous null if there is none; see {@link LogReplacement}
+     * @param secondHistory of the other stored log, which need not exist yet
+     */
+    public record Logs(
+            RecoveredLog current,
             LogHistory history,
-            ReplicationSettings settings,
-            ReplicationRules rules) {
-        this.context = new ReplicaContext(
-                identity, new ReplicaLog(recovered, history, rules, settings.farBytes()), settings, rules);
+            @Nullable RecoveredLog previous,
+            LogHistory secondHistory) {}
+
+    /** Whether the feature level permits keeping a previous log. False until told otherwise. */
+    public void allowPreviousLog(boolean allowed) {
+        context.replacement().allow(allowed);
     }
 
     /**
@@ -116,14 +135,14 @@ public final class PartitionReplica {
      * @param sequence the store's number of that write; grows
      */
     public List<ReplicaAction> onWritten(long sequence) {
-        context.log().written(sequence);
+        context.replacement().written(sequence);
         context.state().onOwnEnd();
         return context.takeActions();
     }
 
     /** Every write up to this number is durable. */
     public List<ReplicaAction> onSynced(long sequence) {
-        if (context.log().synced(sequence)) {
+        if (context.replacement().synced(sequence)) {
             context.state().onOwnEnd();
         }
         context.dropFlagIfDurable();
@@ -252,9 +271,20 @@ public final class PartitionReplica {
         return context.takeActions();
     }
 
+    /**
+     * The copy of the previous log that a {@link ReplicaAction.Quarantine} asked for has ended.
+     *
+     * @param mayDelete whether the copy is durable, or can never be made; otherwise it is tried again later
+     */
+    public List<ReplicaAction> onPreviousQuarantined(boolean mayDelete) {
+        context.replacement().copyEnded(mayDelete);
+        return context.takeActions();
+    }
+
     /** Timers, after {@link #onTime}; every 50 ms or so while it has something to retry, else less often. */
     public List<ReplicaAction> onTick() {
         context.state().onTick();
+        context.replacement().disposeIfDue();
         context.persistIfDue();
         return context.takeActions();
     }
@@ -283,6 +313,11 @@ public final class PartitionReplica {
     /** The leader epochs of the log, ascending; immutable. */
     public List<EpochOffset> epochs() {
         return context.log().epochs().all();
+    }
+
+    /** The evidence for a recovery where it differs from {@link #positions} and {@link #epochs}; otherwise null. */
+    public @Nullable LogOffer offer() {
+        return context.replacement().offer();
     }
 
     /** Where the replica stands. */

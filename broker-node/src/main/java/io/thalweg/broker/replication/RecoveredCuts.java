@@ -77,6 +77,33 @@ final class RecoveredCuts {
                 && context.log().logStart() > leaderLogStart;
     }
 
+    /**
+     * Whether this log may later move its start to the leader's. A recovered leader may lack the clean section that
+     * stands for what lies between the two, so the log is copied to quarantine first, as in {@link #mayCut}.
+     */
+    boolean mayAdoptStart(long leaderLogStart) {
+        ReplicaLog log = context.log();
+        long recovery = context.view().recoveryEpoch();
+        boolean atRisk = context.view().compacted()
+                && log.epochs().lastEpoch() < recovery
+                && log.logStart() < leaderLogStart
+                && context.rules().keeps(ReplicationRules.Rule.QUARANTINE_BEFORE_START_MOVES);
+        boolean copied = copiedFor == recovery && copiedFrom <= log.logStart() && copiedTo != NOWHERE && !copying;
+        return !atRisk || copied || mayCut(log.logStart());
+    }
+
+    /** Whether the log is in quarantine as it is now. */
+    boolean hasCopiedWholeLog() {
+        return copiedFrom <= context.log().logStart()
+                && copiedTo == context.log().logEnd()
+                && !copying;
+    }
+
+    /** Another log has become the current one, and no part of it is known to be in quarantine. */
+    void logExchanged() {
+        copiedTo = NOWHERE;
+    }
+
     /** The leader's producer rows were taken over. */
     void rowsTaken() {
         rowsTakenAfter = context.view().recoveryEpoch();

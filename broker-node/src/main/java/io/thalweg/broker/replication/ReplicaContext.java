@@ -5,6 +5,7 @@ import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.replication.action.ReplicaAction;
 import io.thalweg.broker.replication.message.FollowerMessage;
 import io.thalweg.broker.replication.message.PeerStream;
+import io.thalweg.broker.replication.view.LogHistory;
 import io.thalweg.broker.replication.view.PartitionView;
 import io.thalweg.broker.replication.view.ReplicaIdentity;
 import io.thalweg.broker.replication.view.ReplicaStatus;
@@ -18,7 +19,7 @@ final class ReplicaContext {
     private static final LeaderEpoch NO_EPOCH = new LeaderEpoch(0);
 
     private final ReplicaIdentity identity;
-    private final ReplicaLog log;
+    private final LogReplacement replacement;
     private final ReplicationSettings settings;
     private final ReplicationRules rules;
     private final Outbox outbox = new Outbox();
@@ -38,20 +39,30 @@ final class ReplicaContext {
     private long handledFault;
     private int surrenders;
 
-    ReplicaContext(ReplicaIdentity identity, ReplicaLog log, ReplicationSettings settings, ReplicationRules rules) {
+    ReplicaContext(
+            ReplicaIdentity identity,
+            PartitionReplica.Logs logs,
+            ReplicationSettings settings,
+            ReplicationRules rules) {
         this.identity = identity;
-        this.log = log;
+        LogHistory first = logs.history();
+        LogHistory second = logs.secondHistory();
+        this.replacement = new LogReplacement(
+                this,
+                (log, isSecond) -> new ReplicaLog(log, isSecond ? second : first, rules, settings.farBytes()),
+                logs.current(),
+                logs.previous());
         this.settings = settings;
         this.rules = rules;
         this.state = firstState();
     }
 
     private ReplicaState firstState() {
-        return switch (log.condition()) {
+        return switch (log().condition()) {
             case WHOLE -> new IdleState(this);
             case DAMAGED -> DamagedState.fromStart(this);
             case UNREADABLE -> {
-                log.damaged(true, outbox);
+                log().damaged(true, outbox);
                 yield new DamagedState(this, "what a replica must know of its log cannot be read");
             }
         };
@@ -119,7 +130,11 @@ final class ReplicaContext {
         if (!leader.equals(identity.broker())) {
             return new FollowingState(this, leader);
         }
-        return entitled(next) ? new LeaderState(this) : new IdleState(this);
+        if (!entitled(next)) {
+            return new IdleState(this);
+        }
+        replacement.beforeLeading();
+        return new LeaderState(this);
     }
 
     /**
@@ -158,18 +173,19 @@ final class ReplicaContext {
 
     void persist() {
         persistAtMillis = nowMillis + settings.persistMillis();
-        log.persist(outbox);
+        log().persist(outbox);
     }
 
     /** Before a batch is appended: in mode os, remember that acknowledged records may be lost with the machine. */
     void beforeAppend() {
         if (!countsDurable()) {
-            log.unsyncedAcks(true, outbox);
+            log().unsyncedAcks(true, outbox);
         }
     }
 
     /** After a sync or a change of the mode: in mode fsync, everything that was ever acknowledged is durable again. */
     void dropFlagIfDurable() {
+        ReplicaLog log = log();
         if (countsDurable() && log.unsyncedAcks() && log.durableEnd() == log.logEnd()) {
             log.unsyncedAcks(false, outbox);
         }
@@ -242,7 +258,7 @@ final class ReplicaContext {
 
     /** This replica's end as the durability mode counts it. */
     long ownEnd() {
-        return countsDurable() ? log.durableEnd() : log.announcedEnd();
+        return countsDurable() ? log().durableEnd() : log().announcedEnd();
     }
 
     boolean hasView() {
@@ -271,7 +287,11 @@ final class ReplicaContext {
     }
 
     ReplicaLog log() {
-        return log;
+        return replacement.current();
+    }
+
+    LogReplacement replacement() {
+        return replacement;
     }
 
     ReplicationSettings settings() {

@@ -5,6 +5,7 @@ import io.thalweg.broker.producer.ProducerTable;
 import io.thalweg.broker.record.EpochOffset;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.ReplicaAction;
+import io.thalweg.broker.replication.action.ReplicaAction.ChangeLogs;
 import io.thalweg.broker.replication.view.LogCondition;
 import io.thalweg.broker.replication.view.LogHistory;
 import io.thalweg.broker.replication.view.RecoveredLog;
@@ -46,6 +47,7 @@ final class ReplicaLog {
     private long lastAppendTimeMillis;
     private int lastAppendedCrc;
     private LogCondition condition;
+    private boolean incomplete;
 
     /** @param recentBytes how many bytes below the log end {@link #bytesFrom} can count */
     ReplicaLog(RecoveredLog recovered, LogHistory history, ReplicationRules rules, long recentBytes) {
@@ -62,6 +64,7 @@ final class ReplicaLog {
         this.chain = recovered.chain();
         this.lastAppendTimeMillis = recovered.lastAppendTimeMillis();
         this.condition = recovered.condition();
+        this.incomplete = recovered.incomplete();
         for (Map.Entry<byte[], byte[]> row : recovered.producerRows()) {
             producers.load(row.getKey(), row.getValue());
         }
@@ -209,6 +212,7 @@ final class ReplicaLog {
         chains.clear();
         chains.put(offset, chainThere);
         producers.clear();
+        incomplete = false;
     }
 
     /**
@@ -266,6 +270,19 @@ final class ReplicaLog {
     /** Keeps the stored flag of damage. */
     void damaged(boolean value, Outbox outbox) {
         damaged.set(value, outbox);
+    }
+
+    /** Keeps the stored mark of a log that lacks its clean section. */
+    void incomplete(boolean value, Outbox outbox) {
+        if (incomplete != value) {
+            incomplete = value;
+            outbox.add(new ChangeLogs(value ? ChangeLogs.Step.MARK_INCOMPLETE : ChangeLogs.Step.MARK_COMPLETE));
+        }
+    }
+
+    /** See {@link LogReplacement}. */
+    boolean isIncomplete() {
+        return incomplete;
     }
 
     /** What recovery found; whole again once the log was forgotten. */

@@ -8,9 +8,11 @@ import io.thalweg.broker.log.QuarantinedPart;
 import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.CompactionRecords;
+import io.thalweg.broker.record.CopiedBatches;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.storage.folder.DataFolder;
 import io.thalweg.broker.storage.folder.QuarantineFolder;
+import io.thalweg.codec.compression.Codec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -59,6 +61,24 @@ class QuarantineTest {
         assertThatThrownBy(this::read).isInstanceOf(IOException.class);
 
         assertThat(offsets).containsExactly(2L, 10L);
+    }
+
+    @Test
+    void shouldReadPastABatchThatCannotBeUnpacked() {
+        RecordBatch sound = new BatchBuilder(SEED)
+                .codec(Codec.GZIP)
+                .add(new byte[1], new byte[500], 1)
+                .build();
+        ByteBuffer bytes =
+                ByteBuffer.allocate(sound.length()).put(sound.bytes()).flip();
+        bytes.put(RecordBatch.HEADER_BYTES + 10, (byte) 0xff);
+        RecordBatch unreadable = CopiedBatches.copy(RecordBatch.wrap(bytes), SEED);
+        unreadable.stamp(11, 1, 1);
+        keep(plain(10), unreadable, part(12, 2), plain(13));
+
+        assertThatThrownBy(this::read).hasMessageContaining("the first at offset 11");
+
+        assertThat(offsets).containsExactly(2L, 10L, 13L);
     }
 
     private void read() throws IOException {

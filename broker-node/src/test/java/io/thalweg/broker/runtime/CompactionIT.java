@@ -108,8 +108,7 @@ final class CompactionIT {
         assertThat(writtenBytes).isGreaterThan(24 * MEBIBYTE);
         for (String broker : List.of("broker-1-new", "broker-3")) {
             patiently()
-                    .until(() -> Objects.requireNonNull(stores.get(folder.resolve(broker)))
-                                    .sizeBytes(partition.log())
+                    .until(() -> partition.sizeBytes(Objects.requireNonNull(stores.get(folder.resolve(broker))))
                             < 2L * KEYS * VALUE_BYTES);
             patiently()
                     .untilAsserted(() ->
@@ -130,7 +129,7 @@ final class CompactionIT {
         assertThat(read()).isEqualTo(table);
 
         partition.alter(Map.of("retention.ms", "1"));
-        patiently().until(() -> partition.store(3).sizeBytes(partition.log()) < 1_000);
+        patiently().until(() -> partition.sizeBytes(partition.store(3)) < 1_000);
         assertThat(read()).isEmpty();
         assertThat(partition.positions().logStart()).isEqualTo(end);
     }

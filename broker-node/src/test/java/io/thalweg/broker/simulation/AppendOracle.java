@@ -7,8 +7,10 @@ import io.thalweg.broker.replication.action.ProducerAppend;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.replication.action.ReplicaAction;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Checks every answer to a producer against what the answering replica's log holds, and against what is committed. */
@@ -17,6 +19,7 @@ final class AppendOracle {
 
     private final Oracle oracle;
     private final Map<Long, Asked> asked = new HashMap<>();
+    private final Set<Long> own = new HashSet<>();
 
     AppendOracle(Oracle oracle) {
         this.oracle = oracle;
@@ -35,8 +38,16 @@ final class AppendOracle {
         oracle.committed(replica.uid).attempt(batch.crc(), request.token());
     }
 
+    /** The leader appends a batch of its own. Equal batches may follow, so the checksum identifies no request. */
+    void onOwnRequest(ProducerAppend request) {
+        own.add(request.token());
+    }
+
     /** The replica answers. */
     void onAnswer(SimReplica replica, ReplicaAction action) {
+        if (isOwn(action)) {
+            return;
+        }
         if (action instanceof ReplicaAction.CompleteAppend complete) {
             Asked request = Objects.requireNonNull(asked.get(complete.token()));
             request.answeredIn = replica.core.positions().leaderEpoch().value();
@@ -54,6 +65,9 @@ final class AppendOracle {
 
     /** The answer goes out, after the write of the turn. */
     void onSent(SimReplica replica, ReplicaAction action) {
+        if (isOwn(action)) {
+            return;
+        }
         if (action instanceof ReplicaAction.CompleteAppend complete) {
             Asked request = Objects.requireNonNull(asked.get(complete.token()));
             boolean lost = oracle.recoveries().deposed(replica.uid, request.answeredIn);
@@ -71,6 +85,11 @@ final class AppendOracle {
                 && reject.rejection().definite()) {
             oracle.committed(replica.uid).refused(reject.token());
         }
+    }
+
+    private boolean isOwn(ReplicaAction answer) {
+        return (answer instanceof ReplicaAction.CompleteAppend complete && own.contains(complete.token()))
+                || (answer instanceof ReplicaAction.RejectAppend reject && own.contains(reject.token()));
     }
 
     /** Said to be a repetition: then the log has it, at that offset, or too long ago to remember. */

@@ -119,6 +119,29 @@ final class Chaos {
         }
     }
 
+    /** A follower begins again. In a compacted topic this is the worst moment to lose the other replicas. */
+    void onReset(SimBroker follower) {
+        if (!simulation.compacts() || !clock.chance(0.3)) {
+            return;
+        }
+        clock.in(clock.between(0, 15), () -> {
+            for (SimBroker broker : simulation.brokers()) {
+                if (!over && broker.up() && !broker.id().equals(follower.id())) {
+                    loseForLong(broker);
+                }
+            }
+        });
+    }
+
+    private void loseForLong(SimBroker broker) {
+        if (clock.chance(0.3)) {
+            crashDisk(broker);
+        } else {
+            broker.crashProcess();
+            restart(broker, clock.between(1_000, 2_000));
+        }
+    }
+
     /** A replica stopped because there was no room for what it must keep; its operator makes room. */
     void onNoRoom(SimBroker broker) {
         long life = broker.life();
@@ -289,6 +312,10 @@ final class Chaos {
     }
 
     private void logStart(SimBroker broker) {
+        if (simulation.compacts()) {
+            simulation.cleaner().trim(broker);
+            return;
+        }
         broker.post(broker.life(), () -> {
             for (Partition partition : simulation.metadata().image().partitions()) {
                 broker.advanceLogStart(partition.uid());

@@ -36,13 +36,13 @@ final class Damage {
             return false;
         }
         List<RecordBatch> batches = SimReplica.batches(
-                broker.store(), replica.log, replica.core.positions().logStart(), Long.MAX_VALUE, Integer.MAX_VALUE);
+                broker.store(), replica.log(), replica.core.positions().logStart(), Long.MAX_VALUE, Integer.MAX_VALUE);
         if (batches.isEmpty()) {
             return false;
         }
         long offset = batches.get(simulation.clock().pick(batches.size())).baseOffset();
         simulation.clock().note("%s is damaged at %s", replica, offset);
-        broker.store().corrupt(replica.log, offset);
+        broker.store().corrupt(replica.log(), offset);
         inflicted.add(new Copy(replica.uid, broker.id()));
         everInflicted.add(new Copy(replica.uid, broker.id()));
         return true;

@@ -28,6 +28,7 @@ final class Oracle {
     private final Damage damage;
     private final AppendOracle appends;
     private final RecoveryOracle recoveries;
+    private final KeyOracle keys;
     private final Map<PartitionUid, History> histories = new HashMap<>();
     private final Map<PartitionUid, CommittedLog> committed = new HashMap<>();
     /** By partition, epoch and end: the chain that a batch ended with wherever it was appended. */
@@ -45,6 +46,7 @@ final class Oracle {
         this.damage = new Damage(simulation);
         this.appends = new AppendOracle(this);
         this.recoveries = new RecoveryOracle(simulation);
+        this.keys = new KeyOracle(simulation);
     }
 
     Losses losses() {
@@ -62,6 +64,10 @@ final class Oracle {
 
     RecoveryOracle recoveries() {
         return recoveries;
+    }
+
+    KeyOracle keys() {
+        return keys;
     }
 
     AppendOracle appends() {
@@ -106,6 +112,7 @@ final class Oracle {
     void onAction(SimReplica replica, ReplicaAction action) {
         simulation.clock().note("%s: %s", replica, action);
         simulation.rare().onAction(action);
+        keys.onAction(replica, action);
         if (action instanceof ReplicaAction.Append append) {
             onAppend(replica, append);
         } else if (action instanceof ReplicaAction.AdvanceHighWatermark advance) {
@@ -125,18 +132,33 @@ final class Oracle {
             onRewind(replica, rewind);
         } else if (action instanceof ReplicaAction.ResetLog reset) {
             recoveries.onReset(replica);
+            simulation.chaos().onReset(replica.broker);
             replica.reset(reset.logStart(), reset.epochAtStart().chain());
             cuts.add(replica.uid);
         } else if (action instanceof ReplicaAction.WipeLog) {
             onForget(replica);
             replica.reset(0, 0);
             cuts.add(replica.uid);
+        } else if (action instanceof ReplicaAction.ChangeLogs change) {
+            onChange(replica, change.step());
         } else if (action instanceof ReplicaAction.ReportDamage) {
             damage.reported(replica);
         } else if (action instanceof ReplicaAction.RejectAppend || action instanceof ReplicaAction.CompleteAppend) {
             appends.onAnswer(replica, action);
         } else if (action instanceof ReplicaAction.ChangeRole role && role.role() == ReplicaRole.LEADER_STARTING) {
             onLeader(replica, role);
+        }
+    }
+
+    private void onChange(SimReplica replica, ReplicaAction.ChangeLogs.Step step) {
+        if (step == ReplicaAction.ChangeLogs.Step.SET_ASIDE) {
+            replica.exchanged();
+            replica.reset(0, 0);
+            simulation.rare().seen(RareEvents.Kind.LOG_SET_ASIDE, true);
+        } else if (step == ReplicaAction.ChangeLogs.Step.RESTORE) {
+            require(recoveries.recovered(replica.uid), "S7", () -> replica + " goes back without a recovery");
+            replica.exchanged();
+            simulation.rare().seen(RareEvents.Kind.PREVIOUS_LOG_RESTORED, true);
         }
     }
 
@@ -251,7 +273,7 @@ final class Oracle {
 
     private void noteIfInVain(SimReplica replica, long end) {
         Long kept = committed(replica.uid).chainAt(end);
-        OptionalLong own = replica.broker.store().chainAt(replica.log, end);
+        OptionalLong own = replica.broker.store().chainAt(replica.log(), end);
         if (kept == null || own.isEmpty() || own.getAsLong() != kept) {
             committed(replica.uid).committedInVain();
         }
@@ -261,7 +283,7 @@ final class Oracle {
         recoveries.committed(replica, end);
         CommittedLog log = committed(replica.uid);
         checkContent(replica, log.end());
-        long tip = replica.broker.store().chainAt(replica.log, end).orElseThrow();
+        long tip = replica.broker.store().chainAt(replica.log(), end).orElseThrow();
         long known = Objects.requireNonNull(log.chainAt(log.end()));
         List<History.Node> fresh = history(replica.uid).path(known, tip);
         require(fresh != null, "S6", () -> replica + " commits up to " + end + " what does not follow " + log.end());
@@ -280,7 +302,7 @@ final class Oracle {
             return;
         }
         Long chain = committed(replica.uid).chainAt(end);
-        OptionalLong own = replica.broker.store().chainAt(replica.log, end);
+        OptionalLong own = replica.broker.store().chainAt(replica.log(), end);
         boolean trimmed = end <= replica.core.positions().logStart();
         require(
                 chain != null && (trimmed || (own.isPresent() && own.getAsLong() == chain)),
@@ -311,9 +333,12 @@ final class Oracle {
         if (end == 0) {
             return true;
         }
-        OptionalLong own = broker.store().chainAt(new LogId(uid.value()), end);
-        return own.isPresent()
-                && own.getAsLong() == Objects.requireNonNull(committed(uid).chainAt(end));
+        // The leader of a recovery goes back to its previous log only when it begins to lead.
+        LogId log = new LogId(uid.value());
+        OptionalLong wanted =
+                OptionalLong.of(Objects.requireNonNull(committed(uid).chainAt(end)));
+        return broker.store().chainAt(log, end).equals(wanted)
+                || broker.store().chainAt(log.twin(), end).equals(wanted);
     }
 
     static void require(boolean holds, String invariant, Supplier<String> message) {

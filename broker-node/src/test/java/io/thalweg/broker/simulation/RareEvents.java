@@ -79,16 +79,28 @@ final class RareEvents {
         CUT_BELOW_WATERMARK,
         FORGOTTEN_AFTER_RECOVERY,
         RESET_AFTER_QUARANTINE,
-        PRODUCER_FORGOTTEN_BY_A_RECOVERY;
+        PRODUCER_FORGOTTEN_BY_A_RECOVERY,
+        CLEANED,
+        TRIMMED,
+        LOG_SET_ASIDE,
+        PREVIOUS_LOG_RESTORED,
+        PREVIOUS_LOG_QUARANTINED,
+        RECOVERED_WITHOUT_CLEAN_SECTION,
+        KEY_ONLY_IN_QUARANTINE;
 
         /** Whether only an operator who moves replicas brings it about. */
         boolean needsOperator() {
-            return compareTo(REASSIGNMENT_REFUSED) >= 0 && !needsRecovery();
+            return compareTo(REASSIGNMENT_REFUSED) >= 0 && compareTo(RECOVERED_BY_EVIDENCE) < 0;
         }
 
         /** Whether it takes a recovery. */
         boolean needsRecovery() {
-            return compareTo(RECOVERED_BY_EVIDENCE) >= 0;
+            return compareTo(RECOVERED_BY_EVIDENCE) >= 0 && !needsCompaction();
+        }
+
+        /** Whether it takes a compacted topic. */
+        boolean needsCompaction() {
+            return compareTo(CLEANED) >= 0;
         }
     }
 

@@ -1,12 +1,14 @@
 package io.thalweg.broker.simulation;
 
 import io.thalweg.broker.log.QuarantinedPart;
-import io.thalweg.broker.record.LogId;
+import io.thalweg.broker.log.StoredLog;
 import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.runtime.partition.ReplicaLogs;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.RecoveryEvidence;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -39,22 +41,17 @@ final class RecoveryOracle {
         recoveries.put(partition.uid(), partition.recoveryEpoch());
         simulation.rare().seen(RareEvents.Kind.RECOVERED_BY_FORCE, recover.forced());
         simulation.rare().seen(RareEvents.Kind.RECOVERED_BY_EVIDENCE, !recover.forced());
-        boolean loses = adopt(partition);
+        boolean loses = adopt(partition, recover);
         simulation.rare().seen(RareEvents.Kind.COMMITTED_AND_LOST, loses);
     }
 
     /** From now on what is committed is what was ever committed and the new leader has. */
-    private boolean adopt(Partition partition) {
+    private boolean adopt(Partition partition, Command.RecoverLeader recover) {
         SimBroker leader = simulation.broker(Objects.requireNonNull(partition.leader()));
-        LogId log = new LogId(partition.uid().value());
         CommittedLog committed = simulation.oracle().committed(partition.uid());
         History history = simulation.oracle().history(partition.uid());
         List<History.Node> kept = new ArrayList<>();
-        long tip = leader.store().recover().stream()
-                .filter(stored -> stored.id().equals(log))
-                .mapToLong(stored -> stored.chain())
-                .findFirst()
-                .orElse(0);
+        long tip = offeredChain(leader, recover);
         History.Node node = history.at(tip);
         while (node != null && !committed.has(node)) {
             if (everCommitted.contains(node.chain())) {
@@ -64,6 +61,27 @@ final class RecoveryOracle {
             node = history.at(tip);
         }
         return committed.recovered(partition.recoveryEpoch(), tip, kept);
+    }
+
+    /** Chain hash at the end of the log that the new leader named in its evidence. */
+    private long offeredChain(SimBroker leader, Command.RecoverLeader recover) {
+        RecoveryEvidence evidence = recover.evidence().stream()
+                .filter(each -> each.broker().id().equals(leader.id()))
+                .findFirst()
+                .orElseThrow();
+        simulation
+                .rare()
+                .seen(RareEvents.Kind.RECOVERED_WITHOUT_CLEAN_SECTION, simulation.compacts() && evidence.incomplete());
+        List<StoredLog> logs = leader.store().recover().stream()
+                .filter(stored -> stored.id().owner() == recover.partition().value())
+                .toList();
+        StoredLog current = ReplicaLogs.current(leader.store(), logs);
+        for (StoredLog log : logs) {
+            if (!log.equals(current) && log.logEnd() == evidence.logEnd() && log.lastEpoch() == evidence.lastEpoch()) {
+                return log.chain();
+            }
+        }
+        return current == null ? 0 : current.chain();
     }
 
     /** Whether a partition was ever recovered. */
@@ -84,7 +102,7 @@ final class RecoveryOracle {
     /** A leader committed everything up to here. */
     void committed(SimReplica replica, long end) {
         History history = simulation.oracle().history(replica.uid);
-        long chain = replica.broker.store().chainAt(replica.log, end).orElse(0);
+        long chain = replica.broker.store().chainAt(replica.log(), end).orElse(0);
         History.Node node = history.at(chain);
         while (node != null && everCommitted.add(node.chain())) {
             node = history.at(node.chainBefore());
@@ -93,7 +111,7 @@ final class RecoveryOracle {
 
     /** Whether what a replica has below an offset was committed at some time. */
     boolean wasCommitted(SimReplica replica, long end) {
-        OptionalLong chain = replica.broker.store().chainAt(replica.log, end);
+        OptionalLong chain = replica.broker.store().chainAt(replica.log(), end);
         return recovered(replica.uid) && chain.isPresent() && everCommitted.contains(chain.getAsLong());
     }
 

@@ -56,6 +56,19 @@ final class RuleMutationTest {
                 + Objects.requireNonNull(found.failure()).getMessage());
     }
 
+    @ParameterizedTest
+    @CsvSource({"KEEP_PREVIOUS_LOG, 45, 300", "QUARANTINE_BEFORE_START_MOVES, 1, 400"})
+    void shouldFindThatARuleProtectsTheKeysOfACompactedLog(Rule rule, long first, long last) {
+        ReplicationRules rules = ReplicationRules.without(rule);
+
+        Simulation.Result found = Simulation.runCompacting(first, rules, false);
+        for (long seed = first + 1; seed <= last && found.failure() == null; seed++) {
+            found = Simulation.runCompacting(seed, rules, false);
+        }
+
+        assertThat(found.failure()).as("without %s", rule).hasMessageContaining("S22");
+    }
+
     private static Simulation.Result firstFailure(ReplicationRules rules, long first, long last) {
         Simulation.Result result = Simulation.run(first, rules, false);
         for (long seed = first + 1; seed <= last && result.failure() == null; seed++) {

@@ -20,10 +20,12 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One broker: a process that lives and dies over a store that stays. */
@@ -74,7 +76,7 @@ final class SimBroker {
                 .forEach(log -> simulation
                         .oracle()
                         .losses()
-                        .cut(this, new PartitionUid(log.id().partitionUid())));
+                        .cut(this, new PartitionUid(log.id().owner())));
         session.begin(opened);
     }
 
@@ -307,7 +309,7 @@ final class SimBroker {
 
     /** Whether there is a log of the partition on the disk. */
     boolean has(PartitionUid uid) {
-        return store().recover().stream().anyMatch(log -> log.id().partitionUid() == uid.value());
+        return store().recover().stream().anyMatch(log -> log.id().owner() == uid.value());
     }
 
     private void replayImage(ClusterImage old) {
@@ -320,16 +322,20 @@ final class SimBroker {
     }
 
     private PartitionView view(ClusterImage of, Partition partition) {
-        return SimViews.of(of, partition, simulation.plan().minIsr(partition));
+        PartitionView view = SimViews.of(of, partition, simulation.plan().minIsr(partition));
+        return simulation.compacts() ? view.asCompacted() : view;
     }
 
     private SimReplica host(Partition partition) {
         if (leftBehind.contains(partition.uid())) {
             delete(partition.uid());
         }
-        StoredLog stored = recovered.remove(new LogId(partition.uid().value()));
-        if (stored == null) {
-            disk.write(new LogChanges().create(new LogId(partition.uid().value()), SimReplica.seed(partition)));
+        LogId log = new LogId(partition.uid().value());
+        List<StoredLog> stored = Stream.of(log, log.twin())
+                .flatMap(each -> Stream.ofNullable(recovered.remove(each)))
+                .toList();
+        if (stored.isEmpty()) {
+            disk.write(new LogChanges().create(log, SimReplica.seed(partition)));
         }
         SimReplica replica = SimReplica.open(this, partition, stored, simulation.rules());
         replicas.put(partition.uid(), replica);
@@ -390,7 +396,7 @@ final class SimBroker {
         try {
             SimReplica.batches(
                     store(),
-                    replica.log,
+                    replica.log(),
                     replica.core.positions().logStart(),
                     replica.core.positions().highWatermark(),
                     Integer.MAX_VALUE);

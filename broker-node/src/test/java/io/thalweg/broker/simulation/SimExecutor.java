@@ -1,5 +1,6 @@
 package io.thalweg.broker.simulation;
 
+import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.ProposalOutcome;
 import io.thalweg.broker.replication.action.ProposedHandOff;
@@ -208,12 +209,13 @@ final class SimExecutor {
 
         @Override
         public void quarantine(ReplicaAction.Quarantine action) {
+            LogId source = action.previous() ? replica.log().twin() : replica.log();
             long life = broker.life();
             simulation
                     .clock()
                     .in(
                             simulation.clock().between(1, 60),
-                            () -> broker.post(life, () -> turn.quarantine(replica, action)));
+                            () -> broker.post(life, () -> turn.quarantine(replica, action, source)));
         }
 
         @Override
@@ -250,5 +252,8 @@ final class SimExecutor {
 
         @Override
         public void wipeLog(ReplicaAction.WipeLog action) {}
+
+        @Override
+        public void changeLogs(ReplicaAction.ChangeLogs action) {}
     }
 }

@@ -120,9 +120,15 @@ final class SimProducer {
         }
         for (int i = 0; i < batch.records; i++) {
             byte[] value = Long.toString(token).getBytes(StandardCharsets.US_ASCII);
-            builder.add(new byte[0], value, clock.now());
+            builder.add(key(token + i), value, clock.now());
         }
         return builder.build();
+    }
+
+    /** In a compacted topic, half of the keys are written again and again, and the others once. */
+    private byte[] key(long number) {
+        long key = number % 2 == 0 ? number % 10 : number;
+        return simulation.compacts() ? Long.toString(key).getBytes(StandardCharsets.US_ASCII) : new byte[0];
     }
 
     /** Goes to the leader of some image that a broker has, not always the newest; but never back to an older epoch. */

@@ -1,5 +1,6 @@
 package io.thalweg.broker.simulation;
 
+import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.log.LogStore;
 import io.thalweg.broker.log.StoredLog;
 import io.thalweg.broker.record.BatchSeed;
@@ -8,51 +9,77 @@ import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
 import io.thalweg.broker.replication.PartitionReplica;
 import io.thalweg.broker.replication.ReplicationRules;
-import io.thalweg.broker.replication.view.RecoveredLog;
 import io.thalweg.broker.replication.view.ReplicaIdentity;
-import io.thalweg.broker.runtime.partition.RecoveredLogReader;
+import io.thalweg.broker.replication.view.ReplicaPositions;
+import io.thalweg.broker.runtime.partition.ReplicaLogs;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** A replica of one broker: the production core over that broker's store. */
 final class SimReplica {
     final SimBroker broker;
     final PartitionUid uid;
-    final LogId log;
+    final ReplicaLogs logs;
     final BatchSeed seed;
     final PartitionReplica core;
     /** Chain hash by end of each batch that this life appended, and where it began. */
-    private final TreeMap<Long, Long> chains = new TreeMap<>();
+    private TreeMap<Long, Long> chains = new TreeMap<>();
+    /** The same for the previous log. */
+    private TreeMap<Long, Long> previousChains = new TreeMap<>();
 
     /** As the core had it after the last call. */
     private long logStart;
 
-    private SimReplica(SimBroker broker, PartitionUid uid, LogId log, BatchSeed seed, PartitionReplica core) {
+    private SimReplica(SimBroker broker, PartitionUid uid, BatchSeed seed, ReplicaLogs.Opened opened) {
         this.broker = broker;
         this.uid = uid;
-        this.log = log;
+        this.logs = opened.logs();
         this.seed = seed;
-        this.core = core;
+        this.core = opened.replica();
     }
 
-    static SimReplica open(SimBroker broker, Partition partition, @Nullable StoredLog stored, ReplicationRules rules) {
-        LogStore store = broker.store();
-        LogId log = new LogId(partition.uid().value());
-        RecoveredLog recovered = stored == null ? RecoveredLog.empty() : RecoveredLogReader.of(store, stored);
-        PartitionReplica core = new PartitionReplica(
+    static SimReplica open(SimBroker broker, Partition partition, List<StoredLog> stored, ReplicationRules rules) {
+        ReplicaLogs.Opened opened = ReplicaLogs.open(
+                broker.store(),
                 new ReplicaIdentity(seed(partition), broker.id(), broker.epoch()),
-                recovered,
-                offset -> store.chainAt(log, offset),
+                new LogId(partition.uid().value()),
+                stored,
                 SimPlan.SETTINGS,
                 rules);
-        SimReplica replica = new SimReplica(broker, partition.uid(), log, seed(partition), core);
-        replica.chains.put(recovered.logEnd(), recovered.chain());
+        SimReplica replica = new SimReplica(broker, partition.uid(), seed(partition), opened);
+        replica.core.allowPreviousLog(true);
+        for (StoredLog log : stored) {
+            TreeMap<Long, Long> known = log.id().equals(replica.log()) ? replica.chains : replica.previousChains;
+            known.clear();
+            known.put(log.logEnd(), log.chain());
+        }
+        if (replica.core.positions().logEnd() == 0) {
+            replica.reset(0, 0);
+        }
         return replica;
+    }
+
+    /** The current log, as of the last write. */
+    LogId log() {
+        return logs.current();
+    }
+
+    /** The log as clients would see it. Everything that the core asked for must be written. */
+    LogicalLog logical() {
+        ReplicaPositions positions = core.positions();
+        logs.tracker().committed(positions.highWatermark());
+        return new LogicalLog(broker.store(), log(), logs.tracker().layout(positions.logStart(), false));
+    }
+
+    /** The current log and the previous one change places. */
+    void exchanged() {
+        TreeMap<Long, Long> next = previousChains;
+        previousChains = chains;
+        chains = next;
     }
 
     static BatchSeed seed(Partition partition) {
@@ -81,7 +108,7 @@ final class SimReplica {
     }
 
     void truncated(long fromOffset) {
-        OptionalLong stored = broker.store().chainAt(log, fromOffset);
+        OptionalLong stored = broker.store().chainAt(log(), fromOffset);
         Long known = chains.get(fromOffset);
         chains.tailMap(fromOffset, true).clear();
         chains.put(fromOffset, known == null ? stored.orElseThrow() : known);

@@ -1,6 +1,7 @@
 package io.thalweg.broker.simulation;
 
 import io.thalweg.broker.replication.action.ReplicaRole;
+import io.thalweg.broker.replication.view.LogOffer;
 import io.thalweg.broker.replication.view.ReplicaPositions;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
@@ -12,6 +13,7 @@ import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.RecoveryEvidence;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -88,19 +90,25 @@ final class SimRescuer {
 
     private void tell(SimReplica replica, LeaderEpoch epoch, Consumer<RecoveryEvidence> answer) {
         ReplicaPositions positions = replica.core.positions();
-        boolean stopped = positions.role() == ReplicaRole.STOPPED;
-        boolean still = positions.leader() == null
-                && positions.leaderEpoch().equals(epoch)
-                && positions.durableEnd() == positions.logEnd();
-        if (still && !stopped) {
-            History.Node last = simulation.oracle().history(replica.uid).at(replica.chain());
+        History.Node last = simulation.oracle().history(replica.uid).at(replica.chain());
+        LogOffer offer = Objects.requireNonNullElse(
+                replica.core.offer(),
+                new LogOffer(
+                        last == null ? 0 : last.leaderEpoch(),
+                        positions.logStart(),
+                        positions.highWatermark(),
+                        positions.logEnd(),
+                        positions.durableEnd() == positions.logEnd(),
+                        false));
+        boolean still = positions.leader() == null && positions.leaderEpoch().equals(epoch) && offer.durable();
+        if (still && positions.role() != ReplicaRole.STOPPED) {
             RecoveryEvidence evidence = new RecoveryEvidence(
                     new BrokerIdentity(replica.broker.id(), replica.broker.epoch()),
-                    last == null ? 0 : last.leaderEpoch(),
-                    positions.logStart(),
-                    positions.logEnd(),
-                    positions.highWatermark(),
-                    positions.role() == ReplicaRole.DAMAGED);
+                    offer.lastEpoch(),
+                    offer.logStart(),
+                    offer.logEnd(),
+                    offer.highWatermark(),
+                    offer.damaged() || positions.role() == ReplicaRole.DAMAGED);
             clock.in(clock.delay(3, 40), () -> answer.accept(evidence));
         }
     }

@@ -54,7 +54,8 @@ final class SimSession {
                 broker.disk().previousEpoch(),
                 opened.position(),
                 opened.lossy().stream()
-                        .map(log -> new PartitionUid(log.partitionUid()))
+                        .map(log -> new PartitionUid(log.owner()))
+                        .distinct()
                         .toList(),
                 1);
     }

@@ -5,42 +5,46 @@ import io.thalweg.broker.log.LogState;
 import io.thalweg.broker.producer.ProducerTable;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.EpochOffset;
-import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.replication.action.ReplicaAction;
+import io.thalweg.broker.runtime.partition.ReplicaLogs;
 
 /** Puts the store actions of one replica into a write. */
 final class SimStoreWriter implements ReplicaAction.Handler {
     private final LogChanges changes;
-    private final LogId log;
+    private final ReplicaLogs logs;
     private final BatchSeed seed;
 
-    SimStoreWriter(LogChanges changes, LogId log, BatchSeed seed) {
+    SimStoreWriter(LogChanges changes, ReplicaLogs logs, BatchSeed seed) {
         this.changes = changes;
-        this.log = log;
+        this.logs = logs;
         this.seed = seed;
     }
 
     @Override
     public void append(ReplicaAction.Append action) {
-        changes.append(log, action.batch(), action.chainAfter());
+        changes.append(logs.current(), action.batch(), action.chainAfter());
+        logs.tracker().appended(action.batch());
     }
 
     @Override
     public void truncate(ReplicaAction.Truncate action) {
-        changes.truncate(log, action.fromOffsetInclusive());
+        changes.truncate(logs.current(), action.fromOffsetInclusive());
+        logs.tracker().truncated(action.fromOffsetInclusive());
     }
 
     @Override
     public void truncateCommitted(ReplicaAction.TruncateCommitted action) {
         long end = action.fromOffsetInclusive();
-        changes.state(log, new LogState(action.logStart(), end, end, action.watermarkEpoch()))
-                .truncate(log, end);
+        changes.state(logs.current(), new LogState(action.logStart(), end, end, action.watermarkEpoch()))
+                .truncate(logs.current(), end);
+        logs.tracker().rewound(action.logStart(), end, changes);
     }
 
     @Override
     public void resetLog(ReplicaAction.ResetLog action) {
+        logs.tracker().reset(action.logStart());
         changes.reset(
-                log,
+                logs.current(),
                 action.logStart(),
                 new EpochOffset(
                         action.epochAtStart().epoch(),
@@ -50,8 +54,9 @@ final class SimStoreWriter implements ReplicaAction.Handler {
 
     @Override
     public void storePositions(ReplicaAction.StorePositions action) {
+        logs.tracker().store(action.highWatermark(), changes);
         changes.state(
-                log,
+                logs.current(),
                 new LogState(
                         action.logStart(), action.highWatermark(), action.highWatermark(), action.watermarkEpoch()));
     }
@@ -60,25 +65,32 @@ final class SimStoreWriter implements ReplicaAction.Handler {
     public void storeProducer(ReplicaAction.StoreProducer action) {
         byte[] value = action.row().value();
         if (value == null) {
-            changes.remove(log, ProducerTable.STORE_TABLE, action.row().key());
+            changes.remove(
+                    logs.current(), ProducerTable.STORE_TABLE, action.row().key());
         } else {
-            changes.put(log, ProducerTable.STORE_TABLE, action.row().key(), value);
+            changes.put(logs.current(), ProducerTable.STORE_TABLE, action.row().key(), value);
         }
     }
 
     @Override
     public void setUnsyncedAcks(ReplicaAction.SetUnsyncedAcks action) {
-        changes.unsyncedAcks(log, action.value());
+        changes.unsyncedAcks(logs.current(), action.value());
     }
 
     @Override
     public void setDamaged(ReplicaAction.SetDamaged action) {
-        changes.damaged(log, action.value());
+        changes.damaged(logs.current(), action.value());
     }
 
     @Override
     public void wipeLog(ReplicaAction.WipeLog action) {
-        changes.delete(log).create(log, seed);
+        changes.delete(logs.current()).create(logs.current(), seed);
+        logs.tracker().reset(0);
+    }
+
+    @Override
+    public void changeLogs(ReplicaAction.ChangeLogs action) {
+        logs.apply(action.step(), changes);
     }
 
     @Override

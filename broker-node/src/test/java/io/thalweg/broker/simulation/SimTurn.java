@@ -6,6 +6,7 @@ import io.thalweg.broker.log.LogQuarantine;
 import io.thalweg.broker.log.QuarantineFailure;
 import io.thalweg.broker.log.QuarantinedPart;
 import io.thalweg.broker.log.StorageFault;
+import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.PartitionReplica;
 import io.thalweg.broker.replication.action.ReplicaAction;
@@ -89,7 +90,7 @@ final class SimTurn {
         Set<SimReplica> touched = new LinkedHashSet<>();
         for (Asked next : batch) {
             if (next.action instanceof ReplicaAction.StoreAction action) {
-                action.dispatch(new SimStoreWriter(changes, next.replica.log, next.replica.seed));
+                action.dispatch(new SimStoreWriter(changes, next.replica.logs, next.replica.seed));
                 touched.add(next.replica);
             }
         }
@@ -170,8 +171,8 @@ final class SimTurn {
         }
         List<RecordBatch> batches;
         try {
-            batches =
-                    SimReplica.batches(broker.store(), replica.log, want.fromOffset, Long.MAX_VALUE, grant.maxBytes());
+            batches = SimReplica.batches(
+                    broker.store(), replica.log(), want.fromOffset, Long.MAX_VALUE, grant.maxBytes());
         } catch (LogDamage damage) {
             damaged(replica, damage);
             stream.scheduler.ended(grant.slot());
@@ -197,7 +198,7 @@ final class SimTurn {
     }
 
     /** Copies a part of the log to the disk's quarantine. */
-    void quarantine(SimReplica replica, ReplicaAction.Quarantine action) {
+    void quarantine(SimReplica replica, ReplicaAction.Quarantine action, LogId source) {
         if (broker.replica(replica.uid) != replica) {
             return;
         }
@@ -206,17 +207,20 @@ final class SimTurn {
         try (LogQuarantine.Copy copy = broker.disk().quarantine().begin(part)) {
             if (copy != null) {
                 copy.add(broker.store()
-                        .read(replica.log, action.from(), action.to(), Integer.MAX_VALUE)
+                        .read(source, action.from(), action.to(), Integer.MAX_VALUE)
                         .batches());
                 copy.finish();
             }
         } catch (QuarantineFailure e) {
             simulation.rare().seen(RareEvents.Kind.QUARANTINE_WITHOUT_ROOM, true);
-            call(replica, core -> core.onQuarantineFailed(NO_ROOM));
+            call(
+                    replica,
+                    core -> action.previous() ? core.onPreviousQuarantined(false) : core.onQuarantineFailed(NO_ROOM));
             return;
         }
         simulation.rare().seen(RareEvents.Kind.QUARANTINED, true);
-        call(replica, PartitionReplica::onQuarantined);
+        simulation.rare().seen(RareEvents.Kind.PREVIOUS_LOG_QUARANTINED, action.previous());
+        call(replica, core -> action.previous() ? core.onPreviousQuarantined(true) : core.onQuarantined());
     }
 
     /** Runs after the write of the turn. */

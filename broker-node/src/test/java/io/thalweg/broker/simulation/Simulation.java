@@ -39,8 +39,10 @@ final class Simulation {
     private final Chaos chaos;
     private final SimOperator operator;
     private final SimRescuer rescuer;
+    private final SimCleaner cleaner;
     private @Nullable BrokerId unreachable;
     private boolean copying;
+    private boolean compacting;
     private long tokens;
     private long producerIds;
 
@@ -54,6 +56,7 @@ final class Simulation {
         this.chaos = new Chaos(this);
         this.operator = new SimOperator(this);
         this.rescuer = new SimRescuer(this);
+        this.cleaner = new SimCleaner(this);
         clock.note("%s", plan);
     }
 
@@ -94,6 +97,13 @@ final class Simulation {
         return run(simulation, seed);
     }
 
+    /** As {@link #runRecovering}, with compacted topics that are cleaned and trimmed. */
+    static Result runCompacting(long seed, ReplicationRules rules, boolean tracing) {
+        Simulation simulation = new Simulation(seed, rules, tracing, false, true);
+        simulation.compacting = true;
+        return run(simulation, seed);
+    }
+
     private static Result run(Simulation simulation, long seed) {
         RuntimeException failure = null;
         try {
@@ -118,6 +128,10 @@ final class Simulation {
         if (copying) {
             metadata.image().partitions().forEach(partition -> new SimCopier(this, partition).copy());
         }
+        if (compacting) {
+            cleaner.start();
+            oracle.keys().start();
+        }
         chaos.start();
         if (plan.moving()) {
             operator.start();
@@ -128,6 +142,7 @@ final class Simulation {
         clock.in(READ_MILLIS, this::read);
         runUntil(400 + plan.chaosMillis());
         operator.rest();
+        cleaner.stop();
         rescuer.calmDown();
         chaos.heal();
         BrokerId hidden = unreachable;
@@ -143,6 +158,9 @@ final class Simulation {
         }
         List<String> complaints = well();
         Oracle.require(complaints.isEmpty(), "L", () -> String.join("; ", complaints));
+        if (compacting) {
+            oracle.keys().check();
+        }
     }
 
     private void createTopic(int number, String name, String durability, int partitions) {
@@ -216,7 +234,9 @@ final class Simulation {
             for (BrokerId id : partition.replicas()) {
                 SimReplica replica = broker(id).replica(partition.uid());
                 boolean leads = id.equals(partition.leader());
-                if (replica == null || !isQuiet(replica.core.positions(), leads)) {
+                if (replica == null
+                        || !isQuiet(replica.core.positions(), leads)
+                        || replica.logs.all().size() > 1) {
                     complaints.add("L2: partition " + partition.uid() + " on broker " + id + " is at "
                             + (replica == null ? "nothing" : replica.core.positions()));
                 }
@@ -234,6 +254,14 @@ final class Simulation {
     /** Whether leadership goes back to the preferred replica, as it does in production. */
     boolean prefers() {
         return unreachable != null;
+    }
+
+    boolean compacts() {
+        return compacting;
+    }
+
+    SimCleaner cleaner() {
+        return cleaner;
     }
 
     Chaos chaos() {

@@ -18,6 +18,9 @@ public final class FeatureLevel {
     /** Batches whose records are encoded as Kafka's clients write them. */
     public static final int KAFKA_RECORDS = 2;
 
+    /** A follower keeps its previous log of a compacted partition while it copies the new one. */
+    public static final int PREVIOUS_LOG = 3;
+
     /** The highest level that this software supports. A new cluster starts at it. */
     public static final int SUPPORTED = 3;
 

@@ -5,7 +5,7 @@ import java.util.Comparator;
 /**
  * What a replica of a leaderless partition has.
  *
- * @param lastEpoch leader epoch of its last batch, 0 for an empty log
+ * @param lastEpoch leader epoch of its last batch, 0 for an empty log and for one that is {@link #incomplete}
  * @param damaged it holds damaged bytes or stopped for a fault: it leads only if it is chosen
  */
 public record RecoveryEvidence(
@@ -24,5 +24,10 @@ public record RecoveryEvidence(
         Require.atLeast(logStart, 0, "log start");
         Require.atLeast(logEnd, 0, "log end");
         Require.atLeast(highWatermark, 0, "high watermark");
+    }
+
+    /** Whether the log began again at a leader's log start, and lacks the compacted records from before it. */
+    public boolean incomplete() {
+        return lastEpoch == 0 && logStart > 0;
     }
 }

@@ -36,6 +36,9 @@ final class RecoveryLosses {
         if (leader.damaged()) {
             sentences.add("The new leader's replica is damaged: what it cannot read is lost.");
         }
+        if (leader.incomplete()) {
+            sentences.add("The new leader's replica" + incompleteness(leader) + " These keys will be lost.");
+        }
         if (leader.logEnd() == 0) {
             sentences.add("The new leader's log is empty: the partition begins anew.");
         }
@@ -61,7 +64,10 @@ final class RecoveryLosses {
         if (other.damaged()) {
             sentences.add("The replica on broker " + name(other) + " is damaged.");
         }
-        if (other.lastEpoch() > leader.lastEpoch()) {
+        if (other.incomplete()) {
+            sentences.add("The replica on broker " + name(other) + incompleteness(other));
+        }
+        if (other.lastEpoch() > leader.lastEpoch() && !leader.incomplete()) {
             sentences.add("Broker " + name(other) + " has records of leader epoch " + other.lastEpoch()
                     + ", later than the new leader's last, " + leader.lastEpoch()
                     + ": all of them may have been acknowledged and will be lost, whatever their offsets.");
@@ -75,6 +81,11 @@ final class RecoveryLosses {
             sentences.add("Records " + range(from, other.logEnd()) + ", which broker " + name(other)
                     + " has, may have been acknowledged and will be lost.");
         }
+    }
+
+    private static String incompleteness(RecoveryEvidence evidence) {
+        return " is incomplete. If the topic is compacted, it lacks its clean section: the keys that were last written"
+                + " below offset " + evidence.logStart() + ".";
     }
 
     private static String range(long from, long endExclusive) {

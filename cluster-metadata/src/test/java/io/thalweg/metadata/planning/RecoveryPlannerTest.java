@@ -115,4 +115,17 @@ final class RecoveryPlannerTest {
                 .anySatisfy(loss -> assertThat(loss).contains("damaged"))
                 .anySatisfy(loss -> assertThat(loss).contains("begins anew"));
     }
+
+    @Test
+    void shouldPreferAnOlderLogToOneThatLacksItsCleanSection() {
+        loseBoth();
+        RecoveryEvidence incomplete = new RecoveryEvidence(cluster.identity(2), 0, 500, 510, 510, false);
+
+        RecoveryPlan.Planned plan = planned(plan(null, false, evidence(1, 5, 40, 40), incomplete));
+        RecoveryPlan.Planned chosen = planned(plan(new BrokerId(2), false, evidence(1, 5, 40, 40), incomplete));
+
+        assertThat(plan.leader()).isEqualTo(new BrokerId(1));
+        assertThat(plan.losses()).anyMatch(loss -> loss.contains("broker 2 is incomplete"));
+        assertThat(chosen.losses()).singleElement().asString().contains("lacks its clean section", "below offset 500");
+    }
 }

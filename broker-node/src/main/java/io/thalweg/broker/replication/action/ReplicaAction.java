@@ -39,6 +39,8 @@ public sealed interface ReplicaAction {
 
         void wipeLog(WipeLog action);
 
+        void changeLogs(ChangeLogs action);
+
         void sendToFollower(SendToFollower action);
 
         void sendToLeader(SendToLeader action);
@@ -162,6 +164,26 @@ public sealed interface ReplicaAction {
         @Override
         public void dispatch(Handler handler) {
             handler.wipeLog(this);
+        }
+    }
+
+    /** A step in replacing the log of a compacted partition. All other store actions apply to the current log. */
+    record ChangeLogs(Step step) implements StoreAction {
+        /** The steps. */
+        public enum Step {
+            /** The current log becomes the previous one, and a new, empty log becomes the current one. */
+            SET_ASIDE,
+            /** The current log and the previous one change places. */
+            RESTORE,
+            DELETE_PREVIOUS,
+            /** Marks the current log as lacking its clean section. A reset or a wipe removes the mark too. */
+            MARK_INCOMPLETE,
+            MARK_COMPLETE
+        }
+
+        @Override
+        public void dispatch(Handler handler) {
+            handler.changeLogs(this);
         }
     }
 
@@ -290,8 +312,14 @@ public sealed interface ReplicaAction {
      * @param from a batch boundary
      * @param to the log end
      * @param recoveryEpoch the recovery that may have declared them lost
+     * @param previous whether the batches are those of the previous log; answer with {@code onPreviousQuarantined}
      */
-    record Quarantine(long from, long to, long recoveryEpoch) implements ReplicaAction {
+    record Quarantine(long from, long to, long recoveryEpoch, boolean previous) implements ReplicaAction {
+        /** Copies batches of the current log. */
+        public Quarantine(long from, long to, long recoveryEpoch) {
+            this(from, to, recoveryEpoch, false);
+        }
+
         @Override
         public void dispatch(Handler handler) {
             handler.quarantine(this);

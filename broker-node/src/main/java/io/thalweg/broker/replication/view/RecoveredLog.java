@@ -15,6 +15,7 @@ import java.util.Map;
  * @param lastAppendTimeMillis append time of the last batch, 0 if there is none: no later one may be before it
  * @param producerRows rows of the producer table, as stored at {@code highWatermark}
  * @param unsyncedAcks as last stored by SetUnsyncedAcks
+ * @param incomplete whether the log began again in a compacted partition, and still lacks the clean section
  */
 public record RecoveredLog(
         long logStart,
@@ -27,7 +28,8 @@ public record RecoveredLog(
         long lastAppendTimeMillis,
         List<Map.Entry<byte[], byte[]>> producerRows,
         boolean unsyncedAcks,
-        LogCondition condition) {
+        LogCondition condition,
+        boolean incomplete) {
     public RecoveredLog {
         epochs = List.copyOf(epochs);
         tail = List.copyOf(tail);
@@ -36,11 +38,12 @@ public record RecoveredLog(
 
     /** A log in which nothing was ever appended. */
     public static RecoveredLog empty() {
-        return new RecoveredLog(0, 0, 0, 0, 0, List.of(), List.of(), 0, List.of(), false, LogCondition.WHOLE);
+        return new RecoveredLog(0, 0, 0, 0, 0, List.of(), List.of(), 0, List.of(), false, LogCondition.WHOLE, false);
     }
 
     /** A log of which only the damage counts. */
     public static RecoveredLog unreadable() {
-        return new RecoveredLog(0, 0, 0, 0, 0, List.of(), List.of(), 0, List.of(), false, LogCondition.UNREADABLE);
+        return new RecoveredLog(
+                0, 0, 0, 0, 0, List.of(), List.of(), 0, List.of(), false, LogCondition.UNREADABLE, false);
     }
 }

@@ -57,7 +57,7 @@ public final class Hosting {
         List<LoopHosting> hostings = new ArrayList<>();
         for (PartitionLoop loop : loops.all()) {
             List<StoredLog> logs = recovered.stream()
-                    .filter(log -> loops.of(log.id().partitionUid()) == loop)
+                    .filter(log -> loops.of(log.id().owner()) == loop)
                     .toList();
             PartitionFactory factory = new PartitionFactory(loop, environment, new LoopProposals(metadata));
             hostings.add(new LoopHosting(loop, hosted, factory, appliers, logs));

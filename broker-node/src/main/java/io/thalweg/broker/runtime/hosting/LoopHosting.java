@@ -18,10 +18,13 @@ import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.Tombstone;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,10 +43,10 @@ final class LoopHosting {
     private final PartitionFactory factory;
     private final PartitionViews views = new PartitionViews();
     private final Map<String, CommittedApplierFactory> appliers;
-    private final Map<LogId, StoredLog> unclaimed = new HashMap<>();
+    private final Map<PartitionUid, List<StoredLog>> unclaimed = new HashMap<>();
     private final Set<PartitionUid> broken = new LinkedHashSet<>();
     /** Logs of partitions that moved elsewhere, until enough others hold what is committed. */
-    private final Set<PartitionUid> leftBehind = new LinkedHashSet<>();
+    private final Map<PartitionUid, List<LogId>> leftBehind = new LinkedHashMap<>();
 
     LoopHosting(
             PartitionLoop loop,
@@ -55,7 +58,9 @@ final class LoopHosting {
         this.hosted = hosted;
         this.factory = factory;
         this.appliers = appliers;
-        recovered.forEach(log -> unclaimed.put(log.id(), log));
+        recovered.forEach(log -> unclaimed
+                .computeIfAbsent(new PartitionUid(log.id().owner()), unused -> new ArrayList<>(1))
+                .add(log));
     }
 
     PartitionLoop loop() {
@@ -102,8 +107,8 @@ final class LoopHosting {
         }
         if (changes.everything() || !changes.brokers().isEmpty()) {
             hosted.of(loop).forEach(partition -> touched.add(partition.name().uid()));
-            unclaimed.keySet().forEach(log -> touched.add(new PartitionUid(log.partitionUid())));
-            touched.addAll(leftBehind);
+            touched.addAll(unclaimed.keySet());
+            touched.addAll(leftBehind.keySet());
         }
         for (TopicId altered : changes.altered()) {
             Topic topic = image.topic(altered);
@@ -138,7 +143,7 @@ final class LoopHosting {
     private @Nullable HostedPartition host(Turn turn, ClusterImage image, Partition partition, BrokerIdentity self) {
         Topic topic = image.topic(partition.id().topic());
         CommittedApplierFactory applier = topic != null && topic.internal() ? appliers.get(topic.name()) : null;
-        StoredLog stored = unclaimed.remove(new LogId(partition.uid().value()));
+        List<StoredLog> stored = Objects.requireNonNullElse(unclaimed.remove(partition.uid()), List.of());
         try {
             HostedPartition made =
                     factory.host(turn, HostedName.of(partition, image.nameOf(partition.id())), self, stored, applier);
@@ -161,9 +166,9 @@ final class LoopHosting {
             present.onRemoved(turn, true);
             return true;
         }
-        StoredLog stored = unclaimed.remove(new LogId(uid.value()));
+        List<StoredLog> stored = unclaimed.remove(uid);
         if (stored != null) {
-            turn.changes().delete(stored.id());
+            stored.forEach(log -> turn.changes().delete(log.id()));
             return true;
         }
         return deleteLeftBehind(turn, uid);
@@ -182,18 +187,18 @@ final class LoopHosting {
             hosted.remove(present);
             present.onRemoved(turn, free);
             if (!free) {
-                leftBehind.add(uid);
+                leftBehind.put(uid, present.logs());
             }
             return free;
         }
-        StoredLog stored = unclaimed.get(new LogId(uid.value()));
-        if (free && stored != null && stored.seed().equals(HostedName.seedOf(partition.id()))) {
+        List<StoredLog> stored = unclaimed.get(uid);
+        if (free && stored != null && stored.get(0).seed().equals(HostedName.seedOf(partition.id()))) {
             LOG.info(
                     "Partition {} has moved to brokers {} meanwhile.",
                     image.nameOf(partition.id()),
                     partition.replicas());
-            unclaimed.remove(stored.id());
-            turn.changes().delete(stored.id());
+            unclaimed.remove(uid);
+            stored.forEach(log -> turn.changes().delete(log.id()));
             return true;
         }
         return free && deleteLeftBehind(turn, uid);
@@ -201,11 +206,11 @@ final class LoopHosting {
 
     /** A log whose replica left the holder set; if the partition comes back, it begins with an empty one. */
     private boolean deleteLeftBehind(Turn turn, PartitionUid uid) {
-        boolean here = leftBehind.remove(uid);
-        if (here) {
-            turn.changes().delete(new LogId(uid.value()));
+        List<LogId> logs = leftBehind.remove(uid);
+        if (logs != null) {
+            logs.forEach(turn.changes()::delete);
         }
-        return here;
+        return logs != null;
     }
 
     private void drop(Turn turn, PartitionUid uid) {

@@ -31,7 +31,6 @@ final class ActionExecutor implements ReplicaAction.Handler {
     private final PartitionEnvironment environment;
     private final PartitionResources resources;
     private final LoopProposals proposals;
-    private final LogId log;
     private @Nullable Turn turn;
     private ReplicaAction.@Nullable RequestLink requestedLink;
     private boolean wrote;
@@ -45,7 +44,6 @@ final class ActionExecutor implements ReplicaAction.Handler {
         this.environment = environment;
         this.resources = resources;
         this.proposals = proposals;
-        this.log = partition.name().log();
     }
 
     void execute(ReplicaAction action, Turn current) {
@@ -76,13 +74,13 @@ final class ActionExecutor implements ReplicaAction.Handler {
 
     @Override
     public void append(ReplicaAction.Append action) {
-        changes().append(log, action.batch(), action.chainAfter());
+        changes().append(log(), action.batch(), action.chainAfter());
         resources.onAppend(action.batch());
     }
 
     @Override
     public void truncate(ReplicaAction.Truncate action) {
-        changes().truncate(log, action.fromOffsetInclusive());
+        changes().truncate(log(), action.fromOffsetInclusive());
         resources.onTruncate(action.fromOffsetInclusive());
     }
 
@@ -94,15 +92,15 @@ final class ActionExecutor implements ReplicaAction.Handler {
                 partition.name().text(),
                 end);
         changes()
-                .state(log, new LogState(action.logStart(), end, end, action.watermarkEpoch()))
-                .truncate(log, end);
+                .state(log(), new LogState(action.logStart(), end, end, action.watermarkEpoch()))
+                .truncate(log(), end);
         resources.onTruncate(end);
         resources.tracker().rewound(action.logStart(), end, changes());
     }
 
     @Override
     public void resetLog(ReplicaAction.ResetLog action) {
-        changes().reset(log, action.logStart(), action.epochAtStart());
+        changes().reset(log(), action.logStart(), action.epochAtStart());
         resources.onReset(action.logStart());
     }
 
@@ -110,27 +108,27 @@ final class ActionExecutor implements ReplicaAction.Handler {
     public void storePositions(ReplicaAction.StorePositions action) {
         long highWatermark = action.highWatermark();
         resources.storeApplied(highWatermark, changes());
-        changes().state(log, new LogState(action.logStart(), highWatermark, highWatermark, action.watermarkEpoch()));
+        changes().state(log(), new LogState(action.logStart(), highWatermark, highWatermark, action.watermarkEpoch()));
     }
 
     @Override
     public void storeProducer(ReplicaAction.StoreProducer action) {
         byte[] value = action.row().value();
         if (value == null) {
-            changes().remove(log, ProducerTable.STORE_TABLE, action.row().key());
+            changes().remove(log(), ProducerTable.STORE_TABLE, action.row().key());
         } else {
-            changes().put(log, ProducerTable.STORE_TABLE, action.row().key(), value);
+            changes().put(log(), ProducerTable.STORE_TABLE, action.row().key(), value);
         }
     }
 
     @Override
     public void setUnsyncedAcks(ReplicaAction.SetUnsyncedAcks action) {
-        changes().unsyncedAcks(log, action.value());
+        changes().unsyncedAcks(log(), action.value());
     }
 
     @Override
     public void setDamaged(ReplicaAction.SetDamaged action) {
-        changes().damaged(log, action.value());
+        changes().damaged(log(), action.value());
     }
 
     @Override
@@ -138,8 +136,21 @@ final class ActionExecutor implements ReplicaAction.Handler {
         LOG.warn(
                 "Partition {}: the log is dropped and copied anew.",
                 partition.name().text());
-        changes().delete(log).create(log, partition.name().seed());
+        changes().delete(log()).create(log(), partition.name().seed());
         resources.onReset(0);
+    }
+
+    @Override
+    public void changeLogs(ReplicaAction.ChangeLogs action) {
+        String name = partition.name().text();
+        switch (action.step()) {
+            case SET_ASIDE ->
+                LOG.info("Partition {} is copied again; its previous log is kept until the new one is complete.", name);
+            case RESTORE -> LOG.warn("Partition {} leads with its previous log: the new one is incomplete.", name);
+            case DELETE_PREVIOUS -> LOG.info("Partition {}: the previous log is deleted.", name);
+            case MARK_INCOMPLETE, MARK_COMPLETE -> {}
+        }
+        resources.changeLogs(action.step(), changes());
     }
 
     @Override
@@ -231,31 +242,22 @@ final class ActionExecutor implements ReplicaAction.Handler {
     public void quarantine(ReplicaAction.Quarantine action) {
         QuarantinedPart part = new QuarantinedPart(
                 resources.topic(), partition.name().seed(), action.from(), action.to(), action.recoveryEpoch());
-        new QuarantineCopy(environment, log, part, new QuarantineCopy.Listener() {
-                    @Override
-                    public void copied(long bytes) {
-                        LOG.warn(
-                                "Partition {}: records {} to {} are in quarantine: after the recovery of epoch {} the"
-                                        + " leader does not have them, and they are cut from the log.",
-                                partition.name().text(),
-                                part.from(),
-                                part.to() - 1,
-                                part.recoveryEpoch());
-                        environment.listener().quarantined(partition.name().id(), part.to() - part.from(), bytes);
-                        partition.loop().post(partition::onQuarantined);
-                    }
-
-                    @Override
-                    public void failed(String cause) {
-                        partition.loop().post(later -> partition.onQuarantineFailed(later, cause));
-                    }
-                })
+        LogId source = action.previous() ? log().twin() : log();
+        new QuarantineCopy(
+                        environment,
+                        source,
+                        part,
+                        new QuarantineOutcome(partition, environment, part, action.previous()))
                 .begin();
     }
 
     @Override
     public void stopReplica(ReplicaAction.StopReplica action) {
         partition.stop(turn(), action.cause());
+    }
+
+    private LogId log() {
+        return resources.logs().current();
     }
 
     private LogChanges changes() {

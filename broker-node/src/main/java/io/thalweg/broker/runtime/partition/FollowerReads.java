@@ -117,7 +117,7 @@ final class FollowerReads implements SendingPartition {
         try {
             LogSlice slice = environment
                     .store()
-                    .read(partition.name().log(), grant.request().fromOffset(), end, grant.maxBytes());
+                    .read(resources.published().log(), grant.request().fromOffset(), end, grant.maxBytes());
             List<ByteBuffer> pieces = slice.isEmpty() ? List.of() : List.of(slice.batches());
             loop.post(turn -> deliver(turn, grant, pieces, end, false));
         } catch (LogDamage damage) {

@@ -2,6 +2,7 @@ package io.thalweg.broker.runtime.partition;
 
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.StorageFault;
+import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.PartitionReplica;
 import io.thalweg.broker.replication.action.ProducerAppend;
@@ -25,10 +26,12 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.Succession;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.TopicConfig;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -106,6 +109,11 @@ public final class HostedPartition implements TurnMember {
         return resources.published().report(self);
     }
 
+    /** The ids of the replica's logs in the store. */
+    public List<LogId> logs() {
+        return resources.logs().all();
+    }
+
     BrokerIdentity self() {
         return self;
     }
@@ -127,6 +135,7 @@ public final class HostedPartition implements TurnMember {
     public void onImage(Turn turn, ClusterImage image, Partition partition, PartitionView view) {
         resources.config(image.topic(partition.id().topic()));
         replicas = partition.replicas();
+        replica.allowPreviousLog(image.counters().featureLevel() >= FeatureLevel.PREVIOUS_LOG);
         followerReads.onImage(turn, partition);
         succession.want(Succession.of(image, partition), turn.monotonicMillis());
         call(turn, () -> replica.onView(resources.tracker().wasCleaned() ? view.asCompacted() : view));
@@ -218,14 +227,9 @@ public final class HostedPartition implements TurnMember {
         call(turn, () -> replica.onProposalOutcome(attempt, outcome));
     }
 
-    /** What the replica wanted in quarantine is there. */
-    void onQuarantined(Turn turn) {
-        call(turn, replica::onQuarantined);
-    }
-
-    /** What the replica wanted in quarantine could not be copied. */
-    void onQuarantineFailed(Turn turn, String cause) {
-        call(turn, () -> replica.onQuarantineFailed(cause));
+    /** Gives the replica an event in a later turn; from any thread. */
+    void tell(Function<PartitionReplica, List<ReplicaAction>> event) {
+        loop.post(turn -> call(turn, () -> event.apply(replica)));
     }
 
     /** The stored log should begin at this batch boundary. */
@@ -245,7 +249,10 @@ public final class HostedPartition implements TurnMember {
             LOG.error("Partition {} has damaged bytes on this broker: {}.", name.text(), cause);
             environment.listener().faulted(name.id(), cause);
         }
-        call(turn, () -> replica.onDamage(cause));
+        // Damage in the previous log is met again if that log ever leads.
+        if (damage.log().equals(resources.logs().current())) {
+            call(turn, () -> replica.onDamage(cause));
+        }
     }
 
     /** Runs a task of the applier's services in the partition's turn. */
@@ -270,7 +277,7 @@ public final class HostedPartition implements TurnMember {
         deferred = List.of();
         resources.remove(lostLeadership());
         if (deleteData) {
-            turn.changes().delete(name.log());
+            logs().forEach(turn.changes()::delete);
         }
         turn.touch(this);
     }

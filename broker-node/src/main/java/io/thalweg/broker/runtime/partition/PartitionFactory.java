@@ -1,11 +1,10 @@
 package io.thalweg.broker.runtime.partition;
 
-import io.thalweg.broker.compaction.LayoutTracker;
 import io.thalweg.broker.log.LogStore;
 import io.thalweg.broker.log.StoredLog;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.replication.PartitionReplica;
-import io.thalweg.broker.replication.view.RecoveredLog;
+import io.thalweg.broker.replication.ReplicationRules;
 import io.thalweg.broker.replication.view.ReplicaIdentity;
 import io.thalweg.broker.runtime.link.CommittedApplier;
 import io.thalweg.broker.runtime.link.CommittedApplierFactory;
@@ -15,6 +14,7 @@ import io.thalweg.broker.runtime.loop.PartitionLoop;
 import io.thalweg.broker.runtime.loop.Turn;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.Partition;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Makes hosted partitions on one loop. Only for the loop; it may read from the disk. */
@@ -38,32 +38,28 @@ public final class PartitionFactory {
             Turn turn,
             HostedName name,
             BrokerIdentity self,
-            @Nullable StoredLog stored,
+            List<StoredLog> stored,
             @Nullable CommittedApplierFactory appliers) {
-        if (stored == null) {
-            turn.changes().create(name.log(), name.seed());
-        } else if (!stored.seed().equals(name.seed())) {
+        if (stored.isEmpty()) {
+            turn.changes().create(name.firstLog(), name.seed());
+        } else if (stored.stream().anyMatch(log -> !log.seed().equals(name.seed()))) {
             throw new IllegalStateException("the log of partition " + name.uid() + " was made for another partition");
         }
-        RecoveredLog recovered =
-                stored == null ? RecoveredLog.empty() : RecoveredLogReader.of(environment.store(), stored);
-        PartitionReplica replica = new PartitionReplica(
+        ReplicaLogs.Opened opened = ReplicaLogs.open(
+                environment.store(),
                 new ReplicaIdentity(name.seed(), self.id(), self.epoch()),
-                recovered,
-                offset -> environment.store().chainAt(name.log(), offset),
-                environment.replication());
-        LayoutTracker tracker = new LayoutTracker(environment.store(), name.log());
-        if (recovered.logEnd() > 0) {
-            tracker.recover(recovered.logStart(), recovered.highWatermark(), recovered.epochs());
-            recovered.tail().forEach(tracker::appended);
-        }
-        PartitionResources resources = new PartitionResources(name, environment, replica, tracker);
+                name.firstLog(),
+                stored,
+                environment.replication(),
+                ReplicationRules.ALL);
+        PartitionReplica replica = opened.replica();
+        PartitionResources resources = new PartitionResources(name, environment, replica, opened.logs());
         HostedPartition hosted = new HostedPartition(name, self, loop, environment, replica, resources, proposals);
         if (appliers != null) {
             CommittedApplier applier =
-                    appliers.create(name.id(), tables(environment.store(), name.log()), mailbox(hosted));
-            long appliedOffset = stored == null ? 0 : stored.state().appliedOffset();
-            resources.applyWith(new InternalTopicTables(applier, name.log(), resources::committed, appliedOffset));
+                    appliers.create(name.id(), tables(environment.store(), name.firstLog()), mailbox(hosted));
+            long appliedOffset = stored.isEmpty() ? 0 : stored.get(0).state().appliedOffset();
+            resources.applyWith(new InternalTopicTables(applier, name.firstLog(), resources::committed, appliedOffset));
         }
         loop.add(hosted);
         return hosted;

@@ -129,7 +129,7 @@ public final class PartitionReader {
     }
 
     private LogicalLog logOf(Published now) {
-        return new LogicalLog(environment.store(), name.log(), now.layout());
+        return new LogicalLog(environment.store(), now.log(), now.layout());
     }
 
     /** Then what was read in between may lack what has moved to the newer clean section. */
@@ -154,7 +154,7 @@ public final class PartitionReader {
 
     /** As {@code PartitionAccess.sizeBytes}. */
     public long sizeBytes() {
-        return environment.store().sizeBytes(name.log());
+        return environment.store().sizeBytes(source.get().log());
     }
 
     /** As {@code PartitionAccess.endOfEpoch}. */

@@ -4,9 +4,11 @@ import io.thalweg.broker.compaction.LayoutTracker;
 import io.thalweg.broker.compaction.LogLayout;
 import io.thalweg.broker.log.LogChanges;
 import io.thalweg.broker.record.CompactionRecords;
+import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.PartitionReplica;
 import io.thalweg.broker.replication.action.Rejection;
+import io.thalweg.broker.replication.action.ReplicaAction;
 import io.thalweg.broker.replication.action.ReplicaRole;
 import io.thalweg.broker.replication.view.ReplicaPositions;
 import io.thalweg.broker.runtime.access.Refusal;
@@ -31,7 +33,7 @@ final class PartitionResources {
 
     private final HostedName name;
     private final PartitionEnvironment environment;
-    private final LayoutTracker tracker;
+    private final ReplicaLogs logs;
     private final AppendListeners pending = new AppendListeners();
     /** Batches of a write that has not returned. */
     private List<RecordBatch> unwritten = List.of();
@@ -48,9 +50,8 @@ final class PartitionResources {
     private volatile TopicConfig config = TopicConfig.DEFAULT;
     private volatile Published published;
 
-    PartitionResources(
-            HostedName name, PartitionEnvironment environment, PartitionReplica replica, LayoutTracker tracker) {
-        this.tracker = tracker;
+    PartitionResources(HostedName name, PartitionEnvironment environment, PartitionReplica replica, ReplicaLogs logs) {
+        this.logs = logs;
         this.name = name;
         this.environment = environment;
         this.published = stateOf(replica);
@@ -87,18 +88,38 @@ final class PartitionResources {
     }
 
     LayoutTracker tracker() {
-        return tracker;
+        return logs.tracker();
+    }
+
+    ReplicaLogs logs() {
+        return logs;
+    }
+
+    /** The tail in memory belongs to the current log. */
+    void changeLogs(ReplicaAction.ChangeLogs.Step step, LogChanges changes) {
+        LogId before = logs.current();
+        logs.apply(step, changes);
+        if (!logs.current().equals(before)) {
+            unwritten = List.of();
+            forgetTail();
+        }
     }
 
     /** What the log means to clients when the replica stands there. */
     LogLayout layout(ReplicaPositions positions) {
-        tracker.committed(positions.highWatermark());
-        return tracker.layout(positions.logStart(), positions.role() == ReplicaRole.LEADER_STARTING);
+        tracker().committed(positions.highWatermark());
+        return tracker().layout(positions.logStart(), positions.role() == ReplicaRole.LEADER_STARTING);
     }
 
     private Published stateOf(PartitionReplica replica) {
         ReplicaPositions positions = replica.positions();
-        return new Published(positions, new EpochHistory(replica.epochs()), layout(positions), stopCause);
+        return new Published(
+                logs.current(),
+                positions,
+                new EpochHistory(replica.epochs()),
+                layout(positions),
+                replica.offer(),
+                stopCause);
     }
 
     AppendListeners pending() {
@@ -166,7 +187,7 @@ final class PartitionResources {
     void onAppend(RecordBatch batch) {
         unwritten = unwritten.isEmpty() ? new ArrayList<>(1) : unwritten;
         unwritten.add(batch);
-        tracker.appended(batch);
+        tracker().appended(batch);
     }
 
     void onTruncate(long fromOffset) {
@@ -174,7 +195,7 @@ final class PartitionResources {
             unwritten.removeIf(batch -> batch.baseOffset() >= fromOffset);
         }
         tail.truncate(fromOffset);
-        tracker.truncated(fromOffset);
+        tracker().truncated(fromOffset);
     }
 
     /** The log begins again here, with nothing in it. */
@@ -182,7 +203,7 @@ final class PartitionResources {
         unwritten = List.of();
         forgetTail();
         applied.reset(logStart);
-        tracker.reset(logStart);
+        tracker().reset(logStart);
     }
 
     /**
@@ -220,7 +241,7 @@ final class PartitionResources {
     void storeApplied(long highWatermark, LogChanges changes) {
         applied.applyBelow(highWatermark);
         applied.storeRows(changes);
-        tracker.store(highWatermark, changes);
+        tracker().store(highWatermark, changes);
     }
 
     void onRole(ReplicaRole role, LeaderEpoch epoch, long highWatermark) {
@@ -301,7 +322,7 @@ final class PartitionResources {
         }
         return List.of(environment
                 .store()
-                .read(name.log(), fromOffset, endOffset, maxBytes)
+                .read(logs.current(), fromOffset, endOffset, maxBytes)
                 .batches());
     }
 }

@@ -1,8 +1,10 @@
 package io.thalweg.broker.runtime.partition;
 
 import io.thalweg.broker.compaction.LogLayout;
+import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.replication.action.ReplicaRole;
+import io.thalweg.broker.replication.view.LogOffer;
 import io.thalweg.broker.replication.view.ReplicaPositions;
 import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.ReplicaReport;
@@ -14,17 +16,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * What other threads may know of a hosted partition; replaced as a whole after each turn.
  *
+ * @param log the current log, which all else describes
  * @param positions as replication knows them; the log start of clients is in the layout
+ * @param offer the evidence for a recovery, if that is not the current log as it is
  * @param fault why the replica stopped; null while it did not
  */
 record Published(
+        LogId log,
         ReplicaPositions positions,
         EpochHistory epochs,
         LogLayout layout,
+        @Nullable LogOffer offer,
         @Nullable String fault) {
     /** The same of a replica that has stopped. */
     Published stopped(String cause) {
-        return new Published(positions, epochs, layout, cause);
+        return new Published(log, positions, epochs, layout, offer, cause);
     }
 
     boolean leading() {
@@ -36,14 +42,23 @@ record Published(
     }
 
     ReplicaReport report(BrokerIdentity self) {
+        LogOffer offered = offer != null
+                ? offer
+                : new LogOffer(
+                        epochs.last(),
+                        positions.logStart(),
+                        positions.highWatermark(),
+                        positions.logEnd(),
+                        positions.durableEnd() == positions.logEnd(),
+                        false);
         RecoveryEvidence evidence = new RecoveryEvidence(
                 self,
-                epochs.last(),
-                positions.logStart(),
-                positions.logEnd(),
-                positions.highWatermark(),
-                fault != null || positions.role() == ReplicaRole.DAMAGED);
-        boolean still = positions.leader() == null && positions.durableEnd() == positions.logEnd();
+                offered.lastEpoch(),
+                offered.logStart(),
+                offered.logEnd(),
+                offered.highWatermark(),
+                offered.damaged() || fault != null || positions.role() == ReplicaRole.DAMAGED);
+        boolean still = positions.leader() == null && offered.durable();
         return new ReplicaReport(positions.leaderEpoch(), still, evidence, fault);
     }
 

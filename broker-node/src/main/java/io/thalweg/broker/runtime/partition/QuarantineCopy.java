@@ -25,7 +25,8 @@ final class QuarantineCopy {
     interface Listener {
         void copied(long bytes);
 
-        void failed(String cause);
+        /** @param damaged whether the log cannot be read, so that another attempt would fail too */
+        void failed(String cause, boolean damaged);
     }
 
     private final PartitionEnvironment environment;
@@ -90,10 +91,12 @@ final class QuarantineCopy {
         } catch (LogDamage | QuarantineFailure e) {
             LOG.error("Records {} to {} of {} cannot be copied.", part.from(), part.to() - 1, part.topic(), e);
             abandon();
-            listener.failed("records " + part.from() + " to " + (part.to() - 1)
-                    + ", which the new leader lacks, cannot be copied to quarantine, so nothing is cut: "
-                    + e.getMessage()
-                    + ". Mend that and restart this broker");
+            listener.failed(
+                    "records " + part.from() + " to " + (part.to() - 1)
+                            + ", which the new leader lacks, cannot be copied to quarantine, so nothing is cut: "
+                            + e.getMessage()
+                            + ". Mend that and restart this broker",
+                    e instanceof LogDamage);
         }
     }
 

@@ -46,7 +46,8 @@ public final class RecoveredLogReader {
                 lastAppendTime(store, log),
                 producerRows(store, log.id()),
                 log.unsyncedAcks(),
-                log.damage() == null ? LogCondition.WHOLE : LogCondition.DAMAGED);
+                log.damage() == null ? LogCondition.WHOLE : LogCondition.DAMAGED,
+                ReplicaLogs.isIncomplete(store, log.id()));
     }
 
     private static List<RecordBatch> tail(LogStore store, StoredLog log) {

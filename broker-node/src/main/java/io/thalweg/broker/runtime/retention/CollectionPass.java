@@ -44,7 +44,7 @@ public final class CollectionPass {
     }
 
     private void report(LogDamage damage) {
-        HostedPartition partition = hosted.get(new PartitionUid(damage.log().partitionUid()));
+        HostedPartition partition = hosted.get(new PartitionUid(damage.log().owner()));
         if (partition != null) {
             partition.loop().post(turn -> partition.onDamage(turn, damage));
         }

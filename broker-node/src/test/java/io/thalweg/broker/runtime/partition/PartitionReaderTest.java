@@ -157,7 +157,7 @@ final class PartitionReaderTest {
         looks.add(leader(5, 0, 4));
         LogLayout cleaned = CleanedLogs.clean(store, LOG, SEED, 5, 4);
         Published after = leader(5, cleaned.storedStart(), cleaned.highWatermark());
-        looks.add(new Published(after.positions(), after.epochs(), cleaned, null));
+        looks.add(new Published(LOG, after.positions(), after.epochs(), cleaned, null, null));
         looks.add(looks.getLast());
         List<ByteBuffer> given = new ArrayList<>();
 
@@ -219,9 +219,11 @@ final class PartitionReaderTest {
         ReplicaPositions positions =
                 new ReplicaPositions(role, OTHER, new LeaderEpoch(epoch), logStart, highWatermark, 4, 4, true, true);
         return new Published(
+                LOG,
                 positions,
                 new EpochHistory(List.of()),
                 new LogLayout(logStart, highWatermark, 0, null, highWatermark, 0),
+                null,
                 null);
     }
 

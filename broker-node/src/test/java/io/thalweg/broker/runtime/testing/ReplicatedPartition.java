@@ -64,6 +64,11 @@ public final class ReplicatedPartition implements AutoCloseable {
         return new LogId(partition().uid().value());
     }
 
+    /** The bytes of the partition in a store, whichever of its two log ids they have. */
+    public long sizeBytes(LogStore store) {
+        return store.sizeBytes(log()) + store.sizeBytes(log().twin());
+    }
+
     public int leaderId() {
         return Objects.requireNonNull(partition().leader()).value();
     }

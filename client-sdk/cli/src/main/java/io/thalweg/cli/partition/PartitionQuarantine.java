@@ -22,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -83,11 +84,7 @@ final class PartitionQuarantine implements Callable<Integer> {
             }
             List<QuarantineFile> wanted = all.stream().filter(this::isWanted).toList();
             if (records) {
-                OutputStream out = new BufferedOutputStream(terminal.data());
-                for (QuarantineFile part : wanted) {
-                    kept.read(part, record -> print(printer, part, record, out));
-                }
-                out.flush();
+                printRecords(kept, wanted, printer);
             } else {
                 output.print(terminal, () -> json(wanted), () -> text(wanted));
             }
@@ -96,9 +93,26 @@ final class PartitionQuarantine implements Callable<Integer> {
                     ExitCode.FAILED,
                     "UNREADABLE",
                     String.valueOf(e.getMessage()),
-                    "what was printed before it is good; read a copy of the folder if there is one");
+                    "the printed records are intact; read a copy of the folder if there is one");
         }
         return 0;
+    }
+
+    /** A file that cannot be read to its end does not hide the files after it. */
+    private void printRecords(Quarantine kept, List<QuarantineFile> parts, RecordPrinter printer) throws IOException {
+        OutputStream out = new BufferedOutputStream(terminal.data());
+        List<String> failures = new ArrayList<>();
+        for (QuarantineFile part : parts) {
+            try {
+                kept.read(part, record -> print(printer, part, record, out));
+            } catch (IOException e) {
+                failures.add(String.valueOf(e.getMessage()));
+            }
+        }
+        out.flush();
+        if (!failures.isEmpty()) {
+            throw new IOException(String.join("; ", failures));
+        }
     }
 
     private CommandFailure noDataFolder(String what) {

@@ -41,6 +41,9 @@ final class ReplicaView {
         json.put("highWatermark", log.highWatermark());
         json.put("logEnd", log.logEnd());
         json.put("damaged", log.damaged());
+        if (log.incomplete()) {
+            json.put("incomplete", true);
+        }
         if (!log.fault().isEmpty()) {
             json.put("fault", log.fault());
         }
@@ -93,7 +96,7 @@ final class ReplicaView {
 
     private static String state(ReplicaLog log) {
         if (!log.damaged()) {
-            return "whole";
+            return log.incomplete() ? "incomplete" : "whole";
         }
         return log.fault().isEmpty() ? "damaged" : "stopped: " + log.fault();
     }

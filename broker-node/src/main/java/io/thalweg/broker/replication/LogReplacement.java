@@ -1,0 +1,217 @@
+package io.thalweg.broker.replication;
+
+import io.thalweg.broker.replication.action.ReplicaAction;
+import io.thalweg.broker.replication.action.ReplicaAction.ChangeLogs;
+import io.thalweg.broker.replication.view.LogCondition;
+import io.thalweg.broker.replication.view.LogOffer;
+import io.thalweg.broker.replication.view.RecoveredLog;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replaces the log of a compacted partition without a moment at which the replica has no usable copy.
+ *
+ * <p>A log that begins again is <i>incomplete</i>: the older keys are in the leader's clean section, which arrives
+ * last. Until then the replica keeps its <i>previous</i> log too. The previous log
+ *
+ * <ul>
+ *   <li>becomes the current one again if a recovery makes this replica the leader, and the two change places;
+ *   <li>is deleted when the current log is complete, or when the disk has no room for both. If a recovery came after
+ *       its last batch, it is copied to quarantine first.
+ * </ul>
+ *
+ * <p>A log is marked complete no later than in the write that lets the replica join the holders. So an incomplete log
+ * never holds a record whose commit relied on this replica.
+ */
+final class LogReplacement {
+    /** Pause after a failed copy to quarantine, as a multiple of {@code retryMillis}. */
+    private static final int RETRY_FACTOR = 100;
+
+    private final ReplicaContext context;
+    /** Makes a log; the flag selects the second of the store's two logs. */
+    private final BiFunction<RecoveredLog, Boolean, ReplicaLog> factory;
+
+    private ReplicaLog current;
+    private @Nullable ReplicaLog previous;
+    private boolean currentIsSecond;
+    private boolean allowed;
+    private boolean previousInQuarantine;
+    private boolean spaceNeeded;
+    private boolean copying;
+    private long retryAtMillis = Long.MIN_VALUE;
+
+    LogReplacement(
+            ReplicaContext context,
+            BiFunction<RecoveredLog, Boolean, ReplicaLog> factory,
+            RecoveredLog current,
+            @Nullable RecoveredLog previous) {
+        this.context = context;
+        this.factory = factory;
+        this.current = factory.apply(current, false);
+        this.previous = previous == null ? null : factory.apply(previous, true);
+    }
+
+    ReplicaLog current() {
+        return current;
+    }
+
+    /** Whether the feature level permits a second log in the store. */
+    void allow(boolean value) {
+        allowed = value;
+    }
+
+    /** Whether {@link #beginAgain} may be called. If not, the previous log must reach the quarantine first. */
+    boolean isReady() {
+        return previous == null || !isWorthKeeping();
+    }
+
+    /**
+     * Resets or wipes the log, after setting it aside if it is a usable copy of a compacted partition.
+     *
+     * @param drop resets or wipes {@link #current}
+     */
+    void beginAgain(Runnable drop) {
+        if (isWorthKeeping() && previous == null) {
+            current.persist(context.outbox());
+            previousInQuarantine = context.recoveredCuts().hasCopiedWholeLog();
+            spaceNeeded = false;
+            exchangeFor(factory.apply(RecoveredLog.empty(), !currentIsSecond), ChangeLogs.Step.SET_ASIDE);
+        }
+        dropCurrent(drop);
+    }
+
+    /** As {@link #beginAgain}, for a log that is not usable. */
+    void dropCurrent(Runnable drop) {
+        boolean compacted = isCompacted();
+        drop.run();
+        current.incomplete(previous != null || (compacted && current.logStart() > 0), context.outbox());
+    }
+
+    private boolean isWorthKeeping() {
+        return allowed
+                && isCompacted()
+                && isUsable(current)
+                && context.rules().keeps(ReplicationRules.Rule.KEEP_PREVIOUS_LOG);
+    }
+
+    /** The tables of an internal topic are bound to one log. */
+    private boolean isCompacted() {
+        return (context.view().compacted() || current.isIncomplete())
+                && !context.view().internal();
+    }
+
+    private static boolean isUsable(ReplicaLog log) {
+        return !log.isIncomplete() && log.logEnd() > log.logStart();
+    }
+
+    private void exchangeFor(ReplicaLog next, ChangeLogs.Step step) {
+        previous = current;
+        current = next;
+        currentIsSecond = !currentIsSecond;
+        context.recoveredCuts().logExchanged();
+        context.outbox().add(new ChangeLogs(step));
+    }
+
+    /** The current log has a clean section, or everything that the leader has committed. */
+    void completed() {
+        if (current.isIncomplete()) {
+            current.incomplete(false, context.outbox());
+            disposeIfDue();
+        }
+    }
+
+    /** Only a recovery elects a replica whose log is incomplete, and it has chosen the log of {@link #offer}. */
+    void beforeLeading() {
+        ReplicaLog fallback = fallback();
+        if (fallback != null) {
+            current.persist(context.outbox());
+            previousInQuarantine = false;
+            exchangeFor(fallback, ChangeLogs.Step.RESTORE);
+            current.damaged(false, context.outbox());
+        }
+        current.incomplete(false, context.outbox());
+    }
+
+    /** The previous log, if the replica would lead with it. */
+    private @Nullable ReplicaLog fallback() {
+        ReplicaLog kept = previous;
+        return kept != null && current.isIncomplete() && isUsable(kept) && !spaceNeeded && !copying ? kept : null;
+    }
+
+    /** As {@link PartitionReplica#offer}. */
+    @Nullable
+    LogOffer offer() {
+        ReplicaLog fallback = context.leader() == null ? fallback() : null;
+        if (fallback != null) {
+            return offerOf(fallback, fallback.epochs().lastEpoch(), fallback.condition() != LogCondition.WHOLE);
+        }
+        return current.isIncomplete() && current.logStart() > 0 ? offerOf(current, 0, false) : null;
+    }
+
+    private static LogOffer offerOf(ReplicaLog log, long lastEpoch, boolean damaged) {
+        return new LogOffer(
+                lastEpoch,
+                log.logStart(),
+                log.highWatermark(),
+                log.logEnd(),
+                log.durableEnd() == log.logEnd(),
+                damaged);
+    }
+
+    /** The disk has no room for the current log. A replica that kept both would never catch up. */
+    void needsSpace() {
+        spaceNeeded = previous != null;
+        disposeIfDue();
+    }
+
+    /** Deletes the previous log if it is not needed any more, or asks for its copy to quarantine. */
+    void disposeIfDue() {
+        ReplicaLog kept = previous;
+        if (kept == null
+                || !context.hasView()
+                || copying
+                || context.recoveredCuts().copying()) {
+            return;
+        }
+        boolean replaced = !current.isIncomplete() && current.logEnd() > 0;
+        if (!replaced && !spaceNeeded && isUsable(kept)) {
+            return;
+        }
+        long recovery = context.view().recoveryEpoch();
+        boolean mayBeLost = kept.logEnd() > kept.logStart() && kept.epochs().lastEpoch() < recovery;
+        if (previousInQuarantine || !mayBeLost) {
+            previous = null;
+            spaceNeeded = false;
+            context.outbox().add(new ChangeLogs(ChangeLogs.Step.DELETE_PREVIOUS));
+        } else if (context.nowMillis() >= retryAtMillis) {
+            copying = true;
+            context.outbox().add(new ReplicaAction.Quarantine(kept.logStart(), kept.logEnd(), recovery, true));
+        }
+    }
+
+    /** As {@link PartitionReplica#onPreviousQuarantined}. */
+    void copyEnded(boolean mayDelete) {
+        copying = false;
+        previousInQuarantine = mayDelete;
+        retryAtMillis = mayDelete
+                ? Long.MIN_VALUE
+                : context.nowMillis() + RETRY_FACTOR * context.settings().retryMillis();
+        disposeIfDue();
+    }
+
+    /** As {@link ReplicaLog#written}, for both logs. */
+    void written(long sequence) {
+        current.written(sequence);
+        if (previous != null) {
+            previous.written(sequence);
+        }
+    }
+
+    /** As {@link ReplicaLog#synced}, for both logs. Returns whether an end of the current log rose. */
+    boolean synced(long sequence) {
+        if (previous != null) {
+            previous.synced(sequence);
+        }
+        return current.synced(sequence);
+    }
+}

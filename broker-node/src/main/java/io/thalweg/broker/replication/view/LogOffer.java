@@ -1,0 +1,11 @@
+package io.thalweg.broker.replication.view;
+
+/**
+ * The log with which a replica would lead after a recovery, while it is copying a compacted partition again.
+ *
+ * @param lastEpoch leader epoch of the last batch; 0 if the log lacks its clean section, so that a recovery prefers
+ *     every log that has one
+ * @param durable whether the whole log is durable
+ */
+public record LogOffer(
+        long lastEpoch, long logStart, long highWatermark, long logEnd, boolean durable, boolean damaged) {}

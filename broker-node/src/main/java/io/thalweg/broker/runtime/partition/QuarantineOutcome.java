@@ -1,0 +1,51 @@
+package io.thalweg.broker.runtime.partition;
+
+import io.thalweg.broker.log.QuarantinedPart;
+import io.thalweg.broker.replication.PartitionReplica;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells the operator and the replica how a copy to quarantine has ended. For any thread. */
+final class QuarantineOutcome implements QuarantineCopy.Listener {
+    private static final Logger LOG = LoggerFactory.getLogger(QuarantineOutcome.class);
+
+    private final HostedPartition partition;
+    private final PartitionEnvironment environment;
+    private final QuarantinedPart part;
+    private final boolean previous;
+
+    /** @param previous whether the part is the replica's previous log */
+    QuarantineOutcome(
+            HostedPartition partition, PartitionEnvironment environment, QuarantinedPart part, boolean previous) {
+        this.partition = partition;
+        this.environment = environment;
+        this.part = part;
+        this.previous = previous;
+    }
+
+    @Override
+    public void copied(long bytes) {
+        LOG.warn(
+                "Partition {}: records {} to {} are in quarantine: after the recovery of epoch {} the"
+                        + " leader does not have them, and they are cut from the log.",
+                partition.name().text(),
+                part.from(),
+                part.to() - 1,
+                part.recoveryEpoch());
+        environment.listener().quarantined(partition.name().id(), part.to() - part.from(), bytes);
+        partition.tell(previous ? replica -> replica.onPreviousQuarantined(true) : PartitionReplica::onQuarantined);
+    }
+
+    @Override
+    public void failed(String cause, boolean damaged) {
+        if (!previous) {
+            partition.tell(replica -> replica.onQuarantineFailed(cause));
+            return;
+        }
+        LOG.error(
+                "Partition {}: the previous log cannot be copied to quarantine. {}",
+                partition.name().text(),
+                damaged ? "It is damaged, and is deleted." : "It is kept, and the copy is tried again.");
+        partition.tell(replica -> replica.onPreviousQuarantined(damaged));
+    }
+}

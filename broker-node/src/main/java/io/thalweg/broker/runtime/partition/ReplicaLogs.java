@@ -1,0 +1,138 @@
+package io.thalweg.broker.runtime.partition;
+
+import io.thalweg.broker.compaction.LayoutTracker;
+import io.thalweg.broker.log.LogChanges;
+import io.thalweg.broker.log.LogStore;
+import io.thalweg.broker.log.StoredLog;
+import io.thalweg.broker.record.BatchSeed;
+import io.thalweg.broker.record.LogId;
+import io.thalweg.broker.replication.PartitionReplica;
+import io.thalweg.broker.replication.ReplicationRules;
+import io.thalweg.broker.replication.ReplicationSettings;
+import io.thalweg.broker.replication.action.ReplicaAction;
+import io.thalweg.broker.replication.view.RecoveredLog;
+import io.thalweg.broker.replication.view.ReplicaIdentity;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The logs of one replica in the store: the current log and, while a compacted partition is copied again, the previous
+ * one. They have the partition's two {@linkplain LogId#twin log ids}, in either order, so no batch is moved when they
+ * change places. A row marks the previous log. Only for the partition's loop.
+ */
+public final class ReplicaLogs {
+    private static final byte[] INCOMPLETE = {1};
+    private static final byte[] PREVIOUS = {2};
+    private static final byte[] MARK = {1};
+
+    private final LogStore store;
+    private final BatchSeed seed;
+    private LogId current;
+    private LayoutTracker tracker;
+    private @Nullable LayoutTracker previousTracker;
+
+    /** A replica's core with its logs. */
+    public record Opened(PartitionReplica replica, ReplicaLogs logs) {}
+
+    private ReplicaLogs(LogStore store, BatchSeed seed, LogId current, RecoveredLog recovered) {
+        this.store = store;
+        this.seed = seed;
+        this.current = current;
+        this.tracker = trackerOf(current, recovered);
+    }
+
+    /**
+     * Opens a replica. Reads from the disk.
+     *
+     * @param first the id of a new log, which the caller creates if nothing is stored
+     * @param stored the logs of the partition that the store recovered: none, one or two
+     */
+    public static Opened open(
+            LogStore store,
+            ReplicaIdentity identity,
+            LogId first,
+            List<StoredLog> stored,
+            ReplicationSettings settings,
+            ReplicationRules rules) {
+        StoredLog found = current(store, stored);
+        LogId id = found == null ? first : found.id();
+        RecoveredLog recovered = found == null ? RecoveredLog.empty() : RecoveredLogReader.of(store, found);
+        ReplicaLogs logs = new ReplicaLogs(store, identity.seed(), id, recovered);
+        RecoveredLog previous = null;
+        for (StoredLog log : stored) {
+            if (!log.id().equals(id)) {
+                previous = RecoveredLogReader.of(store, log);
+                logs.previousTracker = logs.trackerOf(log.id(), previous);
+            }
+        }
+        PartitionReplica.Logs both = new PartitionReplica.Logs(
+                recovered, offset -> store.chainAt(id, offset), previous, offset -> store.chainAt(id.twin(), offset));
+        return new Opened(new PartitionReplica(identity, both, settings, rules), logs);
+    }
+
+    /** The current one among the stored logs of a partition; null if there is none. */
+    public static @Nullable StoredLog current(LogStore store, List<StoredLog> stored) {
+        if (stored.isEmpty()) {
+            return null;
+        }
+        boolean firstIsPrevious =
+                stored.size() > 1 && store.value(stored.get(0).id(), LayoutTracker.STORE_TABLE, PREVIOUS) != null;
+        return stored.get(firstIsPrevious ? 1 : 0);
+    }
+
+    static boolean isIncomplete(LogStore store, LogId log) {
+        return store.value(log, LayoutTracker.STORE_TABLE, INCOMPLETE) != null;
+    }
+
+    private LayoutTracker trackerOf(LogId log, RecoveredLog recovered) {
+        LayoutTracker made = new LayoutTracker(store, log);
+        if (recovered.logEnd() > 0) {
+            made.recover(recovered.logStart(), recovered.highWatermark(), recovered.epochs());
+            recovered.tail().forEach(made::appended);
+        }
+        return made;
+    }
+
+    /** The id of the log that the replica appends to and serves. */
+    public LogId current() {
+        return current;
+    }
+
+    /** The tracker of the current log. */
+    public LayoutTracker tracker() {
+        return tracker;
+    }
+
+    /** The ids of the logs that exist. */
+    public List<LogId> all() {
+        return previousTracker == null ? List.of(current) : List.of(current, current.twin());
+    }
+
+    /** Adds a step to a write. */
+    public void apply(ReplicaAction.ChangeLogs.Step step, LogChanges changes) {
+        switch (step) {
+            case SET_ASIDE -> {
+                changes.create(current.twin(), seed);
+                exchangeFor(new LayoutTracker(store, current.twin()), changes);
+            }
+            case RESTORE -> {
+                changes.remove(current.twin(), LayoutTracker.STORE_TABLE, PREVIOUS);
+                exchangeFor(Objects.requireNonNull(previousTracker), changes);
+            }
+            case DELETE_PREVIOUS -> {
+                changes.delete(current.twin());
+                previousTracker = null;
+            }
+            case MARK_INCOMPLETE -> changes.put(current, LayoutTracker.STORE_TABLE, INCOMPLETE, MARK);
+            case MARK_COMPLETE -> changes.remove(current, LayoutTracker.STORE_TABLE, INCOMPLETE);
+        }
+    }
+
+    private void exchangeFor(LayoutTracker next, LogChanges changes) {
+        changes.put(current, LayoutTracker.STORE_TABLE, PREVIOUS, MARK);
+        previousTracker = tracker;
+        tracker = next;
+        current = current.twin();
+    }
+}
