@@ -44,8 +44,12 @@ public final class Backlog {
      */
     public record Finding(boolean due, long gainBytes, double ratio, long dirtyMillis, long copyBytes) {}
 
-    /** @param catchingUp whether a replica is copying the log, and would have to begin again after each cleaning */
-    public Finding look(LogicalLog log, CleaningRules rules, boolean catchingUp) {
+    /**
+     * @param catchingUp whether a replica is copying the log, and would have to begin again after each cleaning
+     * @param requested whether a mirror asks for a cleaning because the source was cleaned. Half of the dirty ratio is
+     *     then enough: the two logs differ a little, and the source may not be cleaned again for a long time
+     */
+    public Finding look(LogicalLog log, CleaningRules rules, boolean catchingUp, boolean requested) {
         restartIfChanged(log, rules);
         Directory directory = log.directory();
         long liveBytes = directory.bytesFrom(log.layout().logStart());
@@ -73,13 +77,15 @@ public final class Backlog {
         double ratio = gain == 0 ? 0 : (double) gain / (copyBytes + garbage);
         long dirtyMillis = oldestMillis == NO_TIME ? -1 : rules.ageOf(oldestMillis);
 
-        boolean worth = gain >= rules.settings().leastDirtyBytes()
+        boolean worth = requested
+                || gain >= rules.settings().leastDirtyBytes()
                 || dirtyMillis >= rules.settings().leastDirtyMillis();
-        double leastRatio = Math.max(rules.config().minDirtyRatio(), catchingUp ? RATIO_WHILE_CATCHING_UP : 0);
+        double leastRatio = Math.max(
+                rules.config().minDirtyRatio() / (requested ? 2 : 1), catchingUp ? RATIO_WHILE_CATCHING_UP : 0);
         boolean due = (gain > 0 && worth && ratio >= leastRatio)
                 || dirtyMillis >= rules.config().maxLagMillis()
                 || hasOnlyExpiredTombstones(directory, copyBytes, rules);
-        return new Finding(due && !endsWithCopy(log), gain, ratio, Math.max(0, dirtyMillis), copyBytes);
+        return new Finding(due && (requested || !endsWithCopy(log)), gain, ratio, Math.max(0, dirtyMillis), copyBytes);
     }
 
     private void restartIfChanged(LogicalLog log, CleaningRules rules) {

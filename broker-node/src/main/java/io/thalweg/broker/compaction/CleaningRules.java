@@ -11,6 +11,17 @@ import io.thalweg.metadata.model.CompactionConfig;
  */
 public record CleaningRules(CompactionConfig config, CleanerSettings settings, long nowMillis, long latestMillis) {
 
+    /** For the target of a mirror: its cleaning must fit into the offsets that the source's cleaning took. */
+    public CleaningRules withLargerParts() {
+        CleanerSettings larger = new CleanerSettings(
+                settings.bytesPerSecond(),
+                settings.keyMapBytes(),
+                2 * settings.partBytes(),
+                settings.leastDirtyBytes(),
+                settings.leastDirtyMillis());
+        return new CleaningRules(config, larger, nowMillis, latestMillis);
+    }
+
     /** Whether a batch is too young to be compacted, or to take the place of older records. */
     boolean isYoung(long appendTimeMillis) {
         return config.minLagMillis() > 0

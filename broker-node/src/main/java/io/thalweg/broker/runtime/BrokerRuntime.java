@@ -4,6 +4,7 @@ import io.thalweg.broker.log.StoredLog;
 import io.thalweg.broker.replication.message.Lane;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.cleaner.Cleaner;
+import io.thalweg.broker.runtime.cleaner.CleaningRequests;
 import io.thalweg.broker.runtime.hosting.Hosting;
 import io.thalweg.broker.runtime.hosting.ImageDispatcher;
 import io.thalweg.broker.runtime.hosting.RuntimeAccess;
@@ -118,17 +119,27 @@ public final class BrokerRuntime implements AutoCloseable {
                 ports.appliers(),
                 recovered,
                 callbacks.appliedImageIndex());
-        access = new RuntimeAccess(hosting.partitions(), watchers, ports.disk());
+        CleaningRequests cleanings = new CleaningRequests(() -> wakeCleaner(onFatal));
+        access = new RuntimeAccess(hosting.partitions(), watchers, ports.disk(), cleanings::request);
         cleaner = new Cleaner(
                 hosting.partitions(),
                 settings.cleaner(),
                 ports.disk(),
                 time,
                 ports.clock().nanos(),
-                ports.listener());
+                ports.listener(),
+                cleanings);
         collection = new CollectionPass(
                 hosting.partitions(), ports.store(), ports.listener(), ports.clock(), settings.reclaimInterval());
         schedulePasses(settings, callbacks, time);
+    }
+
+    private void wakeCleaner(Consumer<Throwable> onFatal) {
+        try {
+            cleanerThread.execute(() -> guarded(cleaner::run, onFatal));
+        } catch (RejectedExecutionException stopping) {
+            // The mirror repeats its request at the next leader.
+        }
     }
 
     private void scheduleHeldBackSends(BulkThrottle throttle, Consumer<Throwable> onFatal) {

@@ -197,6 +197,24 @@ final class CleaningTest {
     }
 
     @Test
+    void shouldCleanACopyOnRequestAndKeepItsSourceOffsets() {
+        RecordBatch original = batch(Codec.NONE, "a=1", "a=2", "b=1");
+        original.stamp(700, 1, 5);
+        partition.append(CopiedBatches.copy(original, SEED));
+        partition.commit();
+
+        boolean due = partition.lookOnRequest().due();
+        partition.clean();
+
+        RecordBatch rest = RecordBatch.wrap(
+                partition.log().read(0, 1, ByteBuffer::allocate).batches());
+        assertThat(due).isTrue();
+        assertThat(rest.isCopy()).isTrue();
+        assertThat(rest.baseSequence()).isEqualTo(701);
+        assertThat(partition.lookOnRequest().due()).isFalse();
+    }
+
+    @Test
     void shouldNotCountRecordsTwiceForRetentionBySizeEvenIfTheTopicIsNoLongerCompacted() {
         for (int key = 0; key < 10; key++) {
             write(key + "=1");

@@ -135,7 +135,12 @@ final class ModelPartition {
     }
 
     Backlog.Finding look(boolean catchingUp) {
-        return backlog.look(log(), rules(), catchingUp);
+        return backlog.look(log(), rules(), catchingUp, false);
+    }
+
+    /** As for a mirror that asks for a cleaning. */
+    Backlog.Finding lookOnRequest() {
+        return backlog.look(log(), rules(), false, true);
     }
 
     /** @throws CleaningAborted if the leader changes meanwhile */

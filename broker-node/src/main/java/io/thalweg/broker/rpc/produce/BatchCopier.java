@@ -45,15 +45,21 @@ final class BatchCopier {
         ((ServerCallStreamObserver<CopyBatchesResponse>) client).setOnCancelHandler(() -> {});
         try {
             PartitionId partition = admit(request, Caller.current());
-            Replies.send(
-                    request.getStartLog()
-                            ? CompletableFuture.completedFuture(startLog(partition, request))
-                            : append(CopyPlan.of(partition, request)),
-                    client);
+            Replies.send(serve(partition, request), client);
         } catch (RejectedException e) {
             parts.listener().onError(e.failure().reason());
             client.onError(StatusMapper.exception(e.failure()));
         }
+    }
+
+    private CompletableFuture<CopyBatchesResponse> serve(PartitionId partition, CopyBatchesRequest request)
+            throws RejectedException {
+        if (request.getCompact()) {
+            return CompletableFuture.completedFuture(compact(partition, request));
+        }
+        return request.getStartLog()
+                ? CompletableFuture.completedFuture(startLog(partition, request))
+                : append(CopyPlan.of(partition, request));
     }
 
     private PartitionId admit(CopyBatchesRequest request, Caller caller) throws RejectedException {
@@ -112,13 +118,7 @@ final class BatchCopier {
         if (!request.getBatches().isEmpty() || request.getFillTo() != 0) {
             throw new RejectedException(Failure.invalid("start_log goes without batches and fill_to."));
         }
-        PartitionPositions positions = parts.partitions()
-                .positions(partition)
-                .orElseThrow(
-                        refusal -> new RejectedException(RefusalMapper.failure(refusal, partition, parts.hints())));
-        if (!positions.leading()) {
-            throw new RejectedException(parts.hints().notLeader(partition));
-        }
+        PartitionPositions positions = ledPositions(partition);
         long offset = request.getExpectedLogEnd();
         if (positions.highWatermark() != offset) {
             var mismatch = new Refusal.ByReplica(new Rejection.LogEndMismatch(offset, positions.highWatermark()));
@@ -126,5 +126,27 @@ final class BatchCopier {
         }
         parts.partitions().startLog(partition, offset);
         return CopyBatchesResponse.newBuilder().setLogEnd(offset).build();
+    }
+
+    private CopyBatchesResponse compact(PartitionId partition, CopyBatchesRequest request) throws RejectedException {
+        if (!request.getBatches().isEmpty() || request.getFillTo() != 0 || request.getStartLog()) {
+            throw new RejectedException(
+                    Failure.invalid("compact cannot be combined with batches, fill_to or start_log."));
+        }
+        return CopyBatchesResponse.newBuilder()
+                .setLogEnd(ledPositions(partition).highWatermark())
+                .setCompacting(parts.partitions().requestCleaning(partition, request.getExpectedLogEnd()))
+                .build();
+    }
+
+    private PartitionPositions ledPositions(PartitionId partition) throws RejectedException {
+        PartitionPositions positions = parts.partitions()
+                .positions(partition)
+                .orElseThrow(
+                        refusal -> new RejectedException(RefusalMapper.failure(refusal, partition, parts.hints())));
+        if (!positions.leading()) {
+            throw new RejectedException(parts.hints().notLeader(partition));
+        }
+        return positions;
     }
 }

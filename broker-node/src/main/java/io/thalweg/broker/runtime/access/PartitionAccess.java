@@ -85,6 +85,16 @@ public interface PartitionAccess {
     default void startLog(PartitionId partition, long offset) {}
 
     /**
+     * Asks for a cleaning of a compacted log that a mirror writes. Repeat the call to learn when it has ended.
+     *
+     * @param logEnd where the log ended at the first call
+     * @return whether the cleaner has yet to finish with the request
+     */
+    default boolean requestCleaning(PartitionId partition, long logEnd) {
+        return false;
+    }
+
+    /**
      * Makes the log begin at any offset up to the high watermark, also inside a batch; but no later than at
      * {@link PartitionPositions#recordsEnd}, where consumers stand that have read all. The answer comes when that is
      * committed, so no later leader knows a lower log start. Needs {@code FeatureLevel.COMPACTION}, which the caller

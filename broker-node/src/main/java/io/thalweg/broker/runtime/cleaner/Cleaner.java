@@ -22,13 +22,15 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One pass over the compacted partitions that are led here: cleans those that are due, the dirtiest first. Called by
- * one thread at a time; reads from the disk, and takes as long as its cleanings.
+ * One pass over the compacted partitions that are led here. It cleans those that are due: first those for which a
+ * mirror waits, then the dirtiest. Called by one thread at a time; reads from the disk, and takes as long as its
+ * cleanings.
  */
 public final class Cleaner {
 
@@ -43,6 +45,7 @@ public final class Cleaner {
     private final LongSupplier nanos;
     private final RuntimeListener listener;
     private final Pacer pacer;
+    private final CleaningRequests requests;
     private Map<HostedPartition, Led> led = Map.of();
 
     /** What is remembered of a partition during one leader epoch. */
@@ -52,6 +55,8 @@ public final class Cleaner {
         private long backoffMillis;
         private long failedMillis;
         private boolean toldOfUnreadable;
+        /** Whether a mirror waits for this pass. */
+        private boolean requested;
 
         Led(long leaderEpoch) {
             this.leaderEpoch = leaderEpoch;
@@ -66,7 +71,9 @@ public final class Cleaner {
             DiskSpace disk,
             TimeBounds time,
             LongSupplier nanos,
-            RuntimeListener listener) {
+            RuntimeListener listener,
+            CleaningRequests requests) {
+        this.requests = requests;
         this.hosted = hosted;
         this.settings = settings;
         this.disk = disk;
@@ -83,7 +90,9 @@ public final class Cleaner {
 
     /** Looks at every log, and cleans. */
     public void run() {
-        List<Candidate> all = look();
+        Map<HostedPartition, CleaningRequests.Request> open =
+                requests.open(partition -> partition.reader().positions().leading());
+        List<Candidate> all = look(open.keySet());
         listener.cleanerBacklog(
                 all.stream().mapToLong(each -> each.finding().gainBytes()).sum(),
                 all.stream().mapToLong(each -> each.finding().due() ? 1 : 0).sum(),
@@ -91,15 +100,22 @@ public final class Cleaner {
                         .mapToLong(each -> each.finding().dirtyMillis())
                         .max()
                         .orElse(0));
-        all.sort(Comparator.comparingDouble(each -> -each.finding().ratio()));
+        all.removeIf(each -> !each.finding().due() || !mayTry(each.state()));
+        all.sort(Comparator.comparing((Candidate each) -> !each.state().requested)
+                .thenComparingDouble(each -> -each.finding().ratio()));
+        Map<HostedPartition, CleaningRequests.Request> notDue = new HashMap<>(open);
+        all.forEach(each -> notDue.remove(each.partition()));
+        notDue.forEach(requests::end);
         for (Candidate each : all) {
-            if (each.finding().due() && mayTry(each.state())) {
-                guarded(each.partition(), each.state(), () -> clean(each.partition(), each.state()));
+            guarded(each.partition(), each.state(), () -> clean(each.partition(), each.state()));
+            CleaningRequests.Request request = open.get(each.partition());
+            if (request != null) {
+                requests.end(each.partition(), request);
             }
         }
     }
 
-    private List<Candidate> look() {
+    private List<Candidate> look(Set<HostedPartition> requested) {
         Map<HostedPartition, Led> still = new HashMap<>();
         List<Candidate> all = new ArrayList<>();
         for (HostedPartition partition : hosted.all()) {
@@ -111,6 +127,7 @@ public final class Cleaner {
                 Led known = led.get(partition);
                 boolean same = known != null && known.leaderEpoch == positions.leaderEpoch();
                 Led state = known != null && same ? known : new Led(positions.leaderEpoch());
+                state.requested = requested.contains(partition);
                 still.put(partition, state);
                 guarded(partition, state, () -> all.add(new Candidate(partition, state, find(partition, state))));
             }
@@ -120,7 +137,7 @@ public final class Cleaner {
     }
 
     private Backlog.Finding find(HostedPartition partition, Led state) {
-        return state.backlog.look(partition.reader().log(), rules(partition), isCatchingUp(partition));
+        return state.backlog.look(partition.reader().log(), rules(partition), isCatchingUp(partition), state.requested);
     }
 
     private void clean(HostedPartition partition, Led state) {
@@ -133,8 +150,9 @@ public final class Cleaner {
         }
         long began = nanos.getAsLong();
         try {
+            CleaningRules rules = state.requested ? rules(partition).withLargerParts() : rules(partition);
             Cleaning.Result result =
-                    new Cleaning(leader, partition.name().seed(), rules(partition), began).run(finding.copyBytes());
+                    new Cleaning(leader, partition.name().seed(), rules, began).run(finding.copyBytes());
             state.backoffMillis = 0;
             listener.cleaned(result.removedRecords(), result.unreadableBatches(), nanos.getAsLong() - began);
             warnOfUnreadable(partition, state, result.unreadableBatches());

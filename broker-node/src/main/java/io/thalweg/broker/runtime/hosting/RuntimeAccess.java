@@ -32,9 +32,17 @@ public final class RuntimeAccess implements PartitionAccess {
     private final HostedPartitions hosted;
     private final Watchers watchers;
     private final DiskSpace disk;
+    private final CleaningRequester cleanings;
     private volatile boolean closed;
 
-    public RuntimeAccess(HostedPartitions hosted, Watchers watchers, DiskSpace disk) {
+    /** Passes {@link #requestCleaning} on to the cleaner. */
+    @FunctionalInterface
+    public interface CleaningRequester {
+        boolean request(HostedPartition partition, long logEnd);
+    }
+
+    public RuntimeAccess(HostedPartitions hosted, Watchers watchers, DiskSpace disk, CleaningRequester cleanings) {
+        this.cleanings = cleanings;
         this.hosted = hosted;
         this.watchers = watchers;
         this.disk = disk;
@@ -119,6 +127,12 @@ public final class RuntimeAccess implements PartitionAccess {
         if (found != null) {
             found.loop().offer(turn -> found.shortener().startAt(turn, offset));
         }
+    }
+
+    @Override
+    public boolean requestCleaning(PartitionId partition, long logEnd) {
+        HostedPartition found = hosted.get(partition);
+        return found != null && cleanings.request(found, logEnd);
     }
 
     @Override

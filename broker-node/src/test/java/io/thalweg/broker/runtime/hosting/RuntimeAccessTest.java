@@ -17,7 +17,8 @@ final class RuntimeAccessTest {
     private static final PartitionId PARTITION = new PartitionId(new TopicId(new UUID(7, 7)), 0);
 
     private final HostedPartitions hosted = new HostedPartitions();
-    private final RuntimeAccess access = new RuntimeAccess(hosted, new Watchers(), DiskSpace.UNLIMITED);
+    private final RuntimeAccess access =
+            new RuntimeAccess(hosted, new Watchers(), DiskSpace.UNLIMITED, (partition, logEnd) -> false);
 
     @Test
     void shouldNotBeReadyBeforeTheFirstImage() {

@@ -16,13 +16,22 @@ import org.jspecify.annotations.Nullable;
  * @param recordsEnd source offset after the last copied record; 0 for none. Control batches may lie between it and done
  * @param appendTime of the last copied record
  * @param shiftedFrom all records below this offset of the source have kept their offsets
+ * @param syncedMillis for the mirror of a compacted topic: no tombstone that the copy lacks was removable before this
+ *     time plus {@code delete.retention.ms}; otherwise 0
  */
-public record Checkpoint(String source, long targetEnd, long done, long recordsEnd, long appendTime, long shiftedFrom) {
+public record Checkpoint(
+        String source,
+        long targetEnd,
+        long done,
+        long recordsEnd,
+        long appendTime,
+        long shiftedFrom,
+        long syncedMillis) {
 
-    private static final Pattern TEXT = Pattern.compile("copy-1 (\\S+) (\\d+) (\\d+) (\\d+) (\\d+)");
+    private static final Pattern TEXT = Pattern.compile("copy-1 (\\S+) (\\d+) (\\d+) (\\d+) (\\d+)(?: (\\d+))?");
 
     public static Checkpoint first(String source) {
-        return new Checkpoint(source, 0, 0, 0, 0, Long.MAX_VALUE);
+        return new Checkpoint(source, 0, 0, 0, 0, Long.MAX_VALUE, 0);
     }
 
     /** Null if the position is none. */
@@ -38,7 +47,8 @@ public record Checkpoint(String source, long targetEnd, long done, long recordsE
                         Long.parseLong(text.group(2)),
                         Long.parseLong(text.group(3)),
                         Long.parseLong(text.group(4)),
-                        Long.parseLong(text.group(5)))
+                        Long.parseLong(text.group(5)),
+                        text.group(6) == null ? 0 : Long.parseLong(text.group(6)))
                 : null;
     }
 
@@ -46,7 +56,8 @@ public record Checkpoint(String source, long targetEnd, long done, long recordsE
         return new CommittedOffset(
                 targetEnd,
                 -1,
-                "copy-1 " + source + " " + done + " " + recordsEnd + " " + appendTime + " " + shiftedFrom);
+                "copy-1 " + source + " " + done + " " + recordsEnd + " " + appendTime + " " + shiftedFrom
+                        + (syncedMillis == 0 ? "" : " " + syncedMillis));
     }
 
     /** After a batch of records has gone from one offset to the other. */
@@ -58,15 +69,21 @@ public record Checkpoint(String source, long targetEnd, long done, long recordsE
                 Math.max(done, end),
                 end,
                 batch.appendTime(),
-                sourceOffset == targetOffset ? shiftedFrom : Math.min(shiftedFrom, sourceOffset));
+                sourceOffset == targetOffset ? shiftedFrom : Math.min(shiftedFrom, sourceOffset),
+                syncedMillis);
     }
 
     Checkpoint endingAt(long offset) {
-        return new Checkpoint(source, offset, done, recordsEnd, appendTime, shiftedFrom);
+        return new Checkpoint(source, offset, done, recordsEnd, appendTime, shiftedFrom, syncedMillis);
     }
 
     Checkpoint doneTo(long sourceOffset) {
-        return new Checkpoint(source, targetEnd, Math.max(done, sourceOffset), recordsEnd, appendTime, shiftedFrom);
+        return new Checkpoint(
+                source, targetEnd, Math.max(done, sourceOffset), recordsEnd, appendTime, shiftedFrom, syncedMillis);
+    }
+
+    Checkpoint syncedAt(long millis) {
+        return new Checkpoint(source, targetEnd, done, recordsEnd, appendTime, shiftedFrom, millis);
     }
 
     /** Whether some record has a higher offset than in the source. */

@@ -27,6 +27,7 @@ public final class TargetLog {
     private static final int MOST_WAITS = 80;
 
     private static final Duration FIRST_WAIT = Duration.ofMillis(10);
+    private static final Duration GROWTH_WAIT = Duration.ofMillis(50);
 
     private final StoredLogs logs;
     private final LogName name;
@@ -50,6 +51,21 @@ public final class TargetLog {
 
     public Checkpoint checkpoint() {
         return state;
+    }
+
+    /** Sets {@link Checkpoint#syncedMillis}. */
+    public void syncedAt(long millis) {
+        state = state.syncedAt(millis);
+    }
+
+    /** Asks for a cleaning, and returns whether it has yet to end. {@link #catchUp} must follow the last call. */
+    public boolean compact() {
+        return logs.compact(name, state.targetEnd());
+    }
+
+    /** Waits until the log has grown, or for a moment. */
+    public void awaitGrowth() {
+        logs.awaitCommit(name, logs.ends(name).highWatermark(), GROWTH_WAIT);
     }
 
     /** Learns what the log has got since the checkpoint. */

@@ -3,6 +3,7 @@ package io.thalweg.cli.copy;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.TopicDescription;
 import io.thalweg.client.api.copy.LogName;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,8 @@ import java.util.stream.IntStream;
  * @param config settings that differ from the default
  */
 public record TopicShape(String name, UUID id, int partitions, int replicas, Map<String, String> config) {
+
+    private static final Duration DEFAULT_DELETE_RETENTION = Duration.ofDays(1);
 
     public TopicShape {
         config = Map.copyOf(config);
@@ -32,6 +35,12 @@ public record TopicShape(String name, UUID id, int partitions, int replicas, Map
 
     public boolean isCompacted() {
         return config.getOrDefault("cleanup.policy", "").contains("compact");
+    }
+
+    /** How long a tombstone stays once compaction has reached it. */
+    public long deleteRetentionMillis() {
+        String millis = config.get("delete.retention.ms");
+        return millis == null ? DEFAULT_DELETE_RETENTION.toMillis() : Long.parseLong(millis);
     }
 
     public LogName log(int partition) {

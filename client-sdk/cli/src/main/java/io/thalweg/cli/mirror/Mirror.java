@@ -54,10 +54,11 @@ final class Mirror {
     private final TargetCluster target;
     private final @Nullable TargetGroups groups;
     private final TopicChoice choice;
-    private final MirroredLog.Losses losses;
+    private final MirroredLog.Rules rules;
     private final Terminal terminal;
 
     private final Map<UUID, TopicShape> topics = new ConcurrentHashMap<>();
+    private final Map<UUID, List<MirroredLog>> logsByTopic = new HashMap<>();
     private final AtomicLong records = new AtomicLong();
     private final BlockingQueue<Throwable> firstFailure = new ArrayBlockingQueue<>(1);
     private final AtomicReference<String> trouble = new AtomicReference<>();
@@ -69,13 +70,13 @@ final class Mirror {
             TargetCluster target,
             @Nullable TargetGroups groups,
             TopicChoice choice,
-            MirroredLog.Losses losses,
+            MirroredLog.Rules rules,
             Terminal terminal) {
         this.source = source;
         this.target = target;
         this.groups = groups;
         this.choice = choice;
-        this.losses = losses;
+        this.rules = rules;
         this.terminal = terminal;
     }
 
@@ -85,6 +86,8 @@ final class Mirror {
     /** Copies all that was acknowledged or committed before this call. */
     Outcome copyToEnd() {
         List<MirroredLog> logs = adopt(source.topics(choice));
+        // With the start time of new copies, in case this run is interrupted.
+        target.saveCheckpoints();
         Map<String, Map<TopicPartition, CommittedOffset>> positions = positions();
         try (Progress progress = terminal.progress("mirror", -1)) {
             Workers.each(logs, log -> log.copyToEnd(count -> progress.to(records.addAndGet(count))));
@@ -137,10 +140,18 @@ final class Mirror {
         List<MirroredLog> logs = new ArrayList<>();
         for (TopicShape topic : changed) {
             TopicShape before = topics.put(topic.id(), topic);
+            List<MirroredLog> known = logsByTopic.computeIfAbsent(topic.id(), unused -> new ArrayList<>());
+            known.forEach(log -> log.alter(topic));
             for (int index = before == null ? 0 : before.partitions(); index < topic.partitions(); index++) {
                 LogName name = topic.log(index);
-                logs.add(new MirroredLog(
-                        source.logs(), name, requireNonNull(target.logs().get(name.partition())), losses));
+                var log = new MirroredLog(
+                        source.logs(),
+                        topic,
+                        index,
+                        requireNonNull(target.logs().get(name.partition())),
+                        rules);
+                known.add(log);
+                logs.add(log);
             }
         }
         return logs;
@@ -158,6 +169,7 @@ final class Mirror {
         for (TopicShape topic : unlisted.values()) {
             if (source.isDeleted(topic.log(0))) {
                 topics.remove(topic.id());
+                logsByTopic.remove(topic.id());
                 target.forget(topic);
                 terminal.note("topic " + topic.name() + " was deleted in the source; its copy stays");
             }

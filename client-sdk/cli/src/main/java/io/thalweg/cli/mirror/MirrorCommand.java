@@ -10,15 +10,12 @@ import io.thalweg.cli.copy.TargetOptions;
 import io.thalweg.cli.copy.TopicChoice;
 import io.thalweg.cli.option.DurationConverter;
 import io.thalweg.cli.option.OutputOptions;
-import io.thalweg.cli.terminal.CommandFailure;
-import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Table;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.ThalwegClientBuilder;
 import io.thalweg.client.api.copy.ExportedAccess;
-import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.security.Profile;
 import java.time.Duration;
 import java.util.Map;
@@ -60,8 +57,13 @@ public final class MirrorCommand implements Callable<Integer> {
     @Option(names = "--with-access", description = "first copy users, tokens, rules and quotas")
     private boolean withAccess;
 
-    @Option(names = "--skip-lost", description = "go on if the source has deleted records before they were copied")
+    @Option(
+            names = "--skip-lost",
+            description = "go on if the source has deleted records or tombstones before they were copied")
     private boolean skipLost;
+
+    @Option(names = "--no-compaction", description = "do not compact the target, which can shift its offsets")
+    private boolean noCompaction;
 
     @Option(
             names = "--timeout",
@@ -100,7 +102,9 @@ public final class MirrorCommand implements Callable<Integer> {
             var target = new TargetCluster(writer, options, new TargetCluster.Job("mirror", "", true));
             TargetGroups groups =
                     options.withGroups() ? new TargetGroups(writer.copying(), target.logs(), terminal::note) : null;
-            var mirror = new Mirror(source, target, groups, topics, this::lost, terminal);
+            var rules = new MirroredLog.Rules(
+                    new LossReport(skipLost, terminal::note), !noCompaction, System::currentTimeMillis);
+            var mirror = new Mirror(source, target, groups, topics, rules, terminal);
             if (untilEnd) {
                 print(mirror.copyToEnd(), target.shifted());
             } else {
@@ -124,19 +128,6 @@ public final class MirrorCommand implements Callable<Integer> {
             builder.connectTimeout(timeout).requestTimeout(timeout);
         }
         return builder.connect();
-    }
-
-    private void lost(LogName log, long first, long end) {
-        String what = "the source has deleted offsets " + first + " to " + (end - 1) + " of " + log
-                + " before they were copied";
-        if (!skipLost) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "RECORDS_EXPIRED",
-                    what,
-                    "raise the retention of the source, and add --skip-lost to go on without them");
-        }
-        terminal.note(what);
     }
 
     private void print(Mirror.Outcome outcome, long shifted) {

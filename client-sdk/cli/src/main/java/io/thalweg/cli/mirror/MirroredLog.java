@@ -4,38 +4,68 @@ import io.thalweg.cli.copy.Checkpoint;
 import io.thalweg.cli.copy.CopyFailures;
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TargetLog;
+import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 
 /** Reads one log of the source from where its copy ends. For one thread at a time. */
 final class MirroredLog {
 
     private static final long UNKNOWN = -1;
 
-    /** Hears that the source has deleted offsets before they were copied; may throw to stop the log there. */
+    /** Hears what the copy lacks; each method may throw to stop the log there. */
     interface Losses {
+        /** The source has deleted offsets before they were copied. */
         void lost(LogName log, long from, long to);
+
+        /** The source may have removed tombstones before they were copied; the copy was last current at that time. */
+        void missedTombstones(LogName log, Instant synced);
     }
+
+    /**
+     * What all logs of a mirror share.
+     *
+     * @param compactsTarget whether the target of a compacted topic is cleaned too
+     */
+    record Rules(Losses losses, boolean compactsTarget, LongSupplier wallMillis) {}
 
     private final StoredLogs source;
     private final LogName name;
     private final TargetLog target;
-    private final Losses losses;
+    private final Rules rules;
+    private final TombstoneWatch tombstones;
+    private final TargetCleaning cleaning;
+    private volatile TopicShape topic;
     private long next = UNKNOWN;
     private long epochBefore = UNKNOWN;
     private boolean compacted;
 
-    MirroredLog(StoredLogs source, LogName name, TargetLog target, Losses losses) {
+    MirroredLog(StoredLogs source, TopicShape topic, int partition, TargetLog target, Rules rules) {
         this.source = source;
-        this.name = name;
+        this.topic = topic;
+        this.name = topic.log(partition);
         this.target = target;
-        this.losses = losses;
+        this.rules = rules;
+        this.tombstones = new TombstoneWatch(source, name, target, rules.wallMillis());
+        this.cleaning = new TargetCleaning(target, rules.wallMillis());
+        if (topic.isCompacted()
+                && target.checkpoint().recordsEnd() == 0
+                && target.checkpoint().syncedMillis() == 0) {
+            target.syncedAt(rules.wallMillis().getAsLong());
+        }
+    }
+
+    /** The settings of the source's topic have changed; from any thread. */
+    void alter(TopicShape altered) {
+        topic = altered;
     }
 
     LogName name() {
@@ -48,9 +78,16 @@ final class MirroredLog {
         do {
             SourceCluster.requireAheadOfCompaction(name, rounds++);
             compacted = false;
+            long began = rules.wallMillis().getAsLong();
             long end = SourceCluster.acknowledged(source, name).highWatermark();
             while (next < end) {
                 records.accept(step());
+                if (cleaning.isWaiting()) {
+                    target.awaitGrowth();
+                }
+            }
+            if (topic.isCompacted()) {
+                target.syncedAt(began);
             }
         } while (compacted);
     }
@@ -60,9 +97,12 @@ final class MirroredLog {
         if (next == UNKNOWN) {
             locate();
         }
+        if (cleaning.poll()) {
+            return 0;
+        }
         List<StoredBatch> batches;
         try {
-            batches = source.read(name, next, epochBefore);
+            batches = read();
         } catch (ThalwegException e) {
             if (e.reason() != ErrorReason.OFFSET_OUT_OF_RANGE) {
                 throw e;
@@ -70,6 +110,30 @@ final class MirroredLog {
             next = UNKNOWN;
             return 0;
         }
+        int pause = rules.compactsTarget() && topic.isCompacted() ? cleaning.pauseIndex(batches) : batches.size();
+        long records = write(batches.subList(0, pause));
+        if (pause < batches.size()) {
+            cleaning.pauseAt(batches.get(pause));
+            cleaning.poll();
+        }
+        return records;
+    }
+
+    private List<StoredBatch> read() {
+        TopicShape settings = topic;
+        if (!settings.isCompacted()) {
+            return source.read(name, next, epochBefore);
+        }
+        tombstones.beforeRead(settings.deleteRetentionMillis());
+        List<StoredBatch> batches = source.read(name, next, epochBefore);
+        if (tombstones.mayHaveMissed(batches, next, settings.deleteRetentionMillis())) {
+            rules.losses().missedTombstones(name, Instant.ofEpochMilli(tombstones.syncedMillis()));
+            tombstones.accept();
+        }
+        return batches;
+    }
+
+    private long write(List<StoredBatch> batches) {
         long copied = target.checkpoint().recordsEnd();
         target.write(batches);
         long records = 0;
@@ -93,7 +157,10 @@ final class MirroredLog {
             throw CopyFailures.otherHistory(name);
         }
         if (reached.done() > 0 && ends.logStart() > reached.done()) {
-            losses.lost(name, reached.done(), ends.logStart());
+            rules.losses().lost(name, reached.done(), ends.logStart());
+        }
+        if (reached.recordsEnd() == 0) {
+            cleaning.skipTo(ends.highWatermark());
         }
         target.startAt(ends.logStart());
         next = Math.max(ends.logStart(), reached.recordsEnd() - 1);

@@ -28,6 +28,7 @@ public final class MemoryLog implements StoredLogs {
     private long end;
     private long uncommitted;
     private boolean stalled;
+    private int cleanings;
     private long epoch;
     private long time = 1_000;
 
@@ -75,6 +76,27 @@ public final class MemoryLog implements StoredLogs {
     /** Compaction removes the batch that begins there. */
     public void compactAway(long offset) {
         batches.removeIf(batch -> batch.offset() == offset);
+    }
+
+    /** A cleaning takes so many offsets, which readers see as a gap. */
+    public void clean(int offsets) {
+        fill(end + offsets);
+    }
+
+    /** How many cleanings were asked for and made. */
+    public int cleanings() {
+        return cleanings;
+    }
+
+    /** A cleaning takes two offsets, and ends at the second call. */
+    @Override
+    public boolean compact(LogName log, long logEnd) {
+        if (end == logEnd) {
+            clean(2);
+            cleanings++;
+            return true;
+        }
+        return false;
     }
 
     /** A recovery loses the last batch. */

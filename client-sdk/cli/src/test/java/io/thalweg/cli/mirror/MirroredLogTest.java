@@ -6,22 +6,31 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.thalweg.cli.copy.Checkpoint;
 import io.thalweg.cli.copy.MemoryLog;
 import io.thalweg.cli.copy.TargetLog;
+import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class MirroredLogTest {
+    private static final Map<String, String> COMPACTED =
+            Map.of("cleanup.policy", "compact", "delete.retention.ms", "1000");
 
     private final MemoryLog source = new MemoryLog();
     private final MemoryLog target = new MemoryLog();
     private final List<String> losses = new ArrayList<>();
+
+    private Map<String, String> settings = Map.of();
+    private long now = 1_000_000;
 
     /** One life of a mirror. */
     private record Life(TargetLog copy, MirroredLog log) {
@@ -34,9 +43,9 @@ final class MirroredLogTest {
 
     private Life start(Checkpoint from) {
         var copy = new TargetLog(target, MemoryLog.NAME, MemoryLog.NAME.topicId(), from, true);
-        return new Life(
-                copy,
-                new MirroredLog(source, MemoryLog.NAME, copy, (log, first, end) -> losses.add(first + "-" + end)));
+        var topic = new TopicShape("orders", MemoryLog.NAME.topicId(), 1, 1, settings);
+        var rules = new MirroredLog.Rules(new LossReport(true, losses::add), true, () -> now);
+        return new Life(copy, new MirroredLog(source, topic, 0, copy, rules));
     }
 
     private Life start() {
@@ -197,8 +206,134 @@ final class MirroredLogTest {
 
         start(start(saved).finish()).finish();
 
-        assertThat(losses).containsExactly("4-9");
+        assertThat(losses).singleElement().asString().contains("offsets 4 to 8");
         assertThat(target.records()).hasSize(3);
+    }
+
+    @Test
+    void shouldCleanTheTargetInTheOffsetsOfTheSourcesCleaning() {
+        settings = COMPACTED;
+        source.produce(2);
+        Life life = start();
+        life.finish();
+        source.produce(2);
+        source.clean(3);
+        source.produce(2);
+
+        assertThat(life.finish().shifted()).isFalse();
+
+        assertThat(target.cleanings()).isEqualTo(1);
+        assertThat(target.records()).isEqualTo(source.records());
+    }
+
+    @Test
+    void shouldNotCleanANewCopy() {
+        settings = COMPACTED;
+        source.produce(2);
+        source.clean(1);
+        source.produce(2);
+
+        assertThat(start().finish().shifted()).isFalse();
+
+        assertThat(target.cleanings()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"999, 0", "1000, 1"})
+    void shouldReportRemovedRecordsOnlyAfterTheDeleteRetention(long awayMillis, int reports) {
+        settings = COMPACTED;
+        source.produce(1);
+        Checkpoint saved = start().finish();
+        IntStream.range(0, 12).forEach(i -> source.produce(1));
+        source.compactAway(2);
+        source.compactAway(11);
+        now += awayMillis;
+
+        start(saved).finish();
+
+        assertThat(losses).hasSize(reports).allMatch(loss -> loss.contains("tombstones"));
+    }
+
+    @Test
+    void shouldCopyNothingPastMissedTombstonesUnlessToldTo() {
+        settings = COMPACTED;
+        source.produce(1);
+        Checkpoint saved = start().finish();
+        source.produce(1);
+        source.produce(1);
+        source.compactAway(2);
+        now += 1_000;
+        var copy = new TargetLog(target, MemoryLog.NAME, MemoryLog.NAME.topicId(), saved, true);
+        var topic = new TopicShape("orders", MemoryLog.NAME.topicId(), 1, 1, settings);
+        var strict = new MirroredLog(
+                source, topic, 0, copy, new MirroredLog.Rules(new LossReport(false, losses::add), true, () -> now));
+
+        assertThatThrownBy(strict::step).hasMessageContaining("tombstones");
+        assertThatThrownBy(strict::step).hasMessageContaining("tombstones");
+
+        assertThat(target.records()).containsOnlyKeys(1L);
+        assertThat(copy.checkpoint().syncedMillis()).isEqualTo(saved.syncedMillis());
+    }
+
+    @Test
+    void shouldNotReportTombstonesOfALogThatWasIdleWhileItRan() {
+        settings = COMPACTED;
+        source.produce(1);
+        Life life = start();
+        for (int step = 0; step < 50; step++) {
+            now += 200;
+            life.log().step();
+        }
+        source.produce(1);
+        source.produce(1);
+        source.compactAway(2);
+
+        start(life.copy().checkpoint()).finish();
+
+        assertThat(losses).isEmpty();
+    }
+
+    @Test
+    void shouldCountTheDeleteRetentionFromTheLastCompleteRun() {
+        settings = COMPACTED;
+        source.produce(1);
+        Checkpoint saved = start().finish();
+        for (int run = 0; run < 5; run++) {
+            now += 900;
+            source.produce(1);
+            source.produce(1);
+            source.compactAway(saved.done());
+            saved = start(saved).finish();
+        }
+
+        assertThat(losses).isEmpty();
+    }
+
+    @Test
+    void shouldNotReportTombstonesWhenOnlyControlBatchesWereRemoved() {
+        settings = COMPACTED;
+        source.produce(1);
+        Checkpoint saved = start().finish();
+        source.clean(2);
+        source.clean(2);
+        source.compactAway(2);
+        now += 9_000;
+
+        start(saved).finish();
+
+        assertThat(losses).isEmpty();
+    }
+
+    @Test
+    void shouldNotReportOldHolesHoweverLongTheFirstCopyTakes() {
+        settings = COMPACTED;
+        IntStream.range(0, 20).forEach(i -> source.produce(1));
+        source.compactAway(15);
+        target.trouble(() -> now += 500);
+
+        start().finish();
+
+        assertThat(losses).isEmpty();
     }
 
     @Test

@@ -46,4 +46,15 @@ public interface StoredLogs {
 
     /** Asks the leader to <b>drop all that the log has</b>, if it ends there. {@link #ends} shows when it has. */
     void startAtEnd(LogName log, long logEnd);
+
+    /**
+     * Asks the leader to compact a log that ends with copied batches, which it never does by itself. A cleaning appends
+     * control batches. Repeat the call with the same arguments to learn when it has ended.
+     *
+     * @param logEnd where the log ended at the first call
+     * @return whether the cleaning has yet to end; always false from brokers of 0.2.0
+     */
+    default boolean compact(LogName log, long logEnd) {
+        return false;
+    }
 }

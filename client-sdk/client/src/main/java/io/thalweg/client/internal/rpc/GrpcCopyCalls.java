@@ -127,6 +127,16 @@ final class GrpcCopyCalls implements CopyCalls {
         return call(leader, ProduceServiceGrpc.getCopyBatchesMethod(), request, CopyBatchesResponse::getLogEnd);
     }
 
+    /** With a source topic id, an older broker takes the request for an append of nothing. */
+    @Override
+    public CompletableFuture<Boolean> compact(BrokerAddress leader, LogName log, long logEnd) {
+        var request = copyTo(log, logEnd)
+                .setSourceTopicId(Ids.toBytes(log.topicId()))
+                .setCompact(true)
+                .build();
+        return call(leader, ProduceServiceGrpc.getCopyBatchesMethod(), request, CopyBatchesResponse::getCompacting);
+    }
+
     private static CopyBatchesRequest.Builder copyTo(LogName log, long logEnd) {
         return CopyBatchesRequest.newBuilder()
                 .setTopicId(Ids.toBytes(log.topicId()))

@@ -86,6 +86,11 @@ public final class ClusterCopying implements Copying {
     }
 
     @Override
+    public boolean compact(LogName log, long logEnd) {
+        return onLeader(log, leader -> calls.compact(leader, log, logEnd));
+    }
+
+    @Override
     public List<StoredBatch> split(LogName log, byte[] batches) {
         var seed = new BatchSeed(log.topicId(), log.partition().partition());
         List<StoredBatch> found = new ArrayList<>();

@@ -33,6 +33,8 @@ public interface CopyCalls {
 
     CompletableFuture<Long> startAtEnd(BrokerAddress leader, LogName log, long logEnd);
 
+    CompletableFuture<Boolean> compact(BrokerAddress leader, LogName log, long logEnd);
+
     CompletableFuture<ExportedAccess> exportAccess(BrokerAddress broker);
 
     /** In an order in which nobody may ever do more than in the end. */

@@ -1,0 +1,37 @@
+package io.thalweg.cli.mirror;
+
+import io.thalweg.cli.terminal.CommandFailure;
+import io.thalweg.cli.terminal.ExitCode;
+import io.thalweg.client.api.copy.LogName;
+import java.time.Instant;
+import java.util.function.Consumer;
+
+/** Stops the mirror when the copy lacks something, or prints a note if the operator has accepted losses. */
+record LossReport(boolean skipLost, Consumer<String> notes) implements MirroredLog.Losses {
+    @Override
+    public void lost(LogName log, long from, long to) {
+        report(
+                "RECORDS_EXPIRED",
+                "the source has deleted offsets " + from + " to " + (to - 1) + " of " + log
+                        + " before they were copied",
+                "raise the retention of the source, and add --skip-lost to go on without them");
+    }
+
+    @Override
+    public void missedTombstones(LogName log, Instant synced) {
+        report(
+                "TOMBSTONES_EXPIRED",
+                "the source may have removed tombstones of " + log + " before they were copied: the copy was last"
+                        + " current at " + synced + ", longer ago than delete.retention.ms, so the target may keep"
+                        + " deleted keys",
+                "raise delete.retention.ms and delete the topic in the target to copy it again, or add --skip-lost to"
+                        + " keep such keys");
+    }
+
+    private void report(String reason, String what, String remedy) {
+        if (!skipLost) {
+            throw new CommandFailure(ExitCode.FAILED, reason, what, remedy);
+        }
+        notes.accept(what);
+    }
+}

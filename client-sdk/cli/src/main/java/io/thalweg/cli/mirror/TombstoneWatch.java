@@ -1,0 +1,99 @@
+package io.thalweg.cli.mirror;
+
+import io.thalweg.cli.copy.Checkpoint;
+import io.thalweg.cli.copy.TargetLog;
+import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.StoredBatch;
+import io.thalweg.client.api.copy.StoredLogs;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * Notices when the source may have removed a tombstone before the mirror copied it.
+ *
+ * <p>A tombstone stays for {@code delete.retention.ms} after the cleaning that removed its value. So nothing is missed
+ * until that long after the <i>sync time</i>: the start of the copy, or the last time for which the mirror has copied
+ * everything that the source had. Later, any record that compaction has removed may have been a tombstone. For one
+ * thread at a time.
+ */
+final class TombstoneWatch {
+    private static final long NONE = -1;
+    private static final long MAX_MARK_INTERVAL_MILLIS = 10_000;
+    private static final int MARKS_PER_RETENTION = 8;
+
+    private final StoredLogs source;
+    private final LogName name;
+    private final TargetLog target;
+    private final LongSupplier wallMillis;
+
+    /** The source's high watermark at {@link #markMillis}, until the copy has reached it. */
+    private long mark = NONE;
+
+    private long markMillis;
+
+    /** The source's high watermark at the start of the copy. While it stays there, no cleaning has happened since. */
+    private long unchangedAt = NONE;
+
+    TombstoneWatch(StoredLogs source, LogName name, TargetLog target, LongSupplier wallMillis) {
+        this.source = source;
+        this.name = name;
+        this.target = target;
+        this.wallMillis = wallMillis;
+    }
+
+    /** Advances the sync time. To be called before each read. */
+    void beforeRead(long retentionMillis) {
+        Checkpoint reached = target.checkpoint();
+        if (mark != NONE && reached.done() >= mark) {
+            target.syncedAt(markMillis);
+            mark = NONE;
+        }
+        long now = wallMillis.getAsLong();
+        if (reached.recordsEnd() == 0) {
+            target.syncedAt(now);
+        }
+        long interval = Math.min(MAX_MARK_INTERVAL_MILLIS, retentionMillis / MARKS_PER_RETENTION);
+        if (mark == NONE && Math.abs(now - markMillis) >= interval) {
+            mark = source.ends(name).highWatermark();
+            markMillis = now;
+            unchangedAt = reached.recordsEnd() == 0 ? mark : NONE;
+        }
+    }
+
+    /** Whether a tombstone may be missing before or in these batches, which were read from an offset. */
+    boolean mayHaveMissed(List<StoredBatch> batches, long offset, long retentionMillis) {
+        Checkpoint reached = target.checkpoint();
+        if (reached.recordsEnd() == 0 || wallMillis.getAsLong() - syncedMillis() < retentionMillis) {
+            return false;
+        }
+        long expected = Math.max(offset, reached.done());
+        for (StoredBatch batch : batches) {
+            if (batch.nextOffset() > expected && batch.isCompactedFrom(expected)) {
+                return source.ends(name).highWatermark() != unchangedAt && hasRecordFrom(expected);
+            }
+            expected = Math.max(expected, batch.nextOffset());
+        }
+        return false;
+    }
+
+    /** The operator accepts what may be missing so far. */
+    void accept() {
+        target.syncedAt(wallMillis.getAsLong());
+        mark = NONE;
+    }
+
+    /** A checkpoint of 0.2.0 has no sync time. Whatever the copy lacks was appended after its last record. */
+    long syncedMillis() {
+        Checkpoint reached = target.checkpoint();
+        return reached.syncedMillis() == 0 ? reached.appendTime() : reached.syncedMillis();
+    }
+
+    /** Compaction keeps the last record of a log. So a hole that no record follows held only control batches. */
+    private boolean hasRecordFrom(long offset) {
+        List<StoredBatch> batches = source.read(name, offset, NONE);
+        while (!batches.isEmpty() && batches.stream().allMatch(StoredBatch::control)) {
+            batches = source.read(name, batches.get(batches.size() - 1).nextOffset(), NONE);
+        }
+        return !batches.isEmpty();
+    }
+}
