@@ -86,8 +86,7 @@ final class RecoveredCuts {
         long recovery = context.view().recoveryEpoch();
         boolean atRisk = context.view().compacted()
                 && log.epochs().lastEpoch() < recovery
-                && log.logStart() < leaderLogStart
-                && context.rules().keeps(ReplicationRules.Rule.QUARANTINE_BEFORE_START_MOVES);
+                && log.logStart() < leaderLogStart;
         boolean copied = copiedFor == recovery && copiedFrom <= log.logStart() && copiedTo != NOWHERE && !copying;
         return !atRisk || copied || mayCut(log.logStart());
     }

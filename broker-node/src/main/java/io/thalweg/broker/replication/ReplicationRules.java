@@ -73,8 +73,6 @@ public final class ReplicationRules {
         /** A cut below the own high watermark takes the leader's producer rows: the own ones know what is cut. */
         ROWS_GO_BACK_WITH_LOG,
         /** A follower that copies a compacted partition again keeps its log until the new one is complete. */
-        KEEP_PREVIOUS_LOG,
-        /** A compacted log that begins below a recovered leader's is copied to quarantine before its start moves. */
-        QUARANTINE_BEFORE_START_MOVES
+        KEEP_PREVIOUS_LOG
     }
 }

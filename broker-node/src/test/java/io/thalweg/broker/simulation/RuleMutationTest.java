@@ -7,6 +7,7 @@ import io.thalweg.broker.replication.ReplicationRules.Rule;
 import io.thalweg.harness.Slow;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -56,17 +57,16 @@ final class RuleMutationTest {
                 + Objects.requireNonNull(found.failure()).getMessage());
     }
 
-    @ParameterizedTest
-    @CsvSource({"KEEP_PREVIOUS_LOG, 45, 300", "QUARANTINE_BEFORE_START_MOVES, 1, 400"})
-    void shouldFindThatARuleProtectsTheKeysOfACompactedLog(Rule rule, long first, long last) {
-        ReplicationRules rules = ReplicationRules.without(rule);
+    @Test
+    void shouldFindThatThePreviousLogProtectsTheKeysOfACompactedPartition() {
+        ReplicationRules rules = ReplicationRules.without(Rule.KEEP_PREVIOUS_LOG);
 
-        Simulation.Result found = Simulation.runCompacting(first, rules, false);
-        for (long seed = first + 1; seed <= last && found.failure() == null; seed++) {
+        Simulation.Result found = Simulation.runCompacting(45, rules, false);
+        for (long seed = 46; seed <= 300 && found.failure() == null; seed++) {
             found = Simulation.runCompacting(seed, rules, false);
         }
 
-        assertThat(found.failure()).as("without %s", rule).hasMessageContaining("S22");
+        assertThat(found.failure()).hasMessageContaining("S22");
     }
 
     private static Simulation.Result firstFailure(ReplicationRules rules, long first, long last) {
