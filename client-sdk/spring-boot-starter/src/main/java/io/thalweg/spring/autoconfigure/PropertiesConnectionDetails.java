@@ -21,7 +21,7 @@ record PropertiesConnectionDetails(ThalwegProperties properties) implements Thal
         ThalwegClientBuilder builder = ThalwegClient.builder();
         ThalwegProperties.Security security = properties.security();
         if (security.tls() || security.certificate() != null) {
-            builder.tls(Tls.trustingSystem()); // First, so that it does not replace the authorities of a profile.
+            builder.tls(Tls.trustingSystem()); // First, so that it does not replace the CAs of a profile.
         }
         ifSet(
                 properties.profile(),
@@ -29,6 +29,7 @@ record PropertiesConnectionDetails(ThalwegProperties properties) implements Thal
                         Path.of(name).getParent() == null ? Profile.named(name) : Profile.read(Path.of(name))));
         ifSet(properties.bootstrap(), brokers -> builder.bootstrap(String.join(",", brokers)));
         ifSet(security.authorities(), file -> builder.tls(Tls.trusting(Path.of(file))));
+        ifSet(security.ca(), file -> builder.tls(Tls.trusting(Path.of(file))));
         credentials(security).ifPresent(builder::credentials);
         return builder;
     }

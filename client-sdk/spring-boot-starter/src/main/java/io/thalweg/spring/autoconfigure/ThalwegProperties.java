@@ -36,8 +36,9 @@ record ThalwegProperties(
         @DefaultValue Listening listener) {
 
     /**
-     * @param tls Whether to use TLS; with the authorities of the system, unless others are named.
-     * @param authorities PEM file with the authorities to trust; switches TLS on.
+     * @param tls Whether to use TLS; with the CAs of the system, unless others are named.
+     * @param ca PEM file with the CAs to trust; switches TLS on.
+     * @param authorities Former name of ca, which takes precedence.
      * @param certificate PEM file with the certificate of the client; switches TLS on.
      * @param key PEM file with the key of that certificate.
      * @param token API token or JWT.
@@ -48,6 +49,7 @@ record ThalwegProperties(
      */
     record Security(
             boolean tls,
+            @Nullable String ca,
             @Nullable String authorities,
             @Nullable String certificate,
             @Nullable String key,
