@@ -20,6 +20,8 @@ const RETRIABLE = new Set([
 ]);
 const INDEFINITE = new Set(['CONNECTION_LOST', 'INTERNAL', 'LEADERSHIP_LOST', 'TIMED_OUT', 'UNKNOWN']);
 const BROKEN_CONNECTION = new Set([status.UNAVAILABLE, status.CANCELLED, status.INTERNAL]);
+/** How gRPC reports that the `token` function threw, or returned an invalid token. */
+const TOKEN_FUNCTION_FAILED = 'Getting metadata from plugin failed';
 
 export class ThalwegError extends Error {
   override readonly name = 'ThalwegError';
@@ -59,5 +61,6 @@ export function fromStatus(error: ServiceError, address: string): ThalwegError {
   }
   const message = `${address}: ${error.details}`;
   if (error.code === status.DEADLINE_EXCEEDED) return new ThalwegError('TIMED_OUT', message);
+  if (error.details.startsWith(TOKEN_FUNCTION_FAILED)) return new ThalwegError('UNAUTHENTICATED', message);
   return new ThalwegError(BROKEN_CONNECTION.has(error.code) ? 'CONNECTION_LOST' : 'UNKNOWN', message);
 }

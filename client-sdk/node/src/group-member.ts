@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClientDuplexStream, ServiceError } from '@grpc/grpc-js';
 import type { Broker } from './broker.js';
 import type { Cluster } from './cluster.js';
@@ -28,6 +29,7 @@ export type Handler = (record: ConsumerRecord) => unknown;
 type Stream = ClientDuplexStream<MemberCommand, MemberEvent>;
 
 const LEAVE_MILLIS = 5_000;
+const CREDENTIAL_BACKOFF_MILLIS = 500;
 
 /** One member's life, as in docs/design/groups.md. Its workers go on while it looks for a new coordinator. */
 export class GroupMember {
@@ -35,6 +37,7 @@ export class GroupMember {
   readonly #failed = new AbortController();
   readonly #left = new AbortController();
   readonly #stopping: AbortSignal;
+  #hasJoined = false;
   #memberId = '';
   #memberEpoch = '0';
   #stream: Stream | undefined;
@@ -70,9 +73,12 @@ export class GroupMember {
         await this.cluster.atCoordinator(this.options.group, bound, (coordinator) => this.#attend(coordinator));
       } catch (error) {
         if (bound.signal.aborted) return;
-        if (!isLost(error)) return this.#failed.abort(error);
+        // A credential that worked before may be renewed late. One that never worked is a configuration error.
+        const awaitsCredential = this.#hasJoined && hasReason(error, 'UNAUTHENTICATED');
+        if (!isLost(error) && !awaitsCredential) return this.#failed.abort(error);
         await this.#change(() => this.#revoke());
-        this.#memberId = '';
+        if (awaitsCredential) await sleep(CREDENTIAL_BACKOFF_MILLIS);
+        else this.#memberId = '';
       }
     }
   }
@@ -86,6 +92,8 @@ export class GroupMember {
     let heartbeats: NodeJS.Timeout | undefined;
     stream.on('data', ({ joined, assignment }: MemberEvent) => {
       if (joined) {
+        if (!this.#hasJoined) void this.#warnOfMissingTopics();
+        this.#hasJoined = true;
         this.#memberId = joined.memberId;
         heartbeats ??= setInterval(() => send({ heartbeat: {} }), joined.heartbeatIntervalMillis);
       } else if (assignment) {
@@ -107,6 +115,18 @@ export class GroupMember {
     clearInterval(heartbeats);
     this.#stream = undefined;
     if (!heartbeats || !(end.retriable || end.reason === 'UNAUTHENTICATED')) throw end;
+  }
+
+  /** The member waits for a topic that does not exist, but its name may be misspelled. */
+  async #warnOfMissingTopics(): Promise<void> {
+    const { group, topics } = this.options;
+    for (const topic of topics) {
+      await this.cluster.topic(topic, this.cluster.bound(this.#stopping)).catch((error: unknown) => {
+        if (!hasReason(error, 'TOPIC_NOT_FOUND')) return;
+        const message = `group ${group} waits for topic ${topic}, which does not exist`;
+        process.emitWarning(message, { type: 'ThalwegWarning', code: 'TOPIC_NOT_FOUND' });
+      });
+    }
   }
 
   #change(step: () => Promise<void>): Promise<void> {
@@ -155,7 +175,8 @@ export class GroupMember {
 
   /** After a commit that failed it is in doubt what the member owns. The next stream begins by telling. */
   #onWorkerFailure(error: unknown): void {
-    if (this.#stopping.aborted || !(isLost(error) || isRetriable(error))) return this.#failed.abort(error);
+    const recoverable = isLost(error) || isRetriable(error) || hasReason(error, 'UNAUTHENTICATED');
+    if (this.#stopping.aborted || !recoverable) return this.#failed.abort(error);
     void this.#change(async () => {
       await this.#revoke();
       this.#stream?.cancel();

@@ -26,6 +26,8 @@ export class PartitionWriter {
   #batchBytes = BATCH_BYTES;
   #sequence: Sequence | undefined;
   #storedAt = 0;
+  /** A compacted topic rejects a whole batch for one record without a key, so such records get their own batches. */
+  #separatesKeyless = false;
 
   constructor(
     private readonly cluster: Cluster,
@@ -44,24 +46,35 @@ export class PartitionWriter {
       const records = this.#nextBatch();
       try {
         const baseOffset = await this.#write(records);
+        if (records.some(isKeyless)) this.#separatesKeyless = false;
         this.#waiting.splice(0, records.length);
         records.forEach((record, place) => record.resolve({ topic, partition, offset: baseOffset + BigInt(place) }));
       } catch (error) {
-        this.#fail(records.length, error);
+        this.#fail(records, error);
       }
     }
   }
 
   #nextBatch(): Pending[] {
     let bytes = 0;
-    const beyond = this.#waiting.findIndex((record) => (bytes += record.bytes) > this.#batchBytes);
+    const keyless = this.#waiting[0]?.content.key === null;
+    const beyond = this.#waiting.findIndex(
+      (record) =>
+        (bytes += record.bytes) > this.#batchBytes || (this.#separatesKeyless && isKeyless(record) !== keyless),
+    );
     return this.#waiting.slice(0, beyond < 0 ? undefined : Math.max(1, beyond));
   }
 
-  #fail(count: number, error: unknown): void {
+  #fail(records: Pending[], error: unknown): void {
+    const count = records.length;
     const outcomeUnknown = error instanceof ThalwegError && error.outcomeUnknown;
     if (hasReason(error, 'RECORD_TOO_LARGE') && count > 1 && !outcomeUnknown) {
       this.#batchBytes /= 2;
+      return;
+    }
+    const mixed = records.some(isKeyless) && !records.every(isKeyless);
+    if (hasReason(error, 'INVALID_REQUEST') && mixed && !outcomeUnknown) {
+      this.#separatesKeyless = true;
       return;
     }
     for (const record of this.#waiting.splice(0, count)) record.reject(error);
@@ -101,6 +114,10 @@ export class PartitionWriter {
       throw new ThalwegError(reason, message, metadata, mayBeStored);
     }
   }
+}
+
+function isKeyless({ content }: Pending): boolean {
+  return content.key === null;
 }
 
 async function begin(broker: Broker, bound: Bound): Promise<Sequence> {

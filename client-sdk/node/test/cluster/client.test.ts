@@ -1,5 +1,6 @@
 // Each test has a topic, or a partition of "records", to itself.
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { test, type TestContext } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Broker } from '../../src/broker.js';
@@ -165,4 +166,45 @@ test('joins anew after it stood still for longer than its session', async (t) =>
   await Promise.allSettled([client.close(), member]);
 
   assert.deepEqual([...new Set(seen)], ['first', 'second']);
+});
+
+test('rejects only the records without a key in a compacted topic', async (t) => {
+  const client = open(t);
+  const keys = ['a', null, 'b', 'c', null];
+  const sends = keys.map((key) => client.send({ topic: 'compacted', partition: 0, key, value: 'v' }));
+  const rejected = (await Promise.allSettled(sends)).map(({ status }) => status === 'rejected');
+  assert.deepEqual(rejected, [false, true, false, false, true]);
+});
+
+test('stays in its group while its token is rejected or missing', async (t) => {
+  const valid = () => String(OPTIONS.token);
+  let token = valid;
+  let rejections = 0;
+  const onRetry = ({ reason }: ThalwegError) => (rejections += reason === 'UNAUTHENTICATED' ? 1 : 0);
+  const client = open(t, { token: () => token(), onRetry });
+  const send = (value: string) => open(t).send({ topic: 'renewed', key: 'k', value });
+  const seen = new Set<string>();
+  const member = client.consume({ group: 'renewed', topics: ['renewed'] }, ({ value }) => seen.add(String(value)));
+  await send('before');
+  await Promise.race([member, until(() => seen.has('before'))]);
+
+  for (const broken of [() => 'expired', () => assert.fail('no token file')]) {
+    [token, rejections] = [broken, 0];
+    await send('during');
+    await Promise.race([member, until(() => rejections > 2)]);
+  }
+  token = valid;
+  await send('after');
+
+  await Promise.race([member, until(() => seen.has('after'))]);
+  await Promise.all([client.close(), member]);
+  assert.deepEqual([...seen], ['before', 'during', 'after']);
+});
+
+test('warns of a topic that does not exist', async (t) => {
+  const client = open(t);
+  const warning = once(process, 'warning');
+  const member = client.consume({ group: 'typo', topics: ['ordres'] }, () => {});
+  assert.match(String(await warning), /group typo waits for topic ordres/);
+  await Promise.all([client.close(), member]);
 });

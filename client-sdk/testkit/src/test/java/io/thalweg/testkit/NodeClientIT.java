@@ -59,7 +59,9 @@ final class NodeClientIT {
     void shouldPassItsOwnTests() throws Exception {
         try (ThalwegCluster cluster =
                 ThalwegCluster.builder().brokers(1).secure().start()) {
-            createTopics(cluster, "records", "failing", "shared", "frozen", "stuck");
+            createTopics(cluster, "records", "failing", "shared", "frozen", "stuck", "renewed");
+            NewTopic compacted = NewTopic.named("compacted").config("cleanup.policy", "compact");
+            cluster.client().admin().createTopic(compacted).join();
 
             String tests = "node --test target/test/documents.test.js target/test/tls.test.js"
                     + " target/test/cluster/client.test.js";
