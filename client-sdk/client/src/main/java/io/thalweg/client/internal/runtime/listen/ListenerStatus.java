@@ -183,11 +183,13 @@ final class ListenerStatus {
     }
 
     private @Nullable ThalwegException sendProblem() {
-        for (Map.Entry<Task<Delivery>, ThalwegException> each : sendProblems.entrySet()) {
+        var problems = sendProblems.entrySet().iterator();
+        while (problems.hasNext()) {
+            Map.Entry<Task<Delivery>, ThalwegException> each = problems.next();
             if (!queue.isAbandoned(each.getKey())) {
                 return each.getValue();
             }
-            sendProblems.remove(each.getKey());
+            problems.remove();
         }
         return null;
     }
