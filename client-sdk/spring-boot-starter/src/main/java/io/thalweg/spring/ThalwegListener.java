@@ -55,18 +55,6 @@ public @interface ThalwegListener {
     /** The topic for what the method returns, under the key of the input. Null sends nothing. */
     String sendTo() default "";
 
-    /**
-     * Whether a list parameter receives a batch of records, instead of one record that contains a JSON array. By
-     * default, only a method that takes {@code ConsumerRecords} or a list of records or messages is a batch listener.
-     */
-    String batch() default "";
-
-    /** The maximum number of records in a batch. Default 500. */
-    String batchSize() default "";
-
-    /** Whether each element of a returned collection becomes a record. By default, only for a batch listener. */
-    String splitIterables() default "";
-
     /** Holds the annotations of a method that has several listeners. */
     @Documented
     @Retention(RetentionPolicy.RUNTIME)

@@ -78,7 +78,7 @@ final class JsonTypes {
         Class<?> raw = ResolvableType.forType(type).toClass();
         if (BaseStream.class.isAssignableFrom(raw) || Iterator.class.isAssignableFrom(raw)) {
             throw new IllegalArgumentException(raw.getName()
-                    + " cannot be read from JSON; take a List, or set batch = \"true\" for a batch of records");
+                    + " cannot be read from JSON; take a List, or add @ThalwegBatch for a batch of records");
         }
         boolean list =
                 Iterable.class.isAssignableFrom(raw) && raw.getPackageName().startsWith("java.") || raw.isArray();

@@ -9,6 +9,8 @@ import io.thalweg.client.api.listener.Ordering;
 import io.thalweg.client.api.listener.Retry;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.serde.Serde;
+import io.thalweg.spring.SplitIterables;
+import io.thalweg.spring.ThalwegBatch;
 import io.thalweg.spring.ThalwegListener;
 import io.thalweg.spring.ThalwegSerdes;
 import java.lang.reflect.Method;
@@ -73,12 +75,11 @@ record ListenerFactory(
         attributes.value("ordering", annotation.ordering(), Ordering.class).ifPresent(builder::ordered);
         attributes.value("concurrency", annotation.concurrency(), Integer.class).ifPresent(builder::concurrency);
         attributes.topic("deadLetters", annotation.deadLetters()).ifPresent(builder::deadLetters);
-        Optional<Integer> size = attributes.value("batchSize", annotation.batchSize(), Integer.class);
-        if (size.isPresent() && !parameters.isBatch()) {
-            throw new IllegalArgumentException("it has batchSize, but is not a batch listener; set batch = \"true\"");
-        }
+        Optional<Integer> size = Optional.ofNullable(
+                        AnnotatedElementUtils.findMergedAnnotation(method, ThalwegBatch.class))
+                .flatMap(batch -> attributes.value("the batch size", batch.size(), Integer.class));
         if (size.isPresent() && size.get() < 1) {
-            throw new IllegalArgumentException("batchSize must be positive, but is " + size.get());
+            throw new IllegalArgumentException("the batch size must be positive, but is " + size.get());
         }
         Supplier<Listener> starter = parameters.isBatch()
                 ? () -> builder.startBatches(size.orElse(DEFAULT_BATCH_SIZE), handler::handle)
@@ -88,11 +89,12 @@ record ListenerFactory(
 
     ListenerMethod handler(
             ListenerBean bean, Method method, ThalwegListener annotation, Attributes attributes, String group) {
-        ListenerParameters parameters = new ListenerParameters(bean, method, annotation, attributes, group);
+        ListenerParameters parameters = new ListenerParameters(bean, method, attributes, group);
         ListenerResults results = ListenerResults.of(
                 bean.resolve(method.getGenericReturnType(), method),
                 sendTo(bean, method, annotation, attributes),
-                attributes.value("splitIterables", annotation.splitIterables(), Boolean.class),
+                Optional.ofNullable(AnnotatedElementUtils.findMergedAnnotation(method, SplitIterables.class))
+                        .map(SplitIterables::value),
                 parameters.isBatch(),
                 producer,
                 serdes);

@@ -4,8 +4,8 @@ import io.thalweg.client.api.Headers;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.consumer.ConsumerRecords;
 import io.thalweg.client.api.listener.Output;
+import io.thalweg.spring.ThalwegBatch;
 import io.thalweg.spring.ThalwegHeaders;
-import io.thalweg.spring.ThalwegListener;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotatedMethod;
 import org.springframework.messaging.Message;
 import org.springframework.messaging.MessageHeaders;
@@ -51,18 +52,14 @@ final class ListenerParameters {
     }
 
     /** @throws IllegalArgumentException if a parameter cannot be filled */
-    ListenerParameters(
-            ListenerBean bean, Method method, ThalwegListener annotation, Attributes attributes, String group) {
+    ListenerParameters(ListenerBean bean, Method method, Attributes attributes, String group) {
         this.attributes = attributes;
         this.group = group;
         List<ResolvableType> types = Stream.of(method.getGenericParameterTypes())
                 .map(type -> bean.resolve(type, method))
                 .toList();
-        boolean takesBatch = types.stream().anyMatch(ListenerParameters::holdsRecords);
-        batch = attributes.value("batch", annotation.batch(), Boolean.class).orElse(takesBatch);
-        if (takesBatch && !batch) {
-            throw new IllegalArgumentException("it takes several records, but batch is false");
-        }
+        batch = AnnotatedElementUtils.hasAnnotation(method, ThalwegBatch.class)
+                || types.stream().anyMatch(ListenerParameters::holdsRecords);
         if (types.stream().allMatch(type -> type.toClass() == Output.class || type.toClass() == Headers.class)) {
             throw new IllegalArgumentException("it needs a parameter for the value, the ConsumerRecord or the Message");
         }

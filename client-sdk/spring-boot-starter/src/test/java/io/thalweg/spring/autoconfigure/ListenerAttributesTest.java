@@ -44,8 +44,7 @@ final class ListenerAttributesTest {
                 attempts = "#{${tries:2}}",
                 backoff = "#{T(java.time.Duration).ofSeconds(1)}",
                 deadLetters = "#{__listener.regions()[0]}.dead",
-                sendTo = "#{@topic.name()}.out",
-                batch = "#{1 > 2}")
+                sendTo = "#{@topic.name()}.out")
         String update(String price) {
             return price;
         }

@@ -7,6 +7,7 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.consumer.ConsumerRecords;
 import io.thalweg.client.api.listener.Output;
+import io.thalweg.spring.ThalwegBatch;
 import io.thalweg.spring.ThalwegHeaders;
 import io.thalweg.spring.ThalwegListener;
 import java.io.IOException;
@@ -95,22 +96,26 @@ final class ListenerParametersTest {
     }
 
     static class Batches {
-        @ThalwegListener(topics = "values", batch = "true", sendTo = "out")
+        @ThalwegBatch
+        @ThalwegListener(topics = "values", sendTo = "out")
         String values(List<Event> events, @Header(ThalwegHeaders.OFFSET) List<Long> offsets) {
             return events + " " + offsets;
         }
 
-        @ThalwegListener(topics = "array", batch = "true", sendTo = "out")
+        @ThalwegBatch
+        @ThalwegListener(topics = "array", sendTo = "out")
         String array(String[] orders) {
             return String.join("+", orders);
         }
 
-        @ThalwegListener(topics = "stream", batch = "true", sendTo = "out")
+        @ThalwegBatch
+        @ThalwegListener(topics = "stream", sendTo = "out")
         String stream(Stream<String> orders) {
             return orders.collect(Collectors.joining("+"));
         }
 
-        @ThalwegListener(topics = "iterable", batch = "true", sendTo = "out")
+        @ThalwegBatch
+        @ThalwegListener(topics = "iterable", sendTo = "out")
         String iterable(Iterable<String> orders) {
             return String.join("+", orders);
         }
@@ -237,27 +242,20 @@ final class ListenerParametersTest {
     }
 
     static class BatchOfOne {
-        @ThalwegListener(topics = "orders", batch = "true")
+        @ThalwegBatch
+        @ThalwegListener(topics = "orders")
         void on(String order) {}
     }
 
     static class BatchAsSet {
-        @ThalwegListener(topics = "orders", batch = "true")
+        @ThalwegBatch
+        @ThalwegListener(topics = "orders")
         void on(Set<String> orders) {}
     }
 
-    static class BatchDenied {
-        @ThalwegListener(topics = "orders", batch = "false")
-        void on(List<ConsumerRecord<String, String>> records) {}
-    }
-
-    static class SizeWithoutBatch {
-        @ThalwegListener(topics = "orders", batchSize = "9")
-        void on(List<String> orders) {}
-    }
-
     static class EmptyBatch {
-        @ThalwegListener(topics = "orders", batch = "true", batchSize = "0")
+        @ThalwegBatch(size = "#{1 - 1}")
+        @ThalwegListener(topics = "orders")
         void on(List<String> orders) {}
     }
 
@@ -266,7 +264,7 @@ final class ListenerParametersTest {
         application.assertRejects(new TwoValues(), "parameter 2");
         application.assertRejects(new TwoTypes(), "reads the same data");
         application.assertRejects(new NoInput(), "needs a parameter");
-        application.assertRejects(new StreamOfOneRecord(), "set batch");
+        application.assertRejects(new StreamOfOneRecord(), "add @ThalwegBatch");
         application.assertRejects(new FutureValue(), "not supported here");
         application.assertRejects(new NestedRecords(), "not supported here");
         application.assertRejects(new SetOfRecords(), "not supported here");
@@ -278,8 +276,6 @@ final class ListenerParametersTest {
         application.assertRejects(new TextHeaders(), "@Headers needs");
         application.assertRejects(new BatchOfOne(), "cannot hold a batch");
         application.assertRejects(new BatchAsSet(), "cannot hold a batch");
-        application.assertRejects(new BatchDenied(), "batch is false");
-        application.assertRejects(new SizeWithoutBatch(), "not a batch listener");
         application.assertRejects(new EmptyBatch(), "must be positive");
     }
 }

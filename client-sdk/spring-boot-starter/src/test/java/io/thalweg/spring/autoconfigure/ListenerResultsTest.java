@@ -7,6 +7,7 @@ import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.serde.Serde;
 import io.thalweg.client.api.serde.Serializer;
+import io.thalweg.spring.SplitIterables;
 import io.thalweg.spring.ThalwegHeaders;
 import io.thalweg.spring.ThalwegListener;
 import io.thalweg.spring.ThalwegSerdes;
@@ -95,7 +96,8 @@ final class ListenerResultsTest {
             return Optional.of(order).filter("tea"::equals);
         }
 
-        @ThalwegListener(topics = "split", sendTo = "out", splitIterables = "true")
+        @SplitIterables
+        @ThalwegListener(topics = "split", sendTo = "out")
         List<Event> split(String order) {
             return Event.both();
         }

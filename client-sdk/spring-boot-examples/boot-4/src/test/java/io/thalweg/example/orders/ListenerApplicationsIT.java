@@ -10,6 +10,7 @@ import io.thalweg.client.api.listener.Listener;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.serde.Serdes;
+import io.thalweg.spring.ThalwegBatch;
 import io.thalweg.spring.ThalwegHeaders;
 import io.thalweg.spring.ThalwegListener;
 import io.thalweg.spring.ThalwegListeners;
@@ -130,13 +131,8 @@ final class ListenerApplicationsIT {
     }
 
     static class Indexer {
-        @ThalwegListener(
-                topics = "pages",
-                batch = "true",
-                batchSize = "2",
-                attempts = "1",
-                deadLetters = "pages.dead",
-                sendTo = "index")
+        @ThalwegBatch(size = "2")
+        @ThalwegListener(topics = "pages", attempts = "1", deadLetters = "pages.dead", sendTo = "index")
         String index(List<String> pages, @Header(ThalwegHeaders.OFFSET) List<Long> offsets) {
             if (pages.contains("bad")) {
                 throw new IllegalArgumentException("cannot index " + pages);
