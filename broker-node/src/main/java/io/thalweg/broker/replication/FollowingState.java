@@ -149,7 +149,8 @@ final class FollowingState implements ReplicaState, LeaderMessage.Handler {
     public void matched(LeaderMessage.Matched message) {
         if (message.fromOffset() != context.log().logEnd() || stream == null || context.hasUnhandledFault()) {
             retryLater();
-        } else if (context.recoveredCuts().startsTooLate(message.logStart())) {
+        } else if (context.recoveredCuts().startsTooLate(message.logStart())
+                || context.recoveredCuts().tablesMayDiffer(message.logStart())) {
             beginAnew();
         } else if (!context.recoveredCuts().mayAdoptStart(message.logStart())) {
             waitForCopy();

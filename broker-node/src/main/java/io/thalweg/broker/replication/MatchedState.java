@@ -116,8 +116,8 @@ final class MatchedState implements ReplicaState, LeaderMessage.Handler {
         if (caughtUp) {
             context.replacement().completed();
         }
-        // What lies below the start of a compacted log goes only when its copy further on is here.
-        if (caughtUp || !(context.view().compacted() || log.isIncomplete())) {
+        // What lies below the start of a compacted or internal log goes only when its copy further on is here.
+        if (caughtUp || !(context.view().compacted() || context.view().internal() || log.isIncomplete())) {
             log.startAt(logStart);
         }
     }

@@ -84,9 +84,8 @@ final class RecoveredCuts {
     boolean mayAdoptStart(long leaderLogStart) {
         ReplicaLog log = context.log();
         long recovery = context.view().recoveryEpoch();
-        boolean atRisk = context.view().compacted()
-                && log.epochs().lastEpoch() < recovery
-                && log.logStart() < leaderLogStart;
+        boolean atRisk =
+                context.view().compacted() && log.epochs().lastEpoch() < recovery && log.logStart() < leaderLogStart;
         boolean copied = copiedFor == recovery && copiedFrom <= log.logStart() && copiedTo != NOWHERE && !copying;
         return !atRisk || copied || mayCut(log.logStart());
     }
@@ -101,6 +100,17 @@ final class RecoveredCuts {
     /** Another log has become the current one, and no part of it is known to be in quarantine. */
     void logExchanged() {
         copiedTo = NOWHERE;
+    }
+
+    /**
+     * Whether this replica's tables may differ from the leader's although its log is a prefix of the leader's. An
+     * internal log is trimmed behind a snapshot of its tables. If a recovery lost the end of that snapshot, the replica
+     * whose log starts later lacks rows that the other one has.
+     */
+    boolean tablesMayDiffer(long leaderLogStart) {
+        return context.view().internal()
+                && context.log().epochs().lastEpoch() < context.view().recoveryEpoch()
+                && context.log().logStart() != leaderLogStart;
     }
 
     /** The leader's producer rows were taken over. */

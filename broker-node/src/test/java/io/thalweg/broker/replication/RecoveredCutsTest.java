@@ -18,6 +18,8 @@ import io.thalweg.broker.replication.message.ResetCause;
 import io.thalweg.metadata.model.LeaderEpoch;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a follower does with records that the leader of a recovery lacks. It has five of epoch 30, three committed. */
 final class RecoveredCutsTest {
@@ -156,6 +158,41 @@ final class RecoveredCutsTest {
         // then
         assertThat(behind).isZero();
         assertThat(fixture.replica.positions().logStart()).isEqualTo(4);
+    }
+
+    @Test
+    void shouldKeepTheStartOfAnInternalLogUntilItHasTheWholeSnapshot() {
+        // given
+        fixture.internal();
+        haveRecords();
+        LeaderEpoch epoch = new LeaderEpoch(30);
+
+        // when
+        fixture.replica.onLeaderMessage(stream(2), new LeaderMessage.Watermark(epoch, 4, 6));
+        long behind = fixture.replica.positions().logStart();
+        fixture.replica.onLeaderMessage(stream(2), new LeaderMessage.Data(epoch, 4, 6, List.of(stamped(5, 30))));
+
+        // then
+        assertThat(behind).isZero();
+        assertThat(fixture.replica.positions().logStart()).isEqualTo(4);
+    }
+
+    /** Whichever of the two logs starts later may have only a part of the snapshot at its start. */
+    @ParameterizedTest
+    @CsvSource({"0, true, true", "3, true, true", "2, true, false", "0, false, false", "3, false, false"})
+    void shouldCopyAnInternalLogAgainIfARecoveredLeaderStartsElsewhere(
+            long leaderStart, boolean recovered, boolean wiped) {
+        // given
+        fixture.internal();
+        haveRecords();
+        fixture.replica.onLeaderMessage(stream(2), new LeaderMessage.Watermark(new LeaderEpoch(30), 2, 3));
+        follow(recovered);
+
+        // when
+        List<ReplicaAction> matched = hear(new LeaderMessage.Matched(EPOCH, 5, leaderStart, 3));
+
+        // then
+        assertThat(matched.contains(new ReplicaAction.WipeLog())).isEqualTo(wiped);
     }
 
     @Test

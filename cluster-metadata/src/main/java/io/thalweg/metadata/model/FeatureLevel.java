@@ -21,6 +21,9 @@ public final class FeatureLevel {
     /** A follower keeps its previous log of a compacted partition while it copies the new one. */
     public static final int PREVIOUS_LOG = 3;
 
+    /** Trimming of {@code __coordinator}. It begins when all brokers support the level, finalised or not. */
+    public static final int COORDINATOR_SNAPSHOTS = 3;
+
     /** The highest level that this software supports. A new cluster starts at it. */
     public static final int SUPPORTED = 3;
 

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param expectedLogEnd refuse the append unless the log end is this offset; empty for any
  * @param timeoutMillis how long to wait for the outcome before the answer is {@code TIMED_OUT}, above 0
  * @param predecessor refuse the append unless the log ends with this batch; null for any
+ * @param mayUseReserve whether the batch serves to free space, and is therefore accepted on a nearly full disk for as
+ *     long as followers would accept it
  */
 public record AppendRequest(
         PartitionId partition,
@@ -23,11 +25,23 @@ public record AppendRequest(
         Acks acks,
         OptionalLong expectedLogEnd,
         int timeoutMillis,
-        @Nullable RecordBatch predecessor) {
+        @Nullable RecordBatch predecessor,
+        boolean mayUseReserve) {
     public AppendRequest {
         if (timeoutMillis <= 0) {
             throw new IllegalArgumentException("timeoutMillis must be above 0: " + timeoutMillis);
         }
+    }
+
+    /** A batch that a nearly full disk refuses. */
+    public AppendRequest(
+            PartitionId partition,
+            RecordBatch batch,
+            Acks acks,
+            OptionalLong expectedLogEnd,
+            int timeoutMillis,
+            @Nullable RecordBatch predecessor) {
+        this(partition, batch, acks, expectedLogEnd, timeoutMillis, predecessor, false);
     }
 
     /** After whatever batch. */

@@ -23,10 +23,15 @@ final class CommittedRows {
     static final byte[] MARKER = {0};
 
     private final TreeMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
+    private long sizeBytes;
+    /** End of the last batch that this process has applied. A leader has applied at least its EpochStart. */
+    private long appliedOffset;
+
+    private @Nullable Snapshot snapshot;
 
     CommittedRows(TableReader tables) {
         tables.scan(TABLE, new byte[0], (key, row) -> {
-            rows.put(key, row);
+            set(key, row);
             return true;
         });
     }
@@ -34,6 +39,10 @@ final class CommittedRows {
     /** @return the name of the marker in the batch, null if there is none: everything appended before it is decided */
     @Nullable
     ByteBuffer apply(RecordBatch batch, TableWriter writer) {
+        appliedOffset = batch.nextOffset();
+        if (batch.isControl()) {
+            return null;
+        }
         ByteBuffer marker = null;
         for (PlainRecord change : BatchRecords.decode(batch)) {
             byte[] key = bytes(Objects.requireNonNull(change.key(), "a group row has a key"));
@@ -41,19 +50,53 @@ final class CommittedRows {
             if (Arrays.equals(key, MARKER)) {
                 marker = value;
             } else if (value == null) {
-                rows.remove(key);
+                set(key, null);
                 writer.remove(TABLE, key);
             } else {
                 byte[] row = bytes(value);
-                rows.put(key, row);
-                writer.put(TABLE, key, row);
+                if (!Arrays.equals(set(key, row), row)) {
+                    writer.put(TABLE, key, row);
+                }
             }
         }
         return marker;
     }
 
+    /** Sets or removes a row, and returns its former value. */
+    private byte @Nullable [] set(byte[] key, byte @Nullable [] row) {
+        byte[] former = row == null ? rows.remove(key) : rows.put(key, row);
+        sizeBytes += row == null ? 0 : RowAppender.recordBytes(key, row);
+        sizeBytes -= former == null ? 0 : RowAppender.recordBytes(key, former);
+        if (snapshot != null) {
+            snapshot.onCommitted(key);
+        }
+        return former;
+    }
+
     void clear() {
         rows.clear();
+        sizeBytes = 0;
+        appliedOffset = 0;
+        snapshot = null;
+    }
+
+    /** An upper bound of the bytes that all rows take as records. */
+    long sizeBytes() {
+        return sizeBytes;
+    }
+
+    /** Begins to track which rows have no record after the batches applied so far. */
+    void beginSnapshot() {
+        snapshot = new Snapshot(appliedOffset, rows);
+    }
+
+    @Nullable
+    Snapshot snapshot() {
+        return snapshot;
+    }
+
+    void endSnapshot() {
+        snapshot = null;
     }
 
     void restore(ClassicShard shard, long nowMillis) {

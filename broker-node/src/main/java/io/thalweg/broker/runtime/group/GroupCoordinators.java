@@ -20,6 +20,7 @@ import io.thalweg.broker.security.authorization.NewestPolicy;
 import io.thalweg.broker.security.authorization.Right;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageChanges;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
@@ -71,12 +72,28 @@ public final class GroupCoordinators implements GroupAccess {
     public CommittedApplier host(
             PartitionId partition, TableReader tables, PartitionMailbox mailbox, PartitionAccess partitions) {
         var created = new GroupPartition(
-                partition, tables, mailbox, partitions, clockMillis, rights, () -> hosted.remove(partition));
+                partition,
+                tables,
+                mailbox,
+                partitions,
+                clockMillis,
+                rights,
+                this::maySnapshot,
+                () -> hosted.remove(partition));
         hosted.put(partition, created);
         // Read only now: a newer image either is seen here or finds the partition among the hosted.
         ClusterImage now = image.get();
         created.catalog(catalog(now), deleted.with(now));
         return created;
+    }
+
+    /**
+     * Older brokers replicate a trimmed log correctly, except after a forced recovery. A downgrade therefore remains
+     * possible, and the level need not be finalised.
+     */
+    private boolean maySnapshot() {
+        return image.get().brokers().stream()
+                .allMatch(broker -> broker.registration().featureLevel() >= FeatureLevel.COORDINATOR_SNAPSHOTS);
     }
 
     /** Tells all coordinators here of topics that appeared, grew or were deleted, and of changed rights. */

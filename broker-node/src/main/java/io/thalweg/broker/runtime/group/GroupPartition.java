@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -64,6 +65,7 @@ final class GroupPartition implements CommittedApplier {
     private final PartitionAccess partitions;
     private final CommittedRows rows;
     private final RowAppender appender;
+    private final TableSnapshots snapshots;
     private final LongSupplier clockMillis;
     private final PartitionMailbox mailbox;
     private final ReadRights rights;
@@ -83,7 +85,10 @@ final class GroupPartition implements CommittedApplier {
     /** Name of the marker that decides; an older one may lie before an append that is in doubt. */
     private @Nullable ByteBuffer awaited;
 
-    /** @param removed runs when the partition is no longer hosted here */
+    /**
+     * @param maySnapshot whether all brokers know that the log is trimmed behind snapshots of the table
+     * @param removed runs when the partition is no longer hosted here
+     */
     GroupPartition(
             PartitionId partition,
             TableReader tables,
@@ -91,11 +96,14 @@ final class GroupPartition implements CommittedApplier {
             PartitionAccess partitions,
             LongSupplier clockMillis,
             ReadRights rights,
+            BooleanSupplier maySnapshot,
             Runnable removed) {
         this.partition = partition;
         this.partitions = partitions;
         this.rows = new CommittedRows(tables);
         this.appender = new RowAppender(partitions, partition);
+        this.snapshots = new TableSnapshots(
+                partition, partitions, rows, appender, clockMillis, maySnapshot, this::onChunkRefused);
         this.clockMillis = clockMillis;
         this.mailbox = mailbox;
         this.rights = rights;
@@ -114,7 +122,7 @@ final class GroupPartition implements CommittedApplier {
 
     @Override
     public void apply(RecordBatch batch, TableWriter writer) {
-        ByteBuffer marker = batch.isControl() ? null : rows.apply(batch, writer);
+        ByteBuffer marker = rows.apply(batch, writer);
         if (marker != null && marker.equals(awaited) && leading && shard == null) {
             serve();
         }
@@ -131,6 +139,7 @@ final class GroupPartition implements CommittedApplier {
     public void onLeadingEnded() {
         leading = false;
         markerUnderWay = false;
+        rows.endSnapshot();
         stopServing(new GroupRefusal.NotCoordinator(partition));
     }
 
@@ -148,6 +157,12 @@ final class GroupPartition implements CommittedApplier {
     @Override
     public void onTick(long nowMillis) {
         members.onTick(now());
+        if (leading) {
+            snapshots.check();
+        }
+        if (shard != null) {
+            snapshots.appendChunk();
+        }
         ClassicShard serving = shard;
         if (serving != null) {
             submit(serving.shard().onTick(now()), () -> {}, refusal -> {});
@@ -162,10 +177,10 @@ final class GroupPartition implements CommittedApplier {
         }
     }
 
-    /** True while a marker must be appended, or a group's initial delay runs. */
+    /** True while a marker must be appended, a snapshot is being written, or a group's initial delay runs. */
     @Override
     public boolean needsNextTick() {
-        return shard == null ? leading : shard.needsNextTick();
+        return shard == null ? leading : shard.needsNextTick() || snapshots.isActive();
     }
 
     private void serve() {
@@ -173,13 +188,23 @@ final class GroupPartition implements CommittedApplier {
         rows.restore(restored, now());
         shard = restored;
         awaited = null;
+        // On a full disk the next decision is refused and ends the shard, so the snapshot goes first.
+        snapshots.appendChunk();
         submitTopics();
+    }
+
+    /** Decisions around a refused chunk no longer follow each other without a gap. Without any, nothing is in doubt. */
+    private void onChunkRefused(Refusal refusal) {
+        if (pending.size() > 0) {
+            stopServing(new GroupRefusal.ByPartition(partition, refusal));
+        }
     }
 
     private void stopServing(GroupRefusal refusal) {
         shard = null;
         awaited = null;
         appender.drop();
+        snapshots.onAppendsDropped();
         pending.failAll(refusal);
         waiting.refuseAll(new GroupRefusal.NotCoordinator(partition));
         List<MemberStream> ending = List.copyOf(streams.values());
@@ -195,17 +220,21 @@ final class GroupPartition implements CommittedApplier {
                 .putLong(++markers)
                 .array();
         awaited = ByteBuffer.wrap(marker);
-        appender.append(List.of(new GroupRow(CommittedRows.MARKER, marker)), now(), new AppendListener() {
-            @Override
-            public void appended(Appended outcome) {
-                markerUnderWay = false;
-            }
+        appender.append(
+                List.of(new GroupRow(CommittedRows.MARKER, marker)),
+                now(),
+                snapshots.mayUseReserve(),
+                new AppendListener() {
+                    @Override
+                    public void appended(Appended outcome) {
+                        markerUnderWay = false;
+                    }
 
-            @Override
-            public void refused(Refusal refusal) {
-                markerUnderWay = false;
-            }
-        });
+                    @Override
+                    public void refused(Refusal refusal) {
+                        markerUnderWay = false;
+                    }
+                });
     }
 
     // ---- requests, already on the loop

@@ -12,10 +12,13 @@ import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.metadata.model.PartitionId;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -33,9 +36,12 @@ final class RowAppender {
 
     private static final int TIMEOUT_MILLIS = 30_000;
 
-    private record Append(List<GroupRow> rows, long nowMillis, AppendListener listener) {}
+    private record Append(List<GroupRow> rows, long nowMillis, boolean mayUseReserve, AppendListener listener) {}
 
     private final Deque<Append> held = new ArrayDeque<>();
+    /** The batches without a response, including those sent before the last {@link #drop}. */
+    private final Set<Sent> unanswered = new HashSet<>();
+
     private final PartitionAccess partitions;
     private final PartitionId partition;
     private final BatchSeed seed;
@@ -54,8 +60,26 @@ final class RowAppender {
 
     /** The listener hears of the last piece, or of the first that fails. Then the caller must call {@link #drop}. */
     void append(List<GroupRow> rows, long nowMillis, AppendListener listener) {
-        held.add(new Append(rows, nowMillis, listener));
+        append(rows, nowMillis, false, listener);
+    }
+
+    /** @param mayUseReserve see {@link AppendRequest#mayUseReserve} */
+    void append(List<GroupRow> rows, long nowMillis, boolean mayUseReserve, AppendListener listener) {
+        held.add(new Append(rows, nowMillis, mayUseReserve, listener));
         sendHeld();
+    }
+
+    /** The keys of all rows that are held, or were sent and have no response yet. */
+    Set<ByteBuffer> unansweredKeys() {
+        Set<ByteBuffer> keys = new HashSet<>();
+        held.forEach(append -> append.rows().forEach(row -> keys.add(ByteBuffer.wrap(row.key()))));
+        unanswered.forEach(sent -> sent.rows.forEach(row -> keys.add(ByteBuffer.wrap(row.key()))));
+        return keys;
+    }
+
+    /** An upper bound of the bytes that a row takes in a batch. */
+    static long recordBytes(byte[] key, byte @Nullable [] value) {
+        return (long) RECORD_BYTES + key.length + (value == null ? 0 : value.length);
     }
 
     /** Nothing that is still held will be appended, and its listeners hear nothing. */
@@ -72,11 +96,12 @@ final class RowAppender {
             int fitting = fitting(rows);
             AppendListener listener = next.listener();
             if (fitting < rows.size()) {
-                held.addFirst(new Append(rows.subList(fitting, rows.size()), next.nowMillis(), listener));
+                held.addFirst(new Append(
+                        rows.subList(fitting, rows.size()), next.nowMillis(), next.mayUseReserve(), listener));
                 awaited = new Piece(listener);
                 listener = awaited;
             }
-            send(rows.subList(0, fitting), next.nowMillis(), listener);
+            send(new Append(rows.subList(0, fitting), next.nowMillis(), next.mayUseReserve(), listener));
         }
     }
 
@@ -84,8 +109,7 @@ final class RowAppender {
     private static int fitting(List<GroupRow> rows) {
         long bytes = 0;
         for (int count = 0; count < rows.size(); count++) {
-            byte[] value = rows.get(count).value();
-            bytes += RECORD_BYTES + rows.get(count).key().length + (value == null ? 0 : value.length);
+            bytes += recordBytes(rows.get(count).key(), rows.get(count).value());
             if (bytes > MAX_BATCH_BYTES) {
                 return Math.max(1, count);
             }
@@ -118,10 +142,12 @@ final class RowAppender {
     /** Lets go of a batch that has its answer. */
     private final class Sent implements AppendListener {
         private final RecordBatch batch;
+        private final List<GroupRow> rows;
         private final AppendListener listener;
 
-        Sent(RecordBatch batch, AppendListener listener) {
+        Sent(RecordBatch batch, List<GroupRow> rows, AppendListener listener) {
             this.batch = batch;
+            this.rows = rows;
             this.listener = listener;
         }
 
@@ -138,18 +164,22 @@ final class RowAppender {
         }
 
         private void forget() {
+            unanswered.remove(this);
             if (batch.equals(last)) {
                 last = null;
             }
         }
     }
 
-    private void send(List<GroupRow> rows, long nowMillis, AppendListener listener) {
+    private void send(Append append) {
         var builder = new BatchBuilder(seed);
-        rows.forEach(row -> builder.add(PlainRecord.of(row.key(), row.value(), nowMillis)));
+        append.rows().forEach(row -> builder.add(PlainRecord.of(row.key(), row.value(), append.nowMillis())));
         RecordBatch batch = builder.build();
-        var request = new AppendRequest(partition, batch, Acks.ALL, OptionalLong.empty(), TIMEOUT_MILLIS, last);
+        var request = new AppendRequest(
+                partition, batch, Acks.ALL, OptionalLong.empty(), TIMEOUT_MILLIS, last, append.mayUseReserve());
         last = batch;
-        partitions.append(request, new Sent(batch, listener));
+        var sent = new Sent(batch, append.rows(), append.listener());
+        unanswered.add(sent);
+        partitions.append(request, sent);
     }
 }

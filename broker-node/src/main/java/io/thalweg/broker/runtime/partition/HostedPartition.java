@@ -18,6 +18,7 @@ import io.thalweg.broker.runtime.access.AppendListener;
 import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.access.ReplicaReport;
+import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.broker.runtime.loop.PartitionLoop;
 import io.thalweg.broker.runtime.loop.Turn;
 import io.thalweg.broker.runtime.loop.TurnMember;
@@ -147,9 +148,9 @@ public final class HostedPartition implements TurnMember {
 
     /** A producer's batch; the listener hears of it on this loop. */
     public void onAppend(Turn turn, AppendRequest request, AppendListener listener) {
-        if (resources.isLeading() && environment.disk().nearlyFull()) {
-            AppendListeners.refuse(
-                    listener, new Refusal.DiskFull(environment.disk().freeBytes()));
+        DiskSpace disk = environment.disk();
+        if (resources.isLeading() && (request.mayUseReserve() ? disk.tooFullToFollow() : disk.nearlyFull())) {
+            AppendListeners.refuse(listener, new Refusal.DiskFull(disk.freeBytes()));
             leadWhereThereIsSpace(turn);
         } else {
             onOwnAppend(turn, request, listener);

@@ -15,6 +15,7 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.BrokerRegistration;
 import io.thalweg.metadata.model.Endpoint;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.RestartKind;
 import io.thalweg.metadata.model.TopicId;
@@ -42,23 +43,12 @@ final class GroupCoordinatorsTest {
     private ClusterImage seen = image;
     private ImageChanges unseen = ImageChanges.none(0);
     private final GroupCoordinators groups = new GroupCoordinators(() -> seen, () -> 1_000);
-    private GroupPartition hosted =
-            new GroupPartition(partition, log.reader(), task -> true, log, () -> 1_000, ReadRights.ALL, () -> {});
+    private GroupPartition hosted = new GroupPartition(
+            partition, log.reader(), task -> true, log, () -> 1_000, ReadRights.ALL, () -> true, () -> {});
 
     @BeforeEach
     void commitAPosition() {
-        UUID storage = new UUID(3, 3);
-        apply(new Command.RegisterBroker(new BrokerRegistration(
-                ONE,
-                storage,
-                storage,
-                new TreeMap<>(Map.of("peer", new Endpoint("b1", 7401))),
-                "",
-                RestartKind.LOSSY,
-                BrokerEpoch.NONE,
-                0,
-                List.of(),
-                1)));
+        register(1);
         BrokerIdentity broker = Objects.requireNonNull(image.broker(ONE)).identity();
         apply(new Command.ActivateBroker(broker));
         create(COORDINATOR, GroupCoordinators.TOPIC, true);
@@ -110,6 +100,50 @@ final class GroupCoordinatorsTest {
         hosted.onLeading(6);
 
         assertThat(positions()).isEmpty();
+    }
+
+    @Test
+    void shouldTrimItsLogOnlyWhenAllBrokersSupportSnapshots() {
+        // given
+        register(FeatureLevel.COORDINATOR_SNAPSHOTS - 1);
+        see(false);
+        for (int offset = 0; offset < 1_000; offset++) {
+            var position = Map.of(new PartitionId(ORDERS, 0), new CommittedOffset(offset, 3, ""));
+            hosted.change(shard -> shard.onCommit(GROUP, null, 0, position), new Heard<>());
+            log.commitAll();
+        }
+
+        // when
+        tickThreeTimes();
+        long besideOlderBrokers = log.logStart();
+        register(FeatureLevel.COORDINATOR_SNAPSHOTS);
+        see(false);
+        tickThreeTimes();
+
+        // then
+        assertThat(besideOlderBrokers).isZero();
+        assertThat(log.logStart()).isGreaterThan(1_000);
+    }
+
+    private void tickThreeTimes() {
+        for (int tick = 0; tick < 3; tick++) {
+            hosted.onTick(1_000);
+            log.commitAll();
+        }
+    }
+
+    private void register(int featureLevel) {
+        apply(new Command.RegisterBroker(new BrokerRegistration(
+                ONE,
+                new UUID(3, featureLevel),
+                new UUID(3, 3),
+                new TreeMap<>(Map.of("peer", new Endpoint("b1", 7401))),
+                "",
+                RestartKind.LOSSY,
+                BrokerEpoch.NONE,
+                0,
+                List.of(),
+                featureLevel)));
     }
 
     private void deleteAndForget() {

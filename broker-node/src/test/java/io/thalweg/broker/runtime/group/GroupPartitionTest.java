@@ -356,6 +356,7 @@ final class GroupPartitionTest {
                 log,
                 () -> nowMillis,
                 ReadRights.ALL,
+                () -> true,
                 () -> heard.add("removed"));
         log.appliedBy(opened);
         return opened;

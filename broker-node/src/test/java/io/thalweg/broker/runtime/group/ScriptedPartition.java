@@ -2,6 +2,8 @@ package io.thalweg.broker.runtime.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.record.BatchSeed;
+import io.thalweg.broker.record.ControlRecords;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.Appended;
 import io.thalweg.broker.replication.action.Rejection;
@@ -24,6 +26,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -35,9 +38,18 @@ final class ScriptedPartition implements PartitionAccess {
     final TreeMap<byte[], byte[]> table = new TreeMap<>(Arrays::compareUnsigned);
 
     private final Deque<Waiting> log = new ArrayDeque<>();
+    /** The committed batches from the log start on. */
+    private final Deque<RecordBatch> kept = new ArrayDeque<>();
+
     private final PartitionId id;
     private boolean leased = true;
     private long logEnd;
+    private long logStart;
+    private long keptBytes;
+    private long committedBytes;
+    private boolean nearlyFull;
+    private Consumer<RecordBatch> onAppended = batch -> {};
+    private Consumer<RecordBatch> onCommitted = batch -> {};
     private @Nullable GroupPartition applier;
 
     /** An append without outcome, and whether its listener was told of a failure meanwhile. */
@@ -53,6 +65,51 @@ final class ScriptedPartition implements PartitionAccess {
 
     void leased(boolean held) {
         leased = held;
+    }
+
+    /** A nearly full disk refuses appends at once, unless they may use the reserve. */
+    void nearlyFull(boolean full) {
+        nearlyFull = full;
+    }
+
+    long logStart() {
+        return logStart;
+    }
+
+    long keptBytes() {
+        return keptBytes;
+    }
+
+    /** The bytes of all batches that were ever committed. */
+    long committedBytes() {
+        return committedBytes;
+    }
+
+    /** The table of a replica that has nothing but the committed batches from the log start on. */
+    TreeMap<byte[], byte[]> tableOfNewReplica() {
+        var replica = new ScriptedPartition(id);
+        var rows = new CommittedRows(replica.reader());
+        kept.forEach(batch -> rows.apply(batch, replica.writer()));
+        return replica.table;
+    }
+
+    /** The leader is lost with its uncommitted appends. Nobody hears of them. */
+    void loseUncommitted() {
+        log.clear();
+    }
+
+    /** The first record of a new leader is committed. */
+    void commitEpochStart() {
+        RecordBatch batch = ControlRecords.epochStart(new BatchSeed(1, 1, 0), new ControlRecords.EpochStart(1, 1), 0);
+        batch.stamp(logEnd, EPOCH, 0);
+        logEnd = batch.nextOffset();
+        apply(new Waiting(batch, null, new Deaf()));
+    }
+
+    /** Reports each batch when it is appended, and again when it is committed. */
+    void observe(Consumer<RecordBatch> appended, Consumer<RecordBatch> committed) {
+        onAppended = appended;
+        onCommitted = committed;
     }
 
     int waiting() {
@@ -95,6 +152,10 @@ final class ScriptedPartition implements PartitionAccess {
     }
 
     private void apply(Waiting append) {
+        onCommitted.accept(append.batch);
+        kept.add(append.batch);
+        keptBytes += append.batch.length();
+        committedBytes += append.batch.length();
         GroupPartition partition = applier;
         if (partition != null) {
             partition.apply(append.batch, writer());
@@ -132,9 +193,29 @@ final class ScriptedPartition implements PartitionAccess {
     @Override
     public void append(AppendRequest request, AppendListener listener) {
         assertThat(request.batch().length()).as("what followers take").isLessThan(16 << 20);
+        if (nearlyFull && !request.mayUseReserve()) {
+            listener.refused(new Refusal.DiskFull(0));
+            return;
+        }
         request.batch().stamp(logEnd, EPOCH, 0);
         logEnd = request.batch().nextOffset();
+        onAppended.accept(request.batch());
         log.add(new Waiting(request.batch(), request.predecessor(), listener));
+    }
+
+    @Override
+    public OptionalLong sizeBytes(PartitionId partition) {
+        return OptionalLong.of(keptBytes);
+    }
+
+    @Override
+    public void startLog(PartitionId partition, long offset) {
+        while (!kept.isEmpty() && kept.element().baseOffset() < offset) {
+            RecordBatch dropped = kept.remove();
+            assertThat(dropped.nextOffset()).as("a log starts between batches").isLessThanOrEqualTo(offset);
+            keptBytes -= dropped.length();
+        }
+        logStart = Math.max(logStart, offset);
     }
 
     @Override
@@ -144,7 +225,8 @@ final class ScriptedPartition implements PartitionAccess {
 
     @Override
     public Outcome<PartitionPositions> positions(PartitionId partition) {
-        return new Outcome.Found<>(new PartitionPositions(id, true, EPOCH, 0, logEnd, logEnd, logEnd, true, leased));
+        return new Outcome.Found<>(
+                new PartitionPositions(id, true, EPOCH, logStart, logEnd, logEnd, logEnd, true, leased));
     }
 
     @Override

@@ -145,9 +145,19 @@ public final class LocalBroker implements AutoCloseable {
 
     /** One that comes back on a new disk. */
     public static LocalBroker startOnNewDisk(int id, LogStore store, BrokerEpoch earlier, DirectMetadata metadata) {
+        return startOnNewDisk(id, store, earlier, metadata, Map.of());
+    }
+
+    /** As above, with appliers of internal topics. */
+    public static LocalBroker startOnNewDisk(
+            int id,
+            LogStore store,
+            BrokerEpoch earlier,
+            DirectMetadata metadata,
+            Map<String, CommittedApplierFactory> appliers) {
         UUID storageId = UUID.nameUUIDFromBytes(new byte[] {(byte) id, 1});
         return new LocalBroker(
-                id, store, new Beginning(storageId, earlier), metadata, Map.of(), UnaryOperator.identity());
+                id, store, new Beginning(storageId, earlier), metadata, appliers, UnaryOperator.identity());
     }
 
     /** One that comes back with another clock. */
