@@ -35,6 +35,9 @@ public record RuntimeSettings(
         Duration producerExpiry,
         Duration reclaimInterval,
         CleanerSettings cleaner) {
+    /** System property that replaces the default {@code reclaimInterval}, for tests that fill a small disk quickly. */
+    private static final String RETENTION_PROPERTY = "thalweg.retention.millis";
+
     private static final long USUAL_TAIL_BYTES = 4L << 20;
     private static final long MOST_TAIL_BYTES = 128L << 20;
     private static final int TAILS_PART_OF_HEAP = 16;
@@ -108,7 +111,7 @@ public record RuntimeSettings(
                 16L << 20,
                 BulkThrottle.UNLIMITED,
                 Duration.ofDays(7),
-                Duration.ofSeconds(30),
+                Duration.ofMillis(Long.getLong(RETENTION_PROPERTY, 30_000)),
                 CleanerSettings.usual(heapBytes));
     }
 }

@@ -51,7 +51,8 @@ public final class SmallDisk implements AutoCloseable {
         return folder.resolve("ballast");
     }
 
-    private long free() throws IOException {
+    /** The free bytes, as a broker sees them. */
+    public long free() throws IOException {
         return Files.getFileStore(folder).getUsableSpace();
     }
 
