@@ -63,6 +63,11 @@ final class EpochList {
         return starts.isEmpty() ? 0 : starts.get(starts.size() - 1).epoch();
     }
 
+    /** Whether the last epoch begins at the log end, as it does in a log that was reset and has no batch yet. */
+    boolean endsWithEmptyEpoch(long logEnd) {
+        return !starts.isEmpty() && starts.get(starts.size() - 1).firstOffset() == logEnd;
+    }
+
     /** The oldest kept entry; null for a log without any. */
     @Nullable
     EpochOffset oldest() {

@@ -174,7 +174,11 @@ final class FollowingState implements ReplicaState, LeaderMessage.Handler {
         long cut = context.rules().keeps(ReplicationRules.Rule.TRUNCATE_BY_EPOCH)
                 ? TruncationPoint.of(log, message)
                 : log.highWatermark();
-        if (cut >= log.logEnd()) {
+        if (cut == log.logEnd() && log.epochs().endsWithEmptyEpoch(cut)) {
+            // The log began again here, in an epoch that this leader lacks. Without it the leader sends a new Reset.
+            log.truncate(cut, context.outbox());
+            follow();
+        } else if (cut >= log.logEnd()) {
             retryLater();
         } else if (cut < log.highWatermark()) {
             cutBelowWatermark(cut, message);

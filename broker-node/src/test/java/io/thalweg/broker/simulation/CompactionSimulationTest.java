@@ -41,6 +41,13 @@ final class CompactionSimulationTest {
         }
     }
 
+    /** A follower that was reset in an epoch that the next leader lacked received the same Diverged for ever. */
+    @Test
+    void shouldLetAnEmptyLogOfAnUnknownEpochFollowAgain() {
+        check(Simulation.runCompacting(351, ReplicationRules.ALL, false));
+        check(Simulation.runCompacting(1_179, ReplicationRules.ALL, false));
+    }
+
     private static void check(Simulation.Result result) {
         if (result.failure() != null) {
             fail(
