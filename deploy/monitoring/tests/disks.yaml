@@ -109,3 +109,35 @@ tests:
             exp_annotations:
               summary: new gave up records after a recovery.
               runbook: docs/operations/alerts.md#thalwegrecordsquarantined
+
+  - interval: 1m
+    input_series:
+      - series: thalweg_store_live_bytes{job="thalweg", instance="b1"}
+        values: 100e9x70
+      - series: thalweg_store_dead_bytes{job="thalweg", instance="b1"}
+        values: 32e9x70
+      - series: thalweg_store_live_bytes{job="thalweg", instance="b2"}
+        values: 100e9x70
+      - series: thalweg_store_dead_bytes{job="thalweg", instance="b2"}
+        values: 12e9x70
+      - series: thalweg_store_erasure_overdue_seconds{job="thalweg", instance="b1"}
+        values: 0+60x70
+      - series: thalweg_store_erasure_overdue_seconds{job="thalweg", instance="b2"}
+        values: 0x70
+    alert_rule_test:
+      - {alertname: ThalwegGarbageNotCollected, eval_time: 59m, exp_alerts: []}
+      - alertname: ThalwegGarbageNotCollected
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: thalweg, instance: b1}
+            exp_annotations:
+              summary: Deleted records accumulate on the disk of b1.
+              runbook: docs/operations/alerts.md#thalweggarbagenotcollected
+      - {alertname: ThalwegErasureOverdue, eval_time: 5m, exp_alerts: []}
+      - alertname: ThalwegErasureOverdue
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: thalweg, instance: b1}
+            exp_annotations:
+              summary: b1 keeps deleted records for longer than storage.erase.after.
+              runbook: docs/operations/alerts.md#thalwegerasureoverdue

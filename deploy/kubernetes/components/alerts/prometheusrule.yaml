@@ -127,6 +127,20 @@ spec:
           annotations:
             summary: "The disk of {{ $labels.instance }} is nearly full, or will be within a day."
             runbook: docs/operations/alerts.md#thalwegdisknearlyfull
+        - alert: ThalwegGarbageNotCollected
+          expr: thalweg_store_dead_bytes > 0.3 * thalweg_store_live_bytes + 1e9
+          for: 1h
+          labels: {severity: warning}
+          annotations:
+            summary: "Deleted records accumulate on the disk of {{ $labels.instance }}."
+            runbook: docs/operations/alerts.md#thalweggarbagenotcollected
+        - alert: ThalwegErasureOverdue
+          expr: thalweg_store_erasure_overdue_seconds > 0
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: "{{ $labels.instance }} keeps deleted records for longer than storage.erase.after."
+            runbook: docs/operations/alerts.md#thalwegerasureoverdue
         - alert: ThalwegSlowDisk
           expr: histogram_quantile(0.99, rate(thalweg_store_sync_seconds_bucket[5m])) > 0.1
           for: 10m

@@ -2,7 +2,7 @@ import { call, Failure } from "../core/api";
 import { count, duration, plural, size, word } from "../core/format";
 import { usePoll } from "../core/poll";
 import { link } from "../core/route";
-import type { BrokerInfo, BrokerLoad, BrokerState, BrokerStatistics, VoterInfo } from "../protos";
+import type { BrokerInfo, BrokerLoad, BrokerState, BrokerStatistics, StoreStatistics, VoterInfo } from "../protos";
 import { Change } from "../ui/change";
 import { Badge, Bar, Card, Loaded, type Tone } from "../ui/parts";
 import { type Column, Table } from "../ui/table";
@@ -21,6 +21,13 @@ const settingsLink = ({ brokerId }: Broker, shown: preact.ComponentChildren) => 
     {shown}
   </a>
 );
+
+/** A broker before 0.3.0 does not report on its store. */
+const storeColumn = (title: string, field: keyof StoreStatistics): Column<Broker> => ({
+  title,
+  kind: "number minor",
+  cell: ({ figures }) => (figures?.store ? size(figures.store[field]) : "–"),
+});
 
 const BROKERS: Column<Broker>[] = [
   {
@@ -56,6 +63,9 @@ const BROKERS: Column<Broker>[] = [
         "–"
       ),
   },
+  storeColumn("Live", "liveBytes"),
+  storeColumn("Dead", "deadBytes"),
+  storeColumn("Reclaimed", "reclaimedBytes"),
   {
     title: "Running for",
     kind: "number minor",

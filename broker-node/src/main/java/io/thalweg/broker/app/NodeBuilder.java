@@ -334,7 +334,8 @@ final class NodeBuilder {
     }
 
     private NodeStatistics startStatistics(NodeGroups groups, BrokerRuntime runtime, Listeners listeners) {
-        var sources = new NodeStatistics.Sources(view, groups.access(), runtime.access(), listeners.dialler());
+        var sources = new NodeStatistics.Sources(
+                view, groups.access(), runtime.access(), listeners.dialler(), storage::usage);
         return new NodeStatistics(settings, sources, metrics, clock, threads, assembly);
     }
 

@@ -4,11 +4,13 @@ import io.grpc.BindableService;
 import io.thalweg.broker.config.MonitoringSettings;
 import io.thalweg.broker.config.ServerSettings;
 import io.thalweg.broker.config.ShownSetting;
+import io.thalweg.broker.log.StorageUsage;
 import io.thalweg.broker.membership.ProcessClock;
 import io.thalweg.broker.metrics.ClusterMeters;
 import io.thalweg.broker.metrics.MetricsRegistry;
 import io.thalweg.broker.metrics.RequestMeters;
 import io.thalweg.broker.metrics.RoomMeters;
+import io.thalweg.broker.metrics.StoreMeters;
 import io.thalweg.broker.metrics.named.LagMeters;
 import io.thalweg.broker.metrics.named.LagSample;
 import io.thalweg.broker.metrics.named.SeriesLimit;
@@ -41,6 +43,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Puts together what a broker tells of traffic and lag: the meters, and the services that answer from them. */
 final class NodeStatistics {
@@ -48,7 +51,12 @@ final class NodeStatistics {
     private static final Duration SCRAPE_PATIENCE = Duration.ofSeconds(1);
 
     /** Where the figures come from. */
-    record Sources(ImageView view, GroupAccess groups, PartitionAccess partitions, PeerDialler dialler) {}
+    record Sources(
+            ImageView view,
+            GroupAccess groups,
+            PartitionAccess partitions,
+            PeerDialler dialler,
+            Supplier<StorageUsage> store) {}
 
     private final BrokerId self;
     private final List<ShownSetting> shownSettings;
@@ -57,6 +65,7 @@ final class NodeStatistics {
     private final long startedAtNanos;
     private final DiskSpace disk;
     private final FreeSpace fileSystem;
+    private final Supplier<StorageUsage> store;
     private final RequestMeterListener requests;
     private final Function<Broker, BrokerReports> reports;
     private final BindableService forClients;
@@ -76,6 +85,7 @@ final class NodeStatistics {
         this.startedAtNanos = clock.nanos().getAsLong();
         this.disk = sources.partitions().disk();
         this.fileSystem = new FreeSpace(settings.node().dataDirectory());
+        this.store = sources.store();
         ImageView view = sources.view();
         MonitoringSettings monitoring = settings.monitoring();
         var limit = new SeriesLimit(
@@ -102,6 +112,7 @@ final class NodeStatistics {
         metrics.add(topics);
         metrics.add(new LagMeters(
                 () -> census.coordinatedBy(self).thenApply(groups -> sample(groups, limit)), limit, SCRAPE_PATIENCE));
+        StoreMeters.register(metrics, store);
         RoomMeters.diskSize(metrics, fileSystem::totalBytes);
         view.subscribe(new ClusterMeters(metrics, view::image, clock.nanos())::onImage);
     }
@@ -136,6 +147,12 @@ final class NodeStatistics {
                 .setRecordsOut(totals.recordsOut())
                 .setBytesOut(totals.bytesOut())
                 .setProduceCount(totals.batches());
+        StorageUsage usage = store.get();
+        statistics
+                .getStoreBuilder()
+                .setLiveBytes(usage.liveBytes())
+                .setDeadBytes(usage.deadBytes())
+                .setReclaimedBytes(usage.reclaimedBytes());
         totals.batchesWithinMicros()
                 .forEach((bound, batches) -> statistics.addProduceLatency(
                         LatencyBucket.newBuilder().setUpperBoundMicros(bound).setCount(batches)));

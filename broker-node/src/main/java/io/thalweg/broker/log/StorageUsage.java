@@ -1,8 +1,8 @@
 package io.thalweg.broker.log;
 
 /**
- * How a store uses its disk. The sizes are those of the latest pass of {@link LogStore#reclaim}, and the totals count
- * from the start of the process.
+ * How a store uses its disk. The live bytes are current, the other figures are those of the latest pass of
+ * {@link LogStore#reclaim}. Totals count from the start of the process.
  *
  * @param liveBytes of the batches that the logs retain
  * @param deadBytes in closed data files, which a rewrite of these files would free
@@ -20,4 +20,9 @@ public record StorageUsage(
         long erasureOverdueMillis) {
     /** Before the first pass. */
     public static final StorageUsage NONE = new StorageUsage(0, 0, 0, 0, 0, 0);
+
+    /** Returns the same figures with newer live bytes. */
+    public StorageUsage withLiveBytes(long bytes) {
+        return new StorageUsage(bytes, deadBytes, reclaimedBytes, copiedBytes, scrubbedBytes, erasureOverdueMillis);
+    }
 }

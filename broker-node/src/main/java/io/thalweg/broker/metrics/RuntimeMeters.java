@@ -82,7 +82,7 @@ public final class RuntimeMeters implements RuntimeListener {
         quarantinedRecords = counter(
                 "thalweg.quarantine.records", "Records copied to quarantine because a recovery declared them lost");
         quarantinedBytes = counter("thalweg.quarantine.bytes", "Bytes of batches copied to quarantine");
-        reclaimed = counter("thalweg.store.reclaimed.bytes", "Bytes of files that retention removed");
+        reclaimed = counter("thalweg.store.reclaimed.bytes", "Bytes that garbage collection has freed");
         cleanerRead = counter("thalweg.compaction.read.bytes", "Bytes of batches that the cleaner read");
         cleanerAppended = counter("thalweg.compaction.written.bytes", "Bytes of surviving batches that it appended");
         removedRecords = counter("thalweg.compaction.removed.records", "Records that compaction removed");

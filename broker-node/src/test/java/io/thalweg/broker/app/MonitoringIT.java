@@ -179,6 +179,7 @@ final class MonitoringIT {
                     .isEqualTo(4);
             assertThat(brokers).hasSize(3).allSatisfy(broker -> {
                 assertThat(broker.getDiskFreeBytes()).isBetween(1L, broker.getDiskTotalBytes());
+                assertThat(broker.getStore().getLiveBytes()).isPositive();
                 assertThat(broker.getProduceLatency(10).getUpperBoundMicros()).isEqualTo(5_000_000);
             });
             assertThat(brokers.stream()

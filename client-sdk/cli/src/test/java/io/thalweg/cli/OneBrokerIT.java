@@ -167,6 +167,19 @@ final class OneBrokerIT extends ClusterCommands {
     }
 
     @Test
+    void shouldShowHowABrokerUsesItsDisk() {
+        run("topic", "create", "weighed").ended(0);
+        CommandRun.withInput("one\n", "produce", "weighed", "--bootstrap", bootstrap())
+                .ended(0);
+        JsonNode disk = run("broker", "describe", "1").json().get("disk");
+
+        assertThat(disk.get("liveBytes").asLong())
+                .isBetween(1L, disk.get("sizeBytes").asLong());
+        assertThat(CommandRun.of("broker", "describe", "1", "-b", bootstrap()).out())
+                .containsPattern("\n\nDISK +FREE +LIVE +DEAD +RECLAIMED\n");
+    }
+
+    @Test
     void shouldTrimOnlyWithYesAndOnlyWhatLiesBefore() {
         // given
         run("topic", "create", "trimmed").ended(0);

@@ -101,7 +101,7 @@ final class GarbageCollector implements AutoCloseable {
     }
 
     StorageUsage usage() {
-        return usage;
+        return usage.withLiveBytes(heads.sizeBytes());
     }
 
     /** Runs one pass, and returns the batches that failed their checks. */

@@ -31,7 +31,7 @@ final class RunTableWriter {
      * @param row of the index, which takes less memory than its entries
      * @param lastPosition of the original of the last batch
      */
-    private record Run(LogId log, long firstOffset, byte[] row, long lastPosition) {}
+    private record Run(LogId log, long firstOffset, ByteBuffer row, long lastPosition) {}
 
     RunTableWriter(Database database, SerialWriter writer) {
         this.database = database;
@@ -60,7 +60,7 @@ final class RunTableWriter {
         }
         IndexEntry first = entries.get(0);
         IndexEntry last = entries.get(entries.size() - 1);
-        runs.add(new Run(log, first.baseOffset(), IndexRow.ofRun(copies), last.position()));
+        runs.add(new Run(log, first.baseOffset(), ByteBuffer.wrap(IndexRow.ofRun(copies)), last.position()));
         ExtentLists.add(extents, Extent.of(log, first).with(Extent.of(log, last)));
     }
 
@@ -94,7 +94,8 @@ final class RunTableWriter {
         ingest();
         for (Run run : runs) {
             pass.step();
-            List<IndexEntry> copies = IndexRow.decode(IndexEntry.key(run.log(), run.firstOffset()), run.row());
+            List<IndexEntry> copies = IndexRow.decode(
+                    IndexEntry.key(run.log(), run.firstOffset()), run.row().array());
             writer.redirect(run.log(), copies, run.lastPosition());
         }
         discard();

@@ -8,6 +8,7 @@ import io.thalweg.client.api.admin.statistics.LagQuery;
 import io.thalweg.client.api.admin.statistics.LagReport;
 import io.thalweg.client.api.admin.statistics.LatencyBuckets;
 import io.thalweg.client.api.admin.statistics.PartitionLag;
+import io.thalweg.client.api.admin.statistics.StoreStatistics;
 import io.thalweg.client.api.admin.statistics.TopicLag;
 import io.thalweg.proto.v1.DescribeLagRequest;
 import io.thalweg.proto.v1.DescribeLagResponse;
@@ -93,7 +94,7 @@ final class StatisticsCalls {
         for (LatencyBucket bucket : broker.getProduceLatencyList()) {
             buckets.put(Duration.of(bucket.getUpperBoundMicros(), ChronoUnit.MICROS), bucket.getCount());
         }
-        return new BrokerStatistics(
+        BrokerStatistics statistics = new BrokerStatistics(
                 broker.getBrokerId(),
                 Instant.ofEpochMilli(broker.getStartedAtMillis()),
                 Duration.ofMillis(broker.getUptimeMillis()),
@@ -104,6 +105,11 @@ final class StatisticsCalls {
                 broker.getRecordsOut(),
                 broker.getBytesOut(),
                 new LatencyBuckets(broker.getProduceCount(), buckets));
+        var store = broker.getStore();
+        return broker.hasStore()
+                ? statistics.withStore(
+                        new StoreStatistics(store.getLiveBytes(), store.getDeadBytes(), store.getReclaimedBytes()))
+                : statistics;
     }
 
     private static GroupLag toGroup(io.thalweg.proto.v1.GroupLag group) {

@@ -2,6 +2,8 @@ package io.thalweg.client.api.admin.statistics;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One broker's disk, and its traffic since it started. A rate is the difference of two answers with the same
@@ -19,6 +21,7 @@ public final class BrokerStatistics {
     private final long recordsOut;
     private final long bytesOut;
     private final LatencyBuckets produceLatency;
+    private final @Nullable StoreStatistics store;
 
     /** Takes the figures that the methods of the same names return. */
     public BrokerStatistics(
@@ -42,6 +45,31 @@ public final class BrokerStatistics {
         this.recordsOut = recordsOut;
         this.bytesOut = bytesOut;
         this.produceLatency = produceLatency;
+        this.store = null;
+    }
+
+    private BrokerStatistics(BrokerStatistics other, StoreStatistics store) {
+        this.brokerId = other.brokerId;
+        this.startedAt = other.startedAt;
+        this.uptime = other.uptime;
+        this.diskFreeBytes = other.diskFreeBytes;
+        this.diskTotalBytes = other.diskTotalBytes;
+        this.recordsIn = other.recordsIn;
+        this.bytesIn = other.bytesIn;
+        this.recordsOut = other.recordsOut;
+        this.bytesOut = other.bytesOut;
+        this.produceLatency = other.produceLatency;
+        this.store = store;
+    }
+
+    /** Returns a copy that also has the statistics of the store. */
+    public BrokerStatistics withStore(StoreStatistics statistics) {
+        return new BrokerStatistics(this, statistics);
+    }
+
+    /** Returns how the store uses the disk; empty for a broker before version 0.3.0. */
+    public Optional<StoreStatistics> store() {
+        return Optional.ofNullable(store);
     }
 
     /** Which broker. */
