@@ -8,7 +8,7 @@
 #   run.sh --systems thalweg,secured --scenarios produce-1kb-12p,large-1kb-12p      what TLS and rules cost
 #   run.sh --systems kafka-port,kafka --scenarios produce-1kb-12p      Kafka's client against both
 #   run.sh --java /path/to/jdk-17,/path/to/jdk-25      with several JDKs
-#   run.sh regression                                  Thalweg alone, some minutes: has it become slower than baseline.tsv?
+#   run.sh regression                                  ten minutes: is this build slower than the latest release?
 #   run.sh --micro [PATTERN] [OPTIONS OF JMH]          the inner pieces alone
 # Builds first (BENCHMARK_BUILD=no skips that); Kafka's jars come from the registry. --help explains all options.
 set -euo pipefail
@@ -35,6 +35,12 @@ if [ "${1:-}" = --micro ]; then
     [[ " $* " == *" ${usual[i]} "* ]] || set -- "$@" "${usual[i]}" "${usual[i + 1]}"
   done
   exec "$java" -cp "$modules/benchmarks/jmh/target/classes:$modules/benchmarks/jmh/target/lib/*" org.openjdk.jmh.Main "$@"
+fi
+
+if [[ " $* " = *" regression "* && " $* " != *" --release"* && " $* " != *" --help "* ]]; then
+  read -r version commit _ < <(tail -n1 "$home/deploy/compatibility/releases.txt")
+  "$home/deploy/compatibility.sh" --prepare "$version"
+  set -- "$@" --release "$home/.thalweg/released/$(git -C "$home" rev-parse "$commit")"
 fi
 
 if [[ " $* " != *" regression "* && " $* " != *"nats"* && " $* " != *"secured"* ]] && [ ! -e "$modules/benchmarks/kafka/target/kafka/kafka_2.13-$kafka.jar" ]; then

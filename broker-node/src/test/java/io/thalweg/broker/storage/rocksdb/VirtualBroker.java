@@ -193,7 +193,7 @@ final class VirtualBroker implements AutoCloseable, ReclaimControl {
                 BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
                 sizes.put(attributes.fileKey(), attributes.size());
             } catch (NoSuchFileException removed) {
-                continue;
+                // The store has deleted the file since it was listed.
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -209,7 +209,7 @@ final class VirtualBroker implements AutoCloseable, ReclaimControl {
                     return true;
                 }
             } catch (NoSuchFileException removed) {
-                continue;
+                // The store has deleted the file since it was listed.
             }
         }
         return false;

@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Thalweg as the build leaves it, by its launcher, with its defaults. */
 public final class ThalwegSystem implements SystemUnderTest {
@@ -19,9 +20,21 @@ public final class ThalwegSystem implements SystemUnderTest {
     private static final int RAFT = 2;
     private static final int HTTP = 3;
 
+    private final @Nullable Path release;
+
+    /** The brokers of this checkout. */
+    public ThalwegSystem() {
+        this.release = null;
+    }
+
+    /** The brokers of another build, which has {@code deploy/bin/thalweg}. The clients are those of this checkout. */
+    public ThalwegSystem(Path release) {
+        this.release = release.toAbsolutePath();
+    }
+
     @Override
     public String title() {
-        return "Thalweg";
+        return release == null ? "Thalweg" : "Thalweg release";
     }
 
     @Override
@@ -77,7 +90,9 @@ public final class ThalwegSystem implements SystemUnderTest {
         command.add("THALWEG_JAVA_HOME=" + site.javaHome());
         command.add("THALWEG_JAVA_OPTS=" + String.join(" ", site.heapOptions()));
         command.add("THALWEG_COMPILER=" + (site.isQuick() ? "quick" : "full"));
-        command.add(site.home().resolve("deploy/bin/thalweg").toString());
+        command.add((release == null ? site.home() : release)
+                .resolve("deploy/bin/thalweg")
+                .toString());
         command.add("server");
         command.add("--config");
         command.add(site.broker(id).resolve("broker.properties").toString());

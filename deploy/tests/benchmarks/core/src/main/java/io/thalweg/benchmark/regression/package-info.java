@@ -1,4 +1,4 @@
-/** Whether Thalweg has become slower: ratios of one run on one machine, beside those in the repository. */
+/** Whether Thalweg has become slower: this build against a release, measured in the same run. */
 @NullMarked
 package io.thalweg.benchmark.regression;
 
