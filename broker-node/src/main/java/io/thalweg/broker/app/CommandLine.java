@@ -56,7 +56,7 @@ record CommandLine(
                 default ->
                     throw new SettingsException(
                             "Unknown argument " + argument,
-                            "The server does not know it.",
+                            "The server has no such option.",
                             "See thalweg server --help.");
             }
         }
@@ -72,7 +72,9 @@ record CommandLine(
     private static String valueOf(String flag, List<String> arguments, int index) throws SettingsException {
         if (index >= arguments.size()) {
             throw new SettingsException(
-                    "The flag " + flag + " has no value", "It ends the command line.", "See thalweg server --help.");
+                    "The flag " + flag + " has no value",
+                    "It is the last argument of the command line.",
+                    "See thalweg server --help.");
         }
         return arguments.get(index);
     }
@@ -90,7 +92,7 @@ record CommandLine(
         Matcher ordinal = ORDINAL.matcher(hostname);
         if (!ordinal.matches()) {
             throw new SettingsException(
-                    "Cannot take broker.id from the host name '" + hostname + "'",
+                    "Cannot derive broker.id from the host name '" + hostname + "'",
                     "It does not end with a dash and a number.",
                     "Set broker.id instead of --broker-id-from-hostname.");
         }

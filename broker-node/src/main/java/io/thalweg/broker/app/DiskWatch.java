@@ -45,17 +45,17 @@ final class DiskWatch implements DiskSpace {
         if (noAppends != nearlyFull) {
             LOG.warn(
                     noAppends
-                            ? "Only {} bytes are free for data.dir: appends are refused, leaders go to other brokers."
-                                    + " Free or add disk space, or shorten retention"
-                            : "{} bytes are free for data.dir: appends are taken again",
+                            ? "Only {} bytes are free for data.dir: rejecting appends and transferring partition"
+                                    + " leadership to other brokers. Free or add disk space, or shorten retention"
+                            : "{} bytes are free for data.dir: accepting appends again",
                     free);
         }
         if (noFollowing != tooFullToFollow) {
             LOG.warn(
                     noFollowing
                             ? "Only {} bytes are free for data.dir: this broker's replicas leave the in-sync sets until"
-                                    + " there is room again"
-                            : "{} bytes are free for data.dir: the replicas here follow their leaders again",
+                                    + " space is available"
+                            : "{} bytes are free for data.dir: this broker's replicas resume replication",
                     free);
         }
         nearlyFull = noAppends;

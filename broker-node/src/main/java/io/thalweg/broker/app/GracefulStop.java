@@ -78,7 +78,7 @@ final class GracefulStop {
         try {
             parts.session().leave().get(LONGEST_FAREWELL_MILLIS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException e) {
-            LOG.warn("stopping before every leader knows: {}", e.toString());
+            LOG.warn("stopping before all partition leaders were notified: {}", e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -117,7 +117,8 @@ public final class LibraryWarnings extends TurboFilter {
             channel.getLoggerContext()
                     .getLogger(LibraryWarnings.class)
                     .warn(
-                            "Cannot resolve the host name {}; retrying. Check its DNS record, or that its pod runs.",
+                            "Cannot resolve the host name {}; retrying. Check its DNS record, or that its pod is"
+                                    + " running.",
                             host);
         }
     }

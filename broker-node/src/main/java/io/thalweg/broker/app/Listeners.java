@@ -123,7 +123,7 @@ final class Listeners {
         return new StartRefusal(
                 "Cannot listen on " + bind + " (" + key + ")",
                 String.valueOf(cause.getMessage()),
-                "Stop the process that uses the port, or set " + key + " to another one.");
+                "Stop the process that uses the port, or set " + key + " to another port.");
     }
 
     /** Event loops of the client port. */

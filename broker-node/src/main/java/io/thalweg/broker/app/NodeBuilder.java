@@ -55,8 +55,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Builds the parts of one broker, and closes them again when one cannot be built. {@link #build} lists the steps, one
- * per line; each may use the results of those above it. Used once.
+ * Builds the components of one broker, and closes those already built if a step fails. {@link #build} lists the steps,
+ * one per line; each step may use the results of the earlier steps. An instance is used only once.
  */
 final class NodeBuilder {
 

@@ -70,13 +70,13 @@ final class NodeStorage {
                     node.dataDirectory(), node.clusterId(), node.broker().value(), BootId.current(ids), ids);
         } catch (DataFolderException e) {
             throw new StartRefusal(
-                    "Cannot use the data folder " + node.dataDirectory() + " (" + e.reason() + ")",
+                    "Cannot use the data directory " + node.dataDirectory() + " (" + e.reason() + ")",
                     String.valueOf(e.getMessage()),
                     remedy(e.reason()));
         }
         try {
             if (folder.previousEpoch() > 0 && !RocksDbLogStore.isIn(folder.logs())) {
-                LOG.warn("The store in {} is gone: all replicas will be replicated again", folder.logs());
+                LOG.warn("The store in {} is missing: all replicas will be replicated again", folder.logs());
                 folder.recordDamage();
             }
             CollectorSettings collection =
@@ -88,7 +88,10 @@ final class NodeStorage {
                 onFatal.accept(fault);
             });
             rocks.journalDamage().ifPresent(what -> {
-                LOG.warn("The journal in {} is damaged: {}. The store holds what came before", folder.logs(), what);
+                LOG.warn(
+                        "The journal in {} is damaged: {}. The store contains the writes that precede the damage",
+                        folder.logs(),
+                        what);
                 folder.recordDamage();
             });
             SyncObservingStore store = new SyncObservingStore(rocks);
@@ -105,11 +108,11 @@ final class NodeStorage {
                     "Cannot open the store in " + node.dataDirectory(),
                     String.valueOf(e.getMessage()),
                     e.isDiskFull()
-                            ? "Free or add space on the disk of data.dir, and start again. Nothing is lost; delete nothing"
-                                    + " in that folder."
-                            : "Check the disk; if it is sound, move " + folder.logs()
-                                    + " away (keep it until the cluster is whole)"
-                                    + " and start again: this broker then copies its replicas from the others.");
+                            ? "Free or add space on the disk of data.dir, and restart the broker. No data is lost; do"
+                                    + " not delete anything in that directory."
+                            : "Check the disk. If it is healthy, move " + folder.logs()
+                                    + " away (keep it until all replicas are in sync) and restart: the broker then"
+                                    + " copies its replicas from the other brokers.");
         }
     }
 
@@ -118,9 +121,10 @@ final class NodeStorage {
             case LOCKED -> "Stop the other process, or give this broker its own data.dir.";
             case OTHER_CLUSTER -> "Correct cluster.id or data.dir.";
             case OTHER_BROKER -> "Correct broker.id or data.dir.";
-            case NEWER_FORMAT -> "Start the version that wrote the folder, or a newer one.";
-            case IDENTITY_LOST -> "Restore node.json from a backup, or move the folder away and start empty.";
-            case NOT_WRITABLE -> "Make the folder writable for this user, and check that its disk is not full.";
+            case NEWER_FORMAT -> "Start the version that wrote the directory, or a newer one.";
+            case IDENTITY_LOST ->
+                "Restore node.json from a backup, or move the directory away and start with an empty one.";
+            case NOT_WRITABLE -> "Make the directory writable for this user, and check that its disk is not full.";
         };
     }
 

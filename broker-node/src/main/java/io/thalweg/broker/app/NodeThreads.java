@@ -109,7 +109,8 @@ final class NodeThreads {
             onFatal.accept(cause);
         } else {
             LOG.error(
-                    "A request failed and its caller may have got no answer; the broker goes on. This is a bug.",
+                    "A request failed and its caller may not have received a response; the broker continues to run."
+                            + " This is a bug.",
                     cause);
         }
     }

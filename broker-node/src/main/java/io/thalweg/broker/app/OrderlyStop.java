@@ -50,7 +50,8 @@ final class OrderlyStop {
         try {
             if (!begin() || !until(this::isFree, leftMillis())) {
                 LOG.warn(
-                        "stopping with {} leaders that were not handed over; {} partitions take no writes without this broker",
+                        "stopping without having transferred the leadership of {} partitions; {} partitions cannot"
+                                + " accept writes without this broker",
                         rules.leadersToMove(view.image()),
                         rules.replicasToAwait(view.image()));
             }
@@ -88,7 +89,7 @@ final class OrderlyStop {
                     .propose(new Command.StopBroker(self.identity()), millis)
                     .get(millis, TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException e) {
-            LOG.warn("stopping without the metadata leader's consent: {}", e.toString());
+            LOG.warn("stopping without the metadata leader's approval: {}", e.toString());
             return null;
         }
     }

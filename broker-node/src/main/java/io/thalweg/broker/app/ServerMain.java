@@ -13,8 +13,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /**
- * Entry point of {@code thalweg server}. Exit codes: 0 stopped, 1 fault, 2 wrong command line or setting, 4 refused
- * (port in use, data folder or broker id of another, broker removed from the cluster).
+ * Entry point of {@code thalweg server}. Exit codes: 0 normal shutdown, 1 failure, 2 invalid command line or setting, 4
+ * refused to start (port in use, data directory or broker id belongs to another broker, broker removed from the
+ * cluster).
  */
 public final class ServerMain {
 

@@ -64,7 +64,7 @@ final class ServerProcess {
             if (cause instanceof StartRefusal refusal) {
                 LOG.error("halting: {}; why: {}; try: {}", refusal.getMessage(), refusal.why(), refusal.remedy());
             } else {
-                LOG.error("halting: this process can no longer be trusted", cause);
+                LOG.error("halting after an unrecoverable error", cause);
             }
         } finally {
             Runtime.getRuntime().halt(refused ? ServerMain.REFUSED : ServerMain.FAULT);

@@ -94,7 +94,7 @@ final class SessionEvents implements MembershipListener {
     @Override
     public void onRefused(VoterRefusal cause) {
         StartRefusal refusal = new StartRefusal(
-                "The cluster refuses this broker (" + cause.reason().name().replace("ERROR_REASON_", "") + ")",
+                "The cluster rejected this broker (" + cause.reason().name().replace("ERROR_REASON_", "") + ")",
                 String.valueOf(cause.getMessage()),
                 remedy(cause.reason()));
         boolean started = state.serving().isDone();
@@ -112,8 +112,9 @@ final class SessionEvents implements MembershipListener {
             case ERROR_REASON_WRONG_CLUSTER -> "Correct cluster.id or metadata.voters.";
             case ERROR_REASON_STALE_BROKER_EPOCH -> "Another process registered as this broker; stop one of the two.";
             case ERROR_REASON_BROKER_REMOVED ->
-                "Nothing, if it was meant to go; to have a broker here again, start one with an empty data folder: delete"
-                        + " all that is in data.dir, on Kubernetes the claim of this pod's volume and then the pod.";
+                "If the removal was intended, no action is needed. To run a broker here again, start it with an empty"
+                        + " data directory: delete the contents of data.dir or, on Kubernetes, this pod's"
+                        + " PersistentVolumeClaim and then the pod.";
             case ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED -> "Start this broker with the newer version of the software.";
             case ERROR_REASON_BROKER_NOT_SECURED ->
                 "Set tls.certificate, tls.key and tls.ca, and remove tls.mode. To go back to plaintext, run"

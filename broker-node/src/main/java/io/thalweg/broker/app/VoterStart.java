@@ -118,7 +118,7 @@ final class VoterStart {
                 "The metadata voter of this broker cannot start",
                 String.valueOf(problem.getMessage()),
                 problem instanceof StartRefused
-                        ? "Keep the data folder; the other voters go on. docs/operations/damage.md tells what to do."
-                        : "Check metadata.voters, listener.raft.bind and the data folder; see the log for details.");
+                        ? "Keep the data directory; the other voters continue to run. See docs/operations/damage.md."
+                        : "Check metadata.voters, listener.raft.bind and the data directory; see the log for details.");
     }
 }

@@ -31,10 +31,12 @@ public final class AddressCheck {
             String noPort = failure(bind, bind.port());
             if (noAddress != null) {
                 findings.add(Finding.problem(
-                        "ports", key + " = " + bind + ": " + noAddress, "Name an address of this host, or 0.0.0.0."));
+                        "ports",
+                        key + " = " + bind + ": " + noAddress,
+                        "Specify an address of this host, or 0.0.0.0."));
             } else if (earlier.stream().anyMatch(other -> overlap(bind, other))) {
                 findings.add(Finding.problem(
-                        "ports", key + " = " + bind + " is named twice", "Give each listener its own port."));
+                        "ports", key + " = " + bind + " is used by two listeners", "Give each listener its own port."));
             } else if (noPort != null && running) {
                 taken.add(bind.port());
             } else if (noPort != null) {
@@ -44,12 +46,12 @@ public final class AddressCheck {
                         needed ? Finding.Level.PROBLEM : Finding.Level.WARNING,
                         "ports",
                         key + " = " + bind + ": " + noPort,
-                        "Stop what listens there, or choose another port."));
+                        "Stop the process that uses the port, or choose another port."));
             }
             earlier.add(bind);
         }
         String fine =
-                taken.isEmpty() ? "all are free" : taken + " are taken, as is to be expected while the broker runs";
+                taken.isEmpty() ? "all are free" : taken + " are in use, which is expected while the broker is running";
         return findings.isEmpty() ? List.of(Finding.ok("ports", fine)) : findings;
     }
 
@@ -68,7 +70,7 @@ public final class AddressCheck {
                 ? Finding.ok("names", "the voters and the advertised hosts resolve")
                 : Finding.warning(
                         "names",
-                        "no address for " + String.join(", ", unknown),
+                        "cannot resolve " + String.join(", ", unknown),
                         "Correct metadata.voters and the advertised addresses, or add the names to the DNS.");
     }
 

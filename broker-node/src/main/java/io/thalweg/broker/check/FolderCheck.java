@@ -46,7 +46,7 @@ public final class FolderCheck {
         }
         try {
             if (!Files.isDirectory(existing)) {
-                findings.add(Finding.problem(FOLDER, existing + " is no folder", "Correct data.dir."));
+                findings.add(Finding.problem(FOLDER, existing + " is not a directory", "Correct data.dir."));
                 return;
             }
             requireWritable(existing);
@@ -57,8 +57,9 @@ public final class FolderCheck {
         } catch (AccessDeniedException e) {
             findings.add(Finding.problem(
                     FOLDER,
-                    "user " + System.getProperty("user.name") + " may not write " + e.getFile(),
-                    "Run the check as the broker's user, and give that user " + folder + " with all in it."));
+                    "user " + System.getProperty("user.name") + " has no permission to write " + e.getFile(),
+                    "Run the check as the broker's user, and make that user the owner of " + folder
+                            + " and its contents."));
         } catch (IOException e) {
             findings.add(Finding.problem(
                     "disk", existing + " cannot be used: " + e.getMessage(), "Check the disk and how it is mounted."));
@@ -85,13 +86,13 @@ public final class FolderCheck {
             boolean used =
                     DataFolder.inspect(folder, node.clusterId(), node.broker().value());
             inUse = DataFolder.isInUse(folder);
-            String state = used ? " has the data of this broker" + (inUse ? ", which is running" : "") : " is new";
+            String state = used ? " contains the data of this broker" + (inUse ? ", which is running" : "") : " is new";
             String owner = Files.getOwner(folder).getName();
             return "root".equals(System.getProperty("user.name")) && !owner.equals("root")
                     ? Finding.warning(
                             FOLDER,
-                            folder + state + "; what root writes there, its owner cannot",
-                            "Run check and broker as " + owner + ".")
+                            folder + state + "; the owner cannot modify files that root creates there",
+                            "Run the check and the broker as " + owner + ".")
                     : Finding.ok(FOLDER, folder + state);
         } catch (DataFolderException e) {
             return Finding.problem(FOLDER, String.valueOf(e.getMessage()), "");

@@ -48,7 +48,7 @@ public final class HostCheck {
 
     /** RocksDB and the codecs unpack native code there. */
     public static Finding temporaryFolder(Path folder) {
-        String remedy = "Name another one with -Djava.io.tmpdir=DIR in THALWEG_JAVA_OPTS.";
+        String remedy = "Specify another directory with -Djava.io.tmpdir=DIR in THALWEG_JAVA_OPTS.";
         try {
             Path probe = Files.createTempFile(folder, "thalweg-check", null);
             boolean runs = probe.toFile().setExecutable(true) && Files.isExecutable(probe);
@@ -58,7 +58,7 @@ public final class HostCheck {
                         "temp folder", folder + " is mounted noexec: native code cannot be loaded", remedy);
             }
             return folder.toFile().getUsableSpace() < NATIVE_CODE_BYTES
-                    ? Finding.problem("temp folder", folder + " has no room for native code", remedy)
+                    ? Finding.problem("temp folder", folder + " has too little free space for native libraries", remedy)
                     : Finding.ok("temp folder", folder.toString());
         } catch (IOException e) {
             return Finding.problem("temp folder", folder + " cannot be written: " + e, remedy);

@@ -113,7 +113,7 @@ public final class Cleaning {
         copy(batch -> bytes[0] += batch.length());
         if (bytes[0] > room) {
             throw new CleaningAborted(
-                    "its surviving records take " + bytes[0] + " bytes, and there is room for " + room);
+                    "its surviving records need " + bytes[0] + " bytes, but the available space is " + room);
         }
     }
 

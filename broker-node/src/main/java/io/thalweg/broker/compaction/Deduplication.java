@@ -97,7 +97,7 @@ final class Deduplication {
     /** The bits of the incomplete pass stay, because each of them is true. */
     private KeySlice narrow() {
         if (slice.isMinimal()) {
-            throw new CleaningAborted("more keys have the same hash than the key map holds");
+            throw new CleaningAborted("the number of keys with the same hash exceeds the capacity of the key map");
         }
         capacity = newest.size();
         double progress = (double) (passReached - passBegan) / (end - passBegan);

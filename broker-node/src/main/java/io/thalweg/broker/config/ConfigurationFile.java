@@ -86,12 +86,12 @@ final class ConfigurationFile {
         } catch (IOException e) {
             throw unreadable(
                     e.getClass().getSimpleName() + ": " + e.getMessage(),
-                    "Name a readable properties file (key = value per line, UTF-8) with --config.");
+                    "Specify a readable properties file (key = value per line, UTF-8) with --config.");
         }
         if (bytes.length > MOST_BYTES) {
             throw unreadable(
-                    "It has more than " + MOST_BYTES + " bytes.",
-                    "Name a properties file (key = value per line, UTF-8) with --config.");
+                    "It is larger than " + MOST_BYTES + " bytes.",
+                    "Specify a properties file (key = value per line, UTF-8) with --config.");
         }
         if (startsWith(bytes, 0xEF, 0xBB, 0xBF)) {
             return decode(bytes, 3, StandardCharsets.UTF_8);
@@ -127,15 +127,17 @@ final class ConfigurationFile {
             throw unreadable(
                     String.format(
                             Locale.ROOT,
-                            "Line %d is not %s: the byte 0x%02X stands where no character begins or goes on. Older"
-                                    + " editors write Windows-1252 or ISO 8859-1.",
+                            "Line %d is not %s: the byte 0x%02X is not part of a valid character. Older editors write"
+                                    + " Windows-1252 or ISO 8859-1.",
                             line,
                             charset,
                             input.get(input.position()) & 0xFF),
                     SAVE_AS_UTF8);
         }
         if (text.chars().anyMatch(c -> c == 0)) {
-            throw unreadable("It has NUL characters, as files in UTF-16 or UTF-32 and programs do.", SAVE_AS_UTF8);
+            throw unreadable(
+                    "It contains NUL characters, so it may be a binary file or encoded in UTF-16 or UTF-32.",
+                    SAVE_AS_UTF8);
         }
         return text.toString();
     }

@@ -31,7 +31,8 @@ public record ConsoleSettings(
                     CHANGES,
                     "loopback",
                     "loopback, anywhere or none",
-                    "From where the console takes changes while no rules are enforced; none makes it read-only always."),
+                    "The clients from which the console accepts changes while ACLs are not enforced; none always makes"
+                            + " it read-only."),
             new Setting(
                     HOSTS,
                     "",
@@ -41,7 +42,8 @@ public record ConsoleSettings(
                     CA,
                     "",
                     "the path of a PEM file",
-                    "The CAs that sign tls.certificate of the brokers; by default tls.ca, or else the JVM's."));
+                    "The CAs that sign the brokers' tls.certificate; by default tls.ca, or else the JVM's trust"
+                            + " store."));
 
     /** From where changes are taken. Where rules are enforced, the first two leave it to the user's rights. */
     public enum Changes {

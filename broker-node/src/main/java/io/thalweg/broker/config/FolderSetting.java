@@ -34,14 +34,15 @@ final class FolderSetting {
         Path folder = written.toAbsolutePath().normalize();
         String strange = strange(value.text());
         if (strange != null && !isMeant(written, folder)) {
-            throw refused(strange + " The broker would start empty in a new folder of that name.");
+            throw refused(strange + " The broker would start without data in a new directory of that name.");
         }
         if (strange != null) {
-            warnings.accept(key + " = " + value.text() + " (" + value.origin() + ") is the existing folder " + folder
-                    + ". Check that it is meant: " + strange);
+            warnings.accept(key + " = " + value.text() + " (" + value.origin() + ") is the existing directory " + folder
+                    + ". Check that this is intended: " + strange);
         } else if (!written.isAbsolute()) {
-            warnings.accept(key + " = " + value.text() + " (" + value.origin() + ") depends on where the broker is"
-                    + " started; here it is " + folder + ". Write the absolute path.");
+            warnings.accept(key + " = " + value.text() + " (" + value.origin()
+                    + ") depends on the broker's working directory and resolves to " + folder
+                    + ". Use an absolute path.");
         }
         return folder;
     }
@@ -57,23 +58,23 @@ final class FolderSetting {
             throw refused(
                     invisible != null
                             ? invisible
-                            : e.getReason() + ": names of files are written in the encoding of the locale, here "
+                            : e.getReason() + ": file names use the encoding of the locale, which is "
                                     + System.getProperty("sun.jnu.encoding") + ".");
         }
     }
 
     private static @Nullable String strange(String path) {
         if (path.startsWith("~")) {
-            return "'~' is replaced by shells only, not here.";
+            return "'~' is expanded only by shells, not in settings.";
         }
         if (URL.matcher(path).matches()) {
-            return "A URL or a drive is no path here.";
+            return "A URL or a drive letter is not a valid path.";
         }
         if (SEVERAL.matcher(path).matches()) {
-            return "A broker has one folder.";
+            return "A broker has only one data directory.";
         }
         if (SPACES.matcher(path).matches()) {
-            return "The name of a folder begins or ends with a space.";
+            return "A directory name begins or ends with a space.";
         }
         return StrayText.in(path);
     }
@@ -107,6 +108,6 @@ final class FolderSetting {
         return new SettingsException(
                 key + " = " + value.text() + " (" + value.origin() + ") is not allowed",
                 why,
-                "Write the absolute path of the folder and nothing else, as " + key + " = /var/lib/thalweg");
+                "Specify only the absolute path of the directory, for example " + key + " = /var/lib/thalweg");
     }
 }

@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class ForeignSettings {
 
-    private static final String TOPICS = "It belongs to topics: thalweg topic create or alter NAME --config ";
+    private static final String TOPICS = "It is a topic setting: thalweg topic create or alter NAME --config ";
 
     private static final List<Entry> ENTRIES = List.of(
             entry(
                     "log\\.dirs?|data\\.?dir(ectory)?|data\\.path|store\\.dir|storage\\.dir",
-                    "Set data.dir, one folder."),
+                    "Set data.dir to a single directory."),
             entry("node\\.id|server\\.id|node\\.name|server\\.name", "Set broker.id."),
             entry(
                     "advertised\\.(listeners|host\\.name|host|port|address|kafka\\.api|rpc\\.api)",
@@ -25,8 +25,10 @@ final class ForeignSettings {
             entry(
                     "zookeeper\\.connect|controller\\.quorum\\.(voters|bootstrap\\.servers)|seed\\.servers|cluster\\.routes",
                     "Set metadata.voters = ID@HOST:PEERPORT:RAFTPORT,… There is no other service to connect to."),
-            entry("(zookeeper|broker)\\.session\\.timeout\\.ms", "Set session.timeout, as 6s."),
-            entry("controller\\.quorum\\.election\\.timeout\\.ms", "Set metadata.election.timeout, as 600ms."),
+            entry("(zookeeper|broker)\\.session\\.timeout\\.ms", "Set session.timeout, for example to 6s."),
+            entry(
+                    "controller\\.quorum\\.election\\.timeout\\.ms",
+                    "Set metadata.election.timeout, for example to 600ms."),
             entry("max\\.connections.*", "Set listener.client.connections."),
             entry("(leader|follower)\\.replication\\.throttled\\..*", "Set replication.bulk.bytes.per.second."),
             entry("log\\.cleaner\\.io\\.max\\.bytes\\.per\\.second", "Set compaction.bytes.per.second."),
@@ -37,22 +39,24 @@ final class ForeignSettings {
             entry("min\\.insync\\.replicas", TOPICS + "min.insync.replicas=2"),
             entry("(message\\.max|max\\.message)\\.bytes", TOPICS + "max.message.bytes=1MiB"),
             entry("log\\.flush\\..*|durability", TOPICS + "durability=fsync"),
-            entry("num\\.partitions", "Say it with thalweg topic create NAME --partitions N."),
-            entry("default\\.replication\\.factor", "Say it with thalweg topic create NAME --replicas N."),
-            entry("auto\\.create\\.topics\\.enable", "Remove it: topics are made with thalweg topic create."),
-            entry("bootstrap\\.servers", "It belongs to clients. A broker finds the others by metadata.voters."),
-            entry("process\\.roles|controller\\.listener\\.names", "Remove it: metadata.voters says who votes."),
+            entry("num\\.partitions", "Set it per topic with thalweg topic create NAME --partitions N."),
+            entry("default\\.replication\\.factor", "Set it per topic with thalweg topic create NAME --replicas N."),
+            entry("auto\\.create\\.topics\\.enable", "Remove it: create topics with thalweg topic create."),
+            entry(
+                    "bootstrap\\.servers",
+                    "It is a client setting. A broker finds the other brokers through metadata.voters."),
+            entry("process\\.roles|controller\\.listener\\.names", "Remove it: metadata.voters defines the voters."),
             entry("ssl\\.principal\\.mapping\\.rules", "Set tls.user to cn, uri or dn."),
             entry(
                     "(ssl|security|inter\\.broker)\\..*|listener\\.(security|name).*",
-                    "Set tls.certificate, tls.key and tls.ca, PEM files; without them all ports are plaintext."),
+                    "Set tls.certificate, tls.key and tls.ca to PEM files; without them all ports are plaintext."),
             entry("sasl\\.oauthbearer\\..*", "Set oidc.issuer, oidc.audience and oidc.keys."),
             entry(
                     "(sasl|super)\\..*|superusers|admin\\.(secret|password)",
-                    "Set admin.secret.file; other users are made with thalweg user create."),
+                    "Set admin.secret.file; create other users with thalweg user create."),
             entry(
                     "authorizer\\..*|allow\\.everyone\\..*",
-                    "Remove it: rules are made with thalweg acl, and switched on with thalweg access enforce."));
+                    "Remove it: create ACLs with thalweg acl, and enable them with thalweg access enforce."));
 
     private ForeignSettings() {}
 

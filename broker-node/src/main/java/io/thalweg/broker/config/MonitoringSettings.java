@@ -25,14 +25,16 @@ public record MonitoringSettings(Names names, int mostSeries, boolean deprecated
                     NAMES,
                     "auto",
                     "auto, true or false",
-                    "Whether metrics name topics and groups; auto does unless the access mode is enforce."),
+                    "Whether metrics have topic and group labels; auto enables them unless the access mode is"
+                            + " enforce."),
             new Setting(
                     SERIES,
                     "1000",
                     "a whole number from 1 to " + MOST_SERIES,
-                    "How many series of one metric may name a topic or group; the rest is summed up."),
-            new Setting(DEPRECATED, "true", "true or false", "Whether metrics that have a successor are still served."),
-            new Setting(LOG_FORMAT, "text", "text or json", "The form of the lines of the log."));
+                    "The maximum number of series per metric with a topic or group label; the rest are summed in one"
+                            + " series."),
+            new Setting(DEPRECATED, "true", "true or false", "Whether deprecated metrics are still exposed."),
+            new Setting(LOG_FORMAT, "text", "text or json", "The format of log lines."));
 
     /** When metrics, which anybody may read, name topics and groups. */
     public enum Names {

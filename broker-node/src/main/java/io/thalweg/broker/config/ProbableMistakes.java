@@ -38,15 +38,16 @@ final class ProbableMistakes {
         String strange = StrayText.in(rack);
         if (strange != null) {
             warnings.accept(SettingCatalogue.BROKER_RACK + " is " + rack + ": " + strange
-                    + " Brokers of one rack must have the same text.");
+                    + " Brokers in the same rack must have identical values.");
         }
     }
 
     private void voters() {
         int count = settings.quorum().voters().size();
         if (count % 2 == 0) {
-            warnings.accept(SettingCatalogue.METADATA_VOTERS + " names " + count + " voters: they stop when "
-                    + count / 2 + " are down, as " + (count - 1) + " would. Use one, three or five.");
+            warnings.accept(
+                    SettingCatalogue.METADATA_VOTERS + " lists " + count + " voters: they lose their majority when "
+                            + count / 2 + " are down, as " + (count - 1) + " voters would. Use one, three or five.");
         }
     }
 
@@ -54,12 +55,12 @@ final class ProbableMistakes {
         int bound = listener.bind().port();
         int told = listener.advertised().port();
         if (told == 0 && bound != 0) {
-            warnings.accept(advertisedKey + " has port 0, so others are told the one that is bound, " + bound
-                    + ". Write the port that they reach this broker at.");
+            warnings.accept(advertisedKey + " has port 0, so the bound port " + bound
+                    + " is advertised. Specify the port at which this broker is reachable.");
         }
         if (told != 0 && bound == 0) {
-            warnings.accept(bindKey + " takes any free port, and others are told " + told
-                    + ". Give it the port that leads here.");
+            warnings.accept(bindKey + " binds any free port, but the advertised address is " + told
+                    + ". Bind the port to which that address forwards.");
         }
     }
 
@@ -69,8 +70,9 @@ final class ProbableMistakes {
         HostPort clients = settings.listeners().client().advertised();
         if (clients.isLoopback()
                 && voters.stream().anyMatch(voter -> !new HostPort(voter.host(), voter.peerPort()).isLoopback())) {
-            warnings.accept("Clients are told " + clients + ", which only this machine reaches, though the voters are"
-                    + " elsewhere. Set " + SettingCatalogue.CLIENT_ADVERTISED + " to a name that all clients resolve.");
+            warnings.accept("The address advertised to clients, " + clients
+                    + ", is reachable only from this host, but the voters run on other hosts. Set "
+                    + SettingCatalogue.CLIENT_ADVERTISED + " to a name that all clients can resolve.");
         }
     }
 
@@ -79,8 +81,9 @@ final class ProbableMistakes {
         settings.quorum().voter(settings.node().broker()).ifPresent(voter -> {
             HostPort listed = new HostPort(voter.host(), voter.peerPort());
             if (told.port() != 0 && !Objects.equals(told, listed)) {
-                warnings.accept("Other brokers are told " + told + " (" + SettingCatalogue.PEER_ADVERTISED
-                        + "), and metadata.voters names this broker " + listed + ". Both must lead here.");
+                warnings.accept("The address advertised to other brokers is " + told + " ("
+                        + SettingCatalogue.PEER_ADVERTISED + "), but metadata.voters lists this broker as " + listed
+                        + ". Both addresses must reach this broker.");
             }
         });
     }

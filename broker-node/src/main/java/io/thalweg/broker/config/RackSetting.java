@@ -25,7 +25,7 @@ final class RackSetting {
         if (values.isSet(BROKER_RACK)) {
             throw new SettingsException(
                     BROKER_RACK + " and " + BROKER_RACK_FILE + " are both set",
-                    "A broker has one rack.",
+                    "A broker can be in only one rack.",
                     "Remove one of them.");
         }
         String file = values.text(BROKER_RACK_FILE);
@@ -39,7 +39,7 @@ final class RackSetting {
         String rack =
                 new String(bytes, StandardCharsets.UTF_8).replace("\uFEFF", "").strip();
         if (bytes.length > MOST_BYTES || rack.chars().anyMatch(Character::isISOControl)) {
-            throw refusal(file, "It must have one line of UTF-8, up to " + MOST_BYTES + " bytes.");
+            throw refusal(file, "It must contain one line of UTF-8, up to " + MOST_BYTES + " bytes.");
         }
         if (rack.isEmpty()) {
             throw refusal(file, "It is empty.");
@@ -51,7 +51,8 @@ final class RackSetting {
         return new SettingsException(
                 "No rack in " + file + " (" + BROKER_RACK_FILE + ")",
                 why,
-                "Write the rack into it. On Kubernetes the pod needs the label topology.kubernetes.io/zone, which"
-                        + " version 1.35 and newer copy from its node; older ones need the component zone-lookup.");
+                "Write the rack name to the file. On Kubernetes the pod needs the label topology.kubernetes.io/zone,"
+                        + " which version 1.35 and newer copy from the node; older versions need the component"
+                        + " zone-lookup.");
     }
 }

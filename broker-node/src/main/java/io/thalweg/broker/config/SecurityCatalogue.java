@@ -30,39 +30,58 @@ final class SecurityCatalogue {
 
     /** In the order of the manual. */
     static final List<Setting> ALL = List.of(
-            new Setting(TLS_CERTIFICATE, "", PEM, "The broker's certificate, then its chain; without it, plaintext."),
-            new Setting(TLS_KEY, "", PEM, "The private key of that certificate, not encrypted."),
-            new Setting(TLS_CA, "", PEM, "The CAs that sign clients and brokers; no other is trusted."),
+            new Setting(
+                    TLS_CERTIFICATE,
+                    "",
+                    PEM,
+                    "The broker's certificate, followed by its chain; if not set, all ports are plaintext."),
+            new Setting(TLS_KEY, "", PEM, "The unencrypted private key of tls.certificate."),
+            new Setting(TLS_CA, "", PEM, "The CAs that sign client and broker certificates; no other CA is trusted."),
             new Setting(
                     TLS_MODE,
                     "required",
                     "optional, preferred or required",
-                    "Optional and preferred also accept plaintext, and optional dials it: steps on the way to TLS."),
-            new Setting(TLS_USER, "cn", "cn, uri or dn", "The part of a client's certificate that names its user."),
-            new Setting(PEER_CERTIFICATE, "", PEM, "The certificate among brokers; by default tls.certificate."),
-            new Setting(PEER_KEY, "", PEM, "The private key among brokers; by default tls.key."),
-            new Setting(PEER_CA, "", PEM, "The CAs that sign brokers; by default tls.ca."),
+                    "For migrating to TLS: optional and preferred also accept plaintext, and optional connects to other"
+                            + " brokers in plaintext."),
+            new Setting(
+                    TLS_USER, "cn", "cn, uri or dn", "The field of a client certificate that contains the user name."),
+            new Setting(
+                    PEER_CERTIFICATE,
+                    "",
+                    PEM,
+                    "The certificate for connections between brokers; by default tls.certificate."),
+            new Setting(PEER_KEY, "", PEM, "The private key for connections between brokers; by default tls.key."),
+            new Setting(PEER_CA, "", PEM, "The CAs that sign broker certificates; by default tls.ca."),
             new Setting(
                     HTTP_TLS,
                     "false",
                     BOOLEAN,
-                    "Whether the console, metrics and health are served with tls.certificate."),
+                    "Whether the console, metrics and health endpoints are served over HTTPS with tls.certificate."),
             new Setting(
                     ADMIN_SECRET_FILE,
                     "",
                     FILE,
-                    "Holds the secret of the super user admin, 32 characters or more; the same on all brokers."),
-            new Setting(OIDC_ISSUER, "", WORD, "The issuer whose JWTs are taken, exactly as in their claim iss."),
-            new Setting(OIDC_AUDIENCE, "", WORD, "What the claim aud of a JWT must contain."),
+                    "The file that contains the secret of the super user admin, at least 32 characters; the same on all"
+                            + " brokers."),
+            new Setting(OIDC_ISSUER, "", WORD, "The issuer whose JWTs are accepted; must match the iss claim exactly."),
+            new Setting(OIDC_AUDIENCE, "", WORD, "The value that the aud claim of a JWT must contain."),
             new Setting(OIDC_KEYS, "", FILE + ", or an https URL", "The issuer's public keys, a JSON Web Key Set."),
-            new Setting(OIDC_KEYS_CA, "", PEM, "The CAs of the server at oidc.keys; by default the JVM's."),
-            new Setting(OIDC_KEYS_TOKEN_FILE, "", FILE, "Holds a bearer token for the server at oidc.keys."),
-            new Setting(OIDC_USER_CLAIM, "sub", WORD, "The claim of a JWT that names its user."),
+            new Setting(
+                    OIDC_KEYS_CA,
+                    "",
+                    PEM,
+                    "The CAs for verifying the server at oidc.keys; by default the JVM's trust store."),
+            new Setting(
+                    OIDC_KEYS_TOKEN_FILE,
+                    "",
+                    FILE,
+                    "The file that contains a bearer token for the server at oidc.keys."),
+            new Setting(OIDC_USER_CLAIM, "sub", WORD, "The JWT claim that contains the user name."),
             new Setting(
                     INSECURE,
                     "false",
                     BOOLEAN,
-                    "True ends the warnings of a broker that others can reach and that is not secured."));
+                    "Whether to suppress the warnings about an unsecured broker that is reachable from other hosts."));
 
     private SecurityCatalogue() {}
 }

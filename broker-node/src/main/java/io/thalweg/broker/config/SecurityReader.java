@@ -43,7 +43,7 @@ final class SecurityReader {
         if (security.adminSecretFile() != null && security.tls() == null && !listeners.isLoopbackOnly()) {
             throw new SettingsException(
                     ADMIN_SECRET_FILE + " is set without TLS",
-                    "The broker listens beyond loopback, where a secret in plaintext protects nothing.",
+                    "The broker listens on a non-loopback address, so the secret would cross the network in plaintext.",
                     "Set tls.certificate, tls.key and tls.ca, or bind the client, peer and Raft listeners to"
                             + " 127.0.0.1.");
         }
@@ -74,9 +74,9 @@ final class SecurityReader {
         if (authorities == null) {
             throw new SettingsException(
                     TLS_CA + " is needed",
-                    "Brokers know each other by their certificates, and trust no CA that is not named.",
-                    "Set " + TLS_CA + " to the certificate of the CA that signed the brokers', or " + PEER_CA
-                            + " if clients are to have no certificates.");
+                    "Brokers authenticate each other with certificates, and trust only the configured CAs.",
+                    "Set " + TLS_CA + " to the certificate of the CA that signed the broker certificates, or " + PEER_CA
+                            + " if clients do not use certificates.");
         }
         return values.isSet(PEER_CERTIFICATE)
                 ? new TlsPaths("peer.tls", file(PEER_CERTIFICATE), file(PEER_KEY), authorities)
@@ -115,7 +115,7 @@ final class SecurityReader {
         try {
             url = new URI(values.text(OIDC_KEYS));
         } catch (URISyntaxException e) {
-            throw refusedUnshown(OIDC_KEYS, "It is no URL: " + e.getReason() + ".");
+            throw refusedUnshown(OIDC_KEYS, "It is not a valid URL: " + e.getReason() + ".");
         }
         if (!"https".equals(url.getScheme()) || url.getHost() == null || url.getUserInfo() != null) {
             throw refusedUnshown(OIDC_KEYS, "A URL must begin with https:// and a host, without user or password.");
@@ -134,7 +134,7 @@ final class SecurityReader {
             if (values.isSet(dependent) && !values.isSet(needed)) {
                 throw new SettingsException(
                         dependent + " is set without " + needed,
-                        "Alone it has no effect.",
+                        "It has no effect on its own.",
                         "Set " + needed + " too, or remove " + dependent + ".");
             }
         }
@@ -162,7 +162,7 @@ final class SecurityReader {
     private String word(String key) throws SettingsException {
         String text = values.text(key);
         if (!text.matches("[^\\s\"']+") || StrayText.invisible(text) != null) {
-            throw refusedUnshown(key, "It is empty, or has spaces, quotes or invisible characters.");
+            throw refusedUnshown(key, "It is empty, or contains spaces, quotes or invisible characters.");
         }
         return text;
     }
@@ -176,6 +176,6 @@ final class SecurityReader {
         return new SettingsException(
                 "The value of " + key + " (" + values.written(key).origin() + ") is not allowed",
                 why,
-                "Write " + WrittenSettings.setting(key).allowed() + ", and nothing else.");
+                "Specify " + WrittenSettings.setting(key).allowed() + ", and nothing else.");
     }
 }

@@ -41,90 +41,112 @@ public final class SettingCatalogue {
     private static final String DURATION = "a duration such as 500ms, 6s or 5m, from ";
 
     private static final List<Setting> GENERAL = List.of(
-            new Setting(CLUSTER_ID, null, "a UUID", "Identity of the cluster; the same on all its brokers."),
+            new Setting(CLUSTER_ID, null, "a UUID", "The id of the cluster; the same on all its brokers."),
             new Setting(
                     BROKER_ID,
                     null,
                     "a whole number from 1 to 2147483647",
-                    "Identity of this broker, unique in the cluster."),
-            new Setting(BROKER_RACK, "", "any text", "Where the broker stands; replicas are spread over racks."),
+                    "The id of this broker, unique in the cluster."),
+            new Setting(
+                    BROKER_RACK,
+                    "",
+                    "any text",
+                    "The rack or availability zone of the broker; replicas are spread across racks."),
             new Setting(
                     BROKER_RACK_FILE,
                     "",
                     "the path of a file",
-                    "Holds the rack, in place of broker.rack; the broker does not start while it is empty."),
-            new Setting(DATA_DIR, null, "a path", "Folder for records and metadata; created when missing."),
+                    "The file that contains the rack, as an alternative to broker.rack; the broker does not start while"
+                            + " the file is empty."),
+            new Setting(
+                    DATA_DIR, null, "a path", "The directory for records and metadata; created if it does not exist."),
             new Setting(
                     METADATA_VOTERS,
                     null,
                     "a comma-separated list of ID@HOST:PEERPORT:RAFTPORT",
-                    "The first voters, one, three or five, where a broker looks for the metadata; the same list on all brokers."),
-            new Setting(CLIENT_BIND, "0.0.0.0:7400", HOST_PORT, "Where clients are listened for."),
+                    "The initial voters (one, three or five), which a broker contacts to find the metadata leader; the"
+                            + " same list on all brokers."),
+            new Setting(CLIENT_BIND, "0.0.0.0:7400", HOST_PORT, "The address on which the broker listens for clients."),
             new Setting(
                     CLIENT_ADVERTISED,
                     "",
                     HOST_PORT,
-                    "Address that clients are told; needed when the bind address is a wildcard, else the bind address."),
+                    "The address advertised to clients; by default the bind address, and required if that is a"
+                            + " wildcard."),
             new Setting(
                     CLIENT_CONNECTIONS,
                     "5000",
                     CONNECTIONS,
-                    "Connections to the client listener at once; one more is closed as soon as it is accepted."),
+                    "The maximum number of client connections; further connections are closed immediately."),
             new Setting(
                     EXTERNAL_BIND,
                     "",
                     HOST_PORT,
-                    "A second port for clients, who reach the brokers by other addresses."),
+                    "The address of a second client listener, for clients that reach the brokers at other addresses."),
             new Setting(
                     EXTERNAL_ADVERTISED,
                     "",
                     HOST_PORT,
-                    "Address that clients of the external port are told; by default its bind address."),
-            new Setting(KAFKA_BIND, "", HOST_PORT, "A port for Kafka's clients; there is none by default."),
+                    "The address advertised to clients of the external listener; by default its bind address."),
+            new Setting(
+                    KAFKA_BIND,
+                    "",
+                    HOST_PORT,
+                    "The address on which the broker listens for Kafka clients; disabled by default."),
             new Setting(
                     KAFKA_ADVERTISED,
                     "",
                     HOST_PORT,
-                    "Address that Kafka's clients are told; by default the port's bind address."),
+                    "The address advertised to Kafka clients; by default the bind address of the Kafka listener."),
             new Setting(
                     KAFKA_CREATES_TOPICS,
                     "true",
                     "true or false",
-                    "Whether a topic is created when a Kafka client asks for a missing one and wishes that."),
-            new Setting(PEER_BIND, "0.0.0.0:7401", HOST_PORT, "Where other brokers are listened for."),
+                    "Whether a missing topic is created when a Kafka client requests it and allows automatic"
+                            + " creation."),
+            new Setting(
+                    PEER_BIND, "0.0.0.0:7401", HOST_PORT, "The address on which the broker listens for other brokers."),
             new Setting(
                     PEER_ADVERTISED,
                     "",
                     HOST_PORT,
-                    "Address that other brokers are told; by default this broker's entry among the voters, else the bind"
-                            + " address."),
+                    "The address advertised to other brokers; by default this broker's entry in metadata.voters, or"
+                            + " else the bind address."),
             new Setting(
                     PEER_CONNECTIONS,
                     "1000",
                     CONNECTIONS,
-                    "Connections to the peer listener at once; one more is closed as soon as it is accepted."),
-            new Setting(RAFT_BIND, "0.0.0.0:7402", HOST_PORT, "Where a voter listens for the other voters."),
-            new Setting(HTTP_BIND, "0.0.0.0:7480", HOST_PORT, "Where the console, metrics and health are served."),
+                    "The maximum number of connections to the peer listener; further connections are closed"
+                            + " immediately."),
+            new Setting(
+                    RAFT_BIND, "0.0.0.0:7402", HOST_PORT, "The address on which a voter listens for the other voters."),
+            new Setting(
+                    HTTP_BIND,
+                    "0.0.0.0:7480",
+                    HOST_PORT,
+                    "The address on which the console, metrics and health endpoints are served."),
             new Setting(
                     SESSION_TIMEOUT,
                     "6s",
                     DURATION + "2s to 60s",
-                    "Silence after which the metadata leader gives this broker's leaders to others."),
+                    "The time without a heartbeat after which the metadata leader fences this broker and elects new"
+                            + " leaders for its partitions."),
             new Setting(
                     ELECTION_TIMEOUT,
                     "600ms",
                     DURATION + "100ms to 30s",
-                    "Silence of the metadata leader after which a voter stands for election."),
+                    "The time without contact with the metadata leader after which a voter starts an election."),
             new Setting(
                     BULK_RATE,
                     "0",
-                    "a whole number from 65536 to 1000000000000, or 0 for no bound",
-                    "What this broker sends per second, in all, to replicas that catch up from far behind."),
+                    "a whole number from 65536 to 1000000000000, or 0 for no limit",
+                    "The maximum total rate at which this broker sends data to replicas that are far behind."),
             new Setting(
                     COMPACTION_RATE,
                     "134217728",
-                    "a whole number from 65536 to 1000000000000, or 0 for no bound",
-                    "What this broker reads and writes per second, in all, to compact the partitions that it leads."),
+                    "a whole number from 65536 to 1000000000000, or 0 for no limit",
+                    "The maximum total rate at which this broker reads and writes data to compact the partitions that"
+                            + " it leads."),
             new Setting(
                     ERASE_AFTER,
                     "never",
@@ -134,7 +156,7 @@ public final class SettingCatalogue {
                     SHUTDOWN_TIMEOUT,
                     "285s",
                     DURATION + "0s to 1h",
-                    "How long a stopping broker may take to hand over its leaders and close."));
+                    "The maximum time for a graceful shutdown, including the transfer of partition leadership."));
 
     /** The catalogue in the order of the manual. */
     public static final List<Setting> ALL = Stream.of(

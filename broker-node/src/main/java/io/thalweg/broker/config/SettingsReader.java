@@ -93,7 +93,7 @@ final class SettingsReader {
         if (values.isSet(advertisedKey)) {
             throw new SettingsException(
                     bindKey + " is needed",
-                    advertisedKey + " is set, and no port would answer there.",
+                    advertisedKey + " is set, but the listener has no bind address.",
                     "Set " + bindKey + ", for example to 0.0.0.0:" + usualPort + ".");
         }
         return null;
@@ -117,8 +117,8 @@ final class SettingsReader {
         if (advertised.isWildcard()) {
             throw new SettingsException(
                     advertisedKey + " is needed",
-                    bindKey + " = " + bind + " means every address of this machine, which others cannot dial.",
-                    "Set " + advertisedKey + " to the host and port that others reach this broker at.");
+                    bindKey + " = " + bind + " is a wildcard address, which other hosts cannot connect to.",
+                    "Set " + advertisedKey + " to the host and port at which this broker is reachable.");
         }
         return new ListenerSettings(name, bind, advertised);
     }

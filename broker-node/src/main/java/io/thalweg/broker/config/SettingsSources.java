@@ -100,9 +100,9 @@ final class SettingsSources {
         int equals = assignment.indexOf('=');
         if (equals <= 0) {
             throw new SettingsException(
-                    "Cannot read the flag --set " + assignment,
+                    "Cannot parse the flag --set " + assignment,
                     "It is not of the form key=value.",
-                    "Write for example --set broker.id=1.");
+                    "For example, use --set broker.id=1.");
         }
         add(assignment.substring(0, equals).trim(), assignment.substring(equals + 1), "--set");
     }
@@ -113,7 +113,7 @@ final class SettingsSources {
             String remedy = ForeignSettings.remedy(key);
             throw new SettingsException(
                     "Unknown setting " + key + " (" + origin + ")",
-                    "No setting of a broker has this name." + (invisible == null ? "" : " " + invisible),
+                    "No broker setting has this name." + (invisible == null ? "" : " " + invisible),
                     remedy != null
                             ? remedy
                             : "Did you mean " + SettingCatalogue.nearest(key) + "? Otherwise remove it.");

@@ -26,31 +26,31 @@ final class StrayText {
             return invisible;
         }
         if (isQuote(value.charAt(0)) || isQuote(value.charAt(value.length() - 1))) {
-            return "Quotes are taken as part of the value.";
+            return "Quotes are treated as part of the value.";
         }
         if (COMMENT.matcher(value).matches()) {
-            return "A comment behind a value is taken as part of it; it needs a line of its own.";
+            return "A comment after a value is treated as part of the value; put it on a separate line.";
         }
         if (value.contains("://")) {
-            return "Nothing stands before the host, no protocol either.";
+            return "The host must not have a prefix such as a protocol.";
         }
         if (VARIABLE.matcher(value).matches()) {
-            return "Variables and placeholders are not replaced.";
+            return "Variables and placeholders are not expanded.";
         }
         char last = value.charAt(value.length() - 1);
-        return last == ';' || last == ',' ? "The '" + last + "' at the end is taken as part of the value." : null;
+        return last == ';' || last == ',' ? "The trailing '" + last + "' is treated as part of the value." : null;
     }
 
     /** As {@link #in}, for the path of a file. */
     static @Nullable String inPath(String path) {
-        return path.startsWith("~") ? "'~' is replaced by shells only, not here." : in(path);
+        return path.startsWith("~") ? "'~' is expanded only by shells, not in settings." : in(path);
     }
 
     /** Returns which invisible character the text has, one sentence, or null when it has none. */
     static @Nullable String invisible(String text) {
         return text.codePoints()
                 .filter(StrayText::isInvisible)
-                .mapToObj(c -> String.format("It has the invisible character U+%04X.", c))
+                .mapToObj(c -> String.format("It contains the invisible character U+%04X.", c))
                 .findFirst()
                 .orElse(null);
     }

@@ -74,7 +74,7 @@ final class WrittenSettings {
         String strange = value == null ? null : StrayText.in(value.text());
         return new SettingsException(
                 key + written + " is not allowed",
-                "Allowed is " + setting(key).allowed() + "." + (strange == null ? "" : " " + strange),
+                "Expected " + setting(key).allowed() + "." + (strange == null ? "" : " " + strange),
                 "Correct the value. " + setting(key).meaning());
     }
 

@@ -34,13 +34,13 @@ final class AdminSecretFile {
             secret.replace(SmallFile.read(file, SETTING));
             if (file.getFileSystem().supportedFileAttributeViews().contains("posix")
                     && Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
-                LOG.warn("Every user of this machine may read {} ({}). Run chmod o-r on it.", file, SETTING);
+                LOG.warn("Every user of this machine can read {} ({}). Run chmod o-r on it.", file, SETTING);
             }
         } catch (IOException | IllegalArgumentException e) {
             throw new SettingsException(
                     "Cannot use " + SETTING,
                     String.valueOf(e.getMessage()),
-                    "Set it to the path of a file that the broker may read; thalweg access create-secret makes one.");
+                    "Set it to the path of a file that the broker can read; thalweg access create-secret creates one.");
         }
         return new AdminSecretFile(file, secret);
     }
@@ -48,14 +48,15 @@ final class AdminSecretFile {
     void reload() {
         try {
             if (secret.replace(SmallFile.read(file, SETTING))) {
-                LOG.info("The admin secret was replaced from {}", file);
+                LOG.info("Reloaded the admin secret from {}", file);
             }
             lastWarning = "";
         } catch (FileNotFoundException | IllegalArgumentException e) {
             secret.remove();
-            warn("Nobody is admin on this broker until " + file + " holds a secret again. " + e.getMessage());
+            warn("The user admin cannot authenticate on this broker until " + file + " contains a secret again. "
+                    + e.getMessage());
         } catch (IOException e) {
-            warn("The admin secret stays as it is until " + file + " can be read again. " + e.getMessage());
+            warn("The previous admin secret remains in use until " + file + " can be read again. " + e.getMessage());
         }
     }
 

@@ -123,7 +123,7 @@ final class KeyRefresh {
     private void warn(String problem) {
         if (!problem.equals(lastProblem)) {
             LOG.warn(
-                    "Cannot read the issuer's keys; the {} known ones stay. Check oidc.keys, and for a server"
+                    "Cannot read the issuer's keys; the {} cached keys remain in use. Check oidc.keys and, for a URL,"
                             + " oidc.keys.ca and oidc.keys.token.file: {}",
                     verifier.keyCount(),
                     problem);

@@ -43,7 +43,7 @@ final class KeyServer {
         try {
             int status = request.getResponseCode();
             if (status != HttpsURLConnection.HTTP_OK) {
-                throw new IOException("The server answered with HTTP status " + status + ".");
+                throw new IOException("The server responded with HTTP status " + status + ".");
             }
             return body(request.getInputStream());
         } finally {
@@ -66,7 +66,7 @@ final class KeyServer {
         if (settings.keysTokenFile() != null) {
             String token = SmallFile.read(settings.keysTokenFile(), "oidc.keys.token.file");
             if (!token.matches("[!-~]+")) {
-                throw new IOException("The file that oidc.keys.token.file names must hold one token and nothing else.");
+                throw new IOException("The file specified by oidc.keys.token.file must contain exactly one token.");
             }
             request.setRequestProperty("Authorization", "Bearer " + token);
         }
@@ -97,7 +97,7 @@ final class KeyServer {
 
     /** The file exists, so its path is not a secret that was set by mistake, and the error may contain it. */
     private static IOException unusable(Path file) {
-        String message = "The file that oidc.keys.ca names must hold certificates in PEM.";
+        String message = "The file specified by oidc.keys.ca must contain PEM certificates.";
         try {
             Pem.certificates(file);
             return new IOException(message);
@@ -113,7 +113,7 @@ final class KeyServer {
         for (int count = answer.read(piece); count >= 0; count = answer.read(piece)) {
             body.write(piece, 0, count);
             if (body.size() > SmallFile.MOST_BYTES || System.nanoTime() - deadline > 0) {
-                throw new IOException("The server's answer is larger than 1 MiB, or takes longer than 5 s.");
+                throw new IOException("The server's response is larger than 1 MiB, or took longer than 5 s.");
             }
         }
         return body.toString(StandardCharsets.UTF_8);

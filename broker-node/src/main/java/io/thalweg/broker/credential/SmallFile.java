@@ -27,13 +27,13 @@ final class SmallFile {
         try (InputStream content = Files.newInputStream(file)) {
             bytes = content.readNBytes(MOST_BYTES + 1);
         } catch (NoSuchFileException e) {
-            throw new FileNotFoundException("The file that " + setting + " names does not exist.");
+            throw new FileNotFoundException("The file specified by " + setting + " does not exist.");
         } catch (FileSystemException e) {
-            throw new IOException("The file that " + setting + " names cannot be opened: "
+            throw new IOException("The file specified by " + setting + " cannot be opened: "
                     + Objects.requireNonNullElse(e.getReason(), "permission denied") + ".");
         }
         if (bytes.length > MOST_BYTES) {
-            throw new IOException("The file that " + setting + " names is larger than 1 MiB.");
+            throw new IOException("The file specified by " + setting + " is larger than 1 MiB.");
         }
         // Either byte begins the mark of UTF-16, which PowerShell writes, and is never part of UTF-8.
         boolean wide = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xFE;

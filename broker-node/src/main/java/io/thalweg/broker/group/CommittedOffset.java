@@ -16,10 +16,11 @@ public record CommittedOffset(long offset, long leaderEpoch, String metadata, bo
     public CommittedOffset {
         Objects.requireNonNull(metadata);
         if (offset < 0) {
-            throw new IllegalArgumentException("a committed offset is not negative: " + offset);
+            throw new IllegalArgumentException("a committed offset must not be negative: " + offset);
         }
         if (metadata.length() > MAX_METADATA_CHARS) {
-            throw new IllegalArgumentException("commit metadata has at most " + MAX_METADATA_CHARS + " characters");
+            throw new IllegalArgumentException(
+                    "commit metadata must have at most " + MAX_METADATA_CHARS + " characters");
         }
     }
 

@@ -9,7 +9,7 @@ public record GroupId(String value) implements Comparable<GroupId> {
     public GroupId {
         Objects.requireNonNull(value);
         if (value.isEmpty()) {
-            throw new IllegalArgumentException("a group name is not empty");
+            throw new IllegalArgumentException("a group name must not be empty");
         }
         GroupText.require("a group name", value);
     }

@@ -71,8 +71,9 @@ public record GroupRejection(Reason reason, String message, Map<String, String> 
     static GroupRejection classicMembers(GroupId group, int members) {
         return new GroupRejection(
                 Reason.GROUP_NOT_EMPTY,
-                "group " + group + " has " + members + " members that use Kafka's classic group protocol, and cannot"
-                        + " have others at the same time; stop them first, the group keeps its positions",
+                "group " + group + " has " + members
+                        + " members that use Kafka's classic group protocol, which cannot be mixed with other"
+                        + " protocols; stop them first (the group keeps its committed offsets)",
                 Map.of("group", group.value(), "members", Integer.toString(members)));
     }
 
@@ -84,7 +85,7 @@ public record GroupRejection(Reason reason, String message, Map<String, String> 
         return new GroupRejection(
                 Reason.INVALID_REQUEST,
                 "another process joined group " + group + " with static id " + staticId
-                        + " and has the partitions of this one; give each process a static id of its own",
+                        + " and took over this member's partitions; give each process a unique static id",
                 Map.of("group", group.value(), "staticId", staticId));
     }
 }

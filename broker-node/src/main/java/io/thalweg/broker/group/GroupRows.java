@@ -113,15 +113,15 @@ final class GroupRows {
             GroupId group = new GroupId(keyIn.readUTF());
             int version = valueIn.readUnsignedByte();
             if (version != VERSION) {
-                throw new IllegalArgumentException("group row version " + version + " is not known");
+                throw new IllegalArgumentException("unknown group row version " + version);
             }
             switch (kind) {
                 case MEMBER -> reader.member(group, readMember(new MemberId(keyIn.readUTF()), valueIn));
                 case OFFSET -> reader.offset(group, readPartition(keyIn), readOffset(valueIn));
-                default -> throw new IllegalArgumentException("group row kind " + kind + " is not known");
+                default -> throw new IllegalArgumentException("unknown group row kind " + kind);
             }
         } catch (IOException e) {
-            throw new IllegalArgumentException("a group row ends too early", e);
+            throw new IllegalArgumentException("a group row is truncated", e);
         }
     }
 

@@ -167,8 +167,7 @@ public final class GroupShard {
             entered = previous.takenOverBy(request.newMemberId(), request.origin(), request.subscription());
         }
         group.put(entered, decision);
-        String replaced =
-                previous == null ? "" : ", in place of " + previous.id().value();
+        String replaced = previous == null ? "" : ", replacing " + previous.id().value();
         decision.note(
                 group.id(), entered, "joined for " + request.subscription().summary() + replaced);
         return entered;
@@ -282,7 +281,7 @@ public final class GroupShard {
         for (MemberId member : leaving) {
             GroupMember known = group.member(member);
             if (known != null) {
-                decision.note(groupId, known, endsItself == null ? "is out: its session timed out" : "left");
+                decision.note(groupId, known, endsItself == null ? "was removed: its session timed out" : "left");
                 if (!Objects.equals(endsItself, group.connectionOf(member))) {
                     endStream(group, member, "the session ended", decision);
                 }

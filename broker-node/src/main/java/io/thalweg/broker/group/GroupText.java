@@ -12,10 +12,10 @@ public final class GroupText {
     public static void require(String what, String value) {
         int bytes = value.getBytes(StandardCharsets.UTF_8).length;
         if (bytes > MAX_BYTES) {
-            throw new IllegalArgumentException(what + " has at most " + MAX_BYTES + " bytes, this one has " + bytes);
+            throw new IllegalArgumentException(what + " must have at most " + MAX_BYTES + " bytes, but has " + bytes);
         }
         if (value.chars().anyMatch(Character::isISOControl)) {
-            throw new IllegalArgumentException(what + " has no control characters");
+            throw new IllegalArgumentException(what + " must not contain control characters");
         }
     }
 

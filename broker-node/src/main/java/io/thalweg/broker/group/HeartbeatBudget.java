@@ -52,6 +52,8 @@ final class HeartbeatBudget {
     private static HeartbeatAnswer full(String what) {
         return HeartbeatAnswer.refused(
                 HeartbeatError.GROUP_MAX_SIZE_REACHED,
-                what + " has no room for more subscriptions; subscribe by a pattern instead of many names");
+                what
+                        + " has reached its memory limit for subscriptions; subscribe with a pattern instead of many"
+                        + " topic names");
     }
 }

@@ -102,13 +102,13 @@ final class HeartbeatProtocol {
         if (member.origin().isAway() || request.epoch() > member.epoch() || session.isOvertaken(request.epoch())) {
             return HeartbeatAnswer.refused(
                     HeartbeatError.FENCED_MEMBER_EPOCH,
-                    "epoch " + request.epoch() + " is not the present one of member " + member.id());
+                    "epoch " + request.epoch() + " is not the current epoch of member " + member.id());
         }
         GroupMember reported = member.withReport(request.epoch(), request.owned());
         if (session.isOverdue(reported, nowMillis)) {
             String why = "kept revoked partitions for more than its rebalance timeout of "
                     + terms(member).rebalanceTimeoutMillis() + " ms";
-            dismiss(member, "is out: it " + why);
+            dismiss(member, "was removed: it " + why);
             return HeartbeatAnswer.refused(HeartbeatError.FENCED_MEMBER_EPOCH, "member " + member.id() + " " + why);
         }
         GroupMember next = reported.rejoined(
@@ -162,7 +162,7 @@ final class HeartbeatProtocol {
                         .withRevoked(),
                 decision);
         group.renew(member, nowMillis);
-        decision.note(group.id(), member, "stopped; its partitions wait for its static id");
+        decision.note(group.id(), member, "stopped; its partitions stay reserved for its static id");
         group.reconcile(catalog, decision);
     }
 

@@ -71,16 +71,18 @@ public record HeartbeatRequest(
         // Each part is valid by itself, so what fits a new member fits any member.
         changes.firstSubscription();
         if (changes.firstTerms().rebalanceTimeoutMillis() < 0) {
-            throw new IllegalArgumentException("the rebalance timeout is not negative");
+            throw new IllegalArgumentException("the rebalance timeout must not be negative");
         }
         if (epoch < GO_AWAY || epoch == GO_AWAY && staticId.isEmpty()) {
-            throw new IllegalArgumentException("the member epoch is -1 or more, or -2 with an instance id: " + epoch);
+            throw new IllegalArgumentException(
+                    "the member epoch must be at least -1, or -2 with an instance id: " + epoch);
         }
         boolean subscribes = changes.topics() != null || changes.pattern() != null;
         boolean ownsSome = owned != null && !owned.isEmpty();
         if (epoch == JOIN && (changes.rebalanceTimeoutMillis() == null || !subscribes || ownsSome)) {
             throw new IllegalArgumentException(
-                    "a member joins with a rebalance timeout and topics or a pattern, and owns no partitions");
+                    "a joining member must specify a rebalance timeout and topics or a pattern, and must not own"
+                            + " partitions");
         }
     }
 

@@ -20,7 +20,7 @@ public record JoinRequest(
         GroupText.require("a member id", memberId);
         GroupText.require("a static member id", staticId);
         if (subscription.topics().isEmpty() == subscription.pattern().isEmpty()) {
-            throw new IllegalArgumentException("subscribe to topics or to a pattern, one of the two");
+            throw new IllegalArgumentException("subscribe to either topics or a pattern");
         }
     }
 }

@@ -7,7 +7,7 @@ public record MemberId(String value) implements Comparable<MemberId> {
     public MemberId {
         Objects.requireNonNull(value);
         if (value.isEmpty()) {
-            throw new IllegalArgumentException("a member id is not empty");
+            throw new IllegalArgumentException("a member id must not be empty");
         }
         GroupText.require("a member id", value);
     }

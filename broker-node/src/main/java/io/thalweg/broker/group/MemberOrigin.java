@@ -21,7 +21,7 @@ public record MemberOrigin(
     /** @throws IllegalArgumentException if the session timeout is out of bounds, or a name too long */
     public MemberOrigin {
         if (sessionTimeoutMillis < MIN_SESSION_MILLIS || sessionTimeoutMillis > MAX_SESSION_MILLIS) {
-            throw new IllegalArgumentException("the session timeout is " + MIN_SESSION_MILLIS + " to "
+            throw new IllegalArgumentException("the session timeout must be " + MIN_SESSION_MILLIS + " to "
                     + MAX_SESSION_MILLIS + " ms, not " + sessionTimeoutMillis);
         }
         GroupText.require("a client id", clientId);

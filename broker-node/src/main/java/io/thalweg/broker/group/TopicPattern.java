@@ -19,8 +19,8 @@ final class TopicPattern {
     static Pattern compile(String text) {
         GroupText.require("a topic pattern", text);
         if (copies(text) > MOST_COPIES) {
-            throw new IllegalArgumentException("the counted repetitions of a topic pattern give at most " + MOST_COPIES
-                    + " copies when multiplied");
+            throw new IllegalArgumentException(
+                    "the product of the counted repetitions in a topic pattern must be at most " + MOST_COPIES);
         }
         try {
             return Pattern.compile(text);

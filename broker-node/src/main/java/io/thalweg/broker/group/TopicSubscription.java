@@ -25,7 +25,7 @@ public record TopicSubscription(SortedSet<String> topics, String pattern, GroupA
         Objects.requireNonNull(assignor);
         if (topics.size() > MAX_TOPICS) {
             throw new IllegalArgumentException(
-                    "subscribe to at most " + MAX_TOPICS + " topics by name, or to a pattern, not to " + topics.size());
+                    "subscribe to a pattern, or to at most " + MAX_TOPICS + " topics by name, not " + topics.size());
         }
         topics.forEach(topic -> GroupText.require("a topic name", topic));
         if (!pattern.isEmpty()) {

@@ -123,8 +123,9 @@ public final class KafkaAdmission {
         if (closed
                 || (former != null
                         && !(former.close() && former.principal().name().equals(next.name())))) {
-            throw new RejectedException(
-                    Failure.of(ErrorReason.ERROR_REASON_FORBIDDEN, "It logged in again as another user, or too late."));
+            throw new RejectedException(Failure.of(
+                    ErrorReason.ERROR_REASON_FORBIDDEN,
+                    "The client reauthenticated as a different user, or too late."));
         }
         if (former == null && !next.isAnonymous()) {
             counted = parts.gate().admit(next, CONNECTION, connection.remoteAddress());
@@ -173,7 +174,8 @@ public final class KafkaAdmission {
         String method = KafkaConnection.methodName(api);
         if (session == null) {
             if (usesSasl) {
-                throw new RejectedException(Failure.invalid("It asked for " + api.name + " before its log-in ended."));
+                throw new RejectedException(
+                        Failure.invalid("The client sent " + api.name + " before authentication completed."));
             }
             LoginStep step = parts.logins().withoutSasl(transport.tlsSession(), origin(method));
             if (step instanceof LoginStep.Refused refused) {
@@ -203,7 +205,8 @@ public final class KafkaAdmission {
         } else {
             connection.refuse(Failure.of(
                     ErrorReason.ERROR_REASON_UNAUTHENTICATED,
-                    "It did not log in within " + LOGIN_SECONDS + " s. Give that client a credential."));
+                    "The client did not authenticate within " + LOGIN_SECONDS
+                            + " s. Configure a credential in that client."));
         }
     }
 

@@ -25,10 +25,11 @@ import thalweg.shaded.kafka.common.protocol.ApiMessage;
 import thalweg.shaded.kafka.common.protocol.Errors;
 
 /**
- * One client's connection to the Kafka port. Answers leave in the order of the requests. A request starts when all
- * before it are answered, as in Kafka, but for Produce behind Produce: those overlap, so that one sync serves several.
+ * One client's connection to the Kafka port. Responses are sent in request order. As in Kafka, a request starts only
+ * after all earlier requests have completed. The exception is consecutive Produce requests, which are pipelined so that
+ * one sync serves several of them.
  *
- * <p>For the connection's event loop, unless a method says otherwise.
+ * <p>Confined to the connection's event loop, unless a method says otherwise.
  */
 public final class KafkaConnection {
 
@@ -214,8 +215,8 @@ public final class KafkaConnection {
             await(new Open(api.key(), frame.getInt(start + Integer.BYTES), 0, service.nowNanos(), call, answer));
         } else {
             String name = ApiKeys.hasId(key) ? ApiKeys.forId(key).name : "API " + key;
-            refuse(Failure.invalid("It asked for " + name + " in version " + version + ", which is not served."
-                    + " Use a client for Kafka 2.1 or later that asks for the versions first."));
+            refuse(Failure.invalid("The client sent " + name + " version " + version
+                    + ", which is not supported. Use a client for Kafka 2.1 or later that sends ApiVersions first."));
         }
     }
 
@@ -237,7 +238,8 @@ public final class KafkaConnection {
             header = reader.header(api.key(), version);
             request = reader.body(api.key(), version);
         } catch (RuntimeException e) {
-            refuse(Failure.invalid("Its " + api.key().name + " of version " + version + " cannot be read: " + e));
+            refuse(Failure.invalid(
+                    "The client's " + api.key().name + " request of version " + version + " cannot be parsed: " + e));
             return;
         }
         try {
@@ -320,7 +322,7 @@ public final class KafkaConnection {
             try {
                 send(request);
             } catch (RuntimeException | OutOfMemoryError e) {
-                LOG.error("The answer to Kafka's {} failed.", request.api().name, e);
+                LOG.error("Failed to send the response to Kafka request {}.", request.api().name, e);
                 request.call().end();
                 end();
             }

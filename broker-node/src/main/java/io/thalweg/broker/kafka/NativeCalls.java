@@ -72,7 +72,7 @@ public final class NativeCalls {
                 .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS, timer);
         CompletableFuture<Object> answer = new CompletableFuture<>();
         context.addListener(
-                ended -> fail(answer, Failure.of(ErrorReason.ERROR_REASON_TIMED_OUT, "No answer came in time.")),
+                ended -> fail(answer, Failure.of(ErrorReason.ERROR_REASON_TIMED_OUT, "The request timed out.")),
                 Runnable::run);
         handlers.execute(context.wrap(() -> {
             try {

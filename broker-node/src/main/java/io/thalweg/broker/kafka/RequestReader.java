@@ -41,7 +41,7 @@ final class RequestReader extends ByteBufferAccessor {
      */
     private ApiMessage oldProduce(ApiKeys api, short version) {
         if (api != ApiKeys.PRODUCE || version != 2) {
-            throw new IllegalArgumentException("clients older than Kafka 0.11 are not served");
+            throw new IllegalArgumentException("clients older than Kafka 0.11 are not supported");
         }
         ByteBuffer withoutId = ByteBuffer.allocate(Short.BYTES + remaining()).putShort((short) -1);
         return new RequestReader(withoutId.put(buffer()).flip()).body(api, api.oldestVersion());

@@ -50,7 +50,7 @@ final class ImageFeedReader {
             pieces = null;
             return replace(ImageCodec.decode(collected.toByteArray()));
         } catch (IOException e) {
-            throw new UncheckedIOException("the feed sent bytes that are no image", e);
+            throw new UncheckedIOException("the metadata feed sent an invalid image", e);
         }
     }
 

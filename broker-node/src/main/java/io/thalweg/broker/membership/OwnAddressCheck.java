@@ -66,12 +66,12 @@ public final class OwnAddressCheck {
         if (answer == null && attempt < TRIES) {
             later(told, attempt + 1);
         } else if (answer == null) {
-            warning.accept("Others are told to reach broker " + self + " at " + told
-                    + ", where nobody answers this machine (" + problem + ")." + REMEDY);
+            warning.accept("Broker " + self + " advertises " + told
+                    + ", but that address does not respond from this host (" + problem + ")." + REMEDY);
         } else if (!answer.getClusterId().equals(clusterId.toString()) || answer.getBrokerId() != self.value()) {
             String who = answer.getBrokerId() == 0 ? "another broker" : "broker " + answer.getBrokerId();
-            warning.accept("Others are told to reach broker " + self + " at " + told + ", where " + who + " of cluster "
-                    + answer.getClusterId() + " answers." + REMEDY);
+            warning.accept("Broker " + self + " advertises " + told + ", but that address belongs to " + who
+                    + " of cluster " + answer.getClusterId() + "." + REMEDY);
         }
     }
 }

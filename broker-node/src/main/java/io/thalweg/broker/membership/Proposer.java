@@ -175,8 +175,9 @@ public final class Proposer implements MetadataLink {
                     maybeDone || !silent.isEmpty()
                             ? unanswered(
                                     RejectionReason.TIMED_OUT,
-                                    "It is not known whether the metadata changed: no metadata leader answered in time.")
-                            : unanswered(RejectionReason.NO_METADATA_QUORUM, "No metadata leader answered in time."));
+                                    "It is not known whether the metadata changed: no metadata leader responded in"
+                                            + " time.")
+                            : unanswered(RejectionReason.NO_METADATA_QUORUM, "No metadata leader responded in time."));
         }
     }
 

@@ -100,7 +100,9 @@ public final class VoterCalls {
             long left = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - nanos.getAsLong());
             if (left <= 0) {
                 outcome.completeExceptionally(new VoterRefusal(
-                        ErrorReason.ERROR_REASON_NO_METADATA_QUORUM, "No metadata leader answered in time.", Map.of()));
+                        ErrorReason.ERROR_REASON_NO_METADATA_QUORUM,
+                        "No metadata leader responded in time.",
+                        Map.of()));
                 return;
             }
             call.to(search.next(), left).whenCompleteAsync(this::onAnswer, executor);
@@ -122,7 +124,7 @@ public final class VoterCalls {
             } else {
                 outcome.completeExceptionally(new VoterRefusal(
                         ErrorReason.ERROR_REASON_TIMED_OUT,
-                        "It is not known whether the voters changed: the metadata leader's answer did not come.",
+                        "It is not known whether the voters changed: the metadata leader did not respond.",
                         Map.of()));
             }
         }

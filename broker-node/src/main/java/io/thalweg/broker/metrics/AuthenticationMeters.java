@@ -24,31 +24,33 @@ public final class AuthenticationMeters implements AuthenticationListener {
     public AuthenticationMeters(MetricsRegistry metrics) {
         this.metrics = metrics;
         this.overloaded = Counter.builder("thalweg.authentication.overloaded")
-                .description("Calls and log-ins that were sent away unchecked, because too many waited")
+                .description("Requests and logins rejected without a check because the authentication queue was full")
                 .register(metrics.meters());
     }
 
     /** Registers whether the broker warns that it is not secured. */
     public void insecure(BooleanSupplier insecure) {
         Gauge.builder("thalweg.insecure", () -> insecure.getAsBoolean() ? 1 : 0)
-                .description("1 while others can reach this broker, it is not secured, and insecure = true is not set")
+                .description(
+                        "1 if this broker is unsecured, is reachable from other hosts, and does not have insecure ="
+                                + " true")
                 .register(metrics.meters());
     }
 
     /** Registers the state of the admin secret. */
     public void adminSecret(BooleanSupplier usable) {
         Gauge.builder("thalweg.admin.secret.usable", () -> usable.getAsBoolean() ? 1 : 0)
-                .description("1 while admin.secret.file holds a secret")
+                .description("1 while admin.secret.file contains a usable secret")
                 .register(metrics.meters());
     }
 
     /** Registers the state of the keys that sign JWTs. */
     public void issuerKeys(IntSupplier keys, LongSupplier ageSeconds) {
         Gauge.builder("thalweg.oidc.keys", keys::getAsInt)
-                .description("Keys of the issuer that may sign JWTs")
+                .description("Cached issuer keys for verifying JWTs")
                 .register(metrics.meters());
         Gauge.builder("thalweg.oidc.keys.age.seconds", ageSeconds::getAsLong)
-                .description("Time since oidc.keys was last read with success, or since the start")
+                .description("Time since oidc.keys was last read successfully, or since startup")
                 .register(metrics.meters());
     }
 
@@ -59,7 +61,7 @@ public final class AuthenticationMeters implements AuthenticationListener {
 
     private Counter counter(Judged judged) {
         return Counter.builder("thalweg.authentications")
-                .description("Credentials of new calls, and passwords, that were judged; in every access mode")
+                .description("Authentication attempts, in every access mode")
                 .tag("credential", judged.kind().label())
                 .tag("outcome", judged.outcome().label())
                 .register(metrics.meters());
@@ -68,7 +70,7 @@ public final class AuthenticationMeters implements AuthenticationListener {
     @Override
     public void onStreamEnded(Verdict.Outcome outcome) {
         Counter.builder("thalweg.authentication.streams.ended")
-                .description("Open calls that were ended because their credential no longer counted")
+                .description("Streams closed because their credential became invalid")
                 .tag("cause", outcome.label())
                 .register(metrics.meters())
                 .increment();

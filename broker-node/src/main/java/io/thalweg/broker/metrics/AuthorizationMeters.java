@@ -21,15 +21,15 @@ public final class AuthorizationMeters {
         MeterRegistry registry = metrics.meters();
         for (AccessMode mode : AccessMode.values()) {
             Gauge.builder("thalweg.access.mode", () -> authorizer.policy().mode() == mode ? 1 : 0)
-                    .description("1 for the access mode that this broker acts in")
+                    .description("1 for the current access mode of this broker")
                     .tag("mode", mode.name().toLowerCase(Locale.ROOT))
                     .register(registry);
         }
         FunctionCounter.builder("thalweg.authorization.refused", authorizer, Authorizer::refusedCount)
-                .description("Requests that were refused for want of a right")
+                .description("Requests denied for lack of a permission")
                 .register(registry);
         FunctionCounter.builder("thalweg.authorization.observed", authorizer, Authorizer::observedCount)
-                .description("Requests that observe let through and enforce would have refused")
+                .description("Requests that observe mode allowed and enforce mode would deny")
                 .register(registry);
         for (Direction direction : Direction.values()) {
             FunctionCounter.builder(
@@ -37,15 +37,15 @@ public final class AuthorizationMeters {
                             quotas,
                             all -> (double) all.pausedNanos(direction) / NANOS_PER_SECOND)
                     .baseUnit("seconds")
-                    .description("Time that calls waited for the quotas of their users")
+                    .description("Time for which requests were throttled by user quotas")
                     .tag("direction", direction.name().toLowerCase(Locale.ROOT))
                     .register(registry);
         }
         FunctionCounter.builder("thalweg.quota.connections.refused", quotas, Quotas::refusedCalls)
-                .description("Calls that were refused because their user had too many connections")
+                .description("Requests rejected because the user had too many connections")
                 .register(registry);
         FunctionCounter.builder("thalweg.audit.dropped", audit, JsonAuditLog::dropped)
-                .description("Audit events that were lost because the log did not keep up")
+                .description("Audit events dropped because the log did not keep up")
                 .register(registry);
         MemoryMeters.register(metrics, "throttled", quotas::heldBytes, Quotas.MOST_WAITING_BYTES);
     }

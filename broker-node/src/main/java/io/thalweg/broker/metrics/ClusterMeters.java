@@ -34,22 +34,22 @@ public final class ClusterMeters {
                         () -> image.get().brokers().stream()
                                 .filter(Broker::active)
                                 .count())
-                .description("Brokers that are active")
+                .description("Active brokers")
                 .register(registry);
         Gauge.builder("thalweg.cluster.partitions.under.min.insync", () -> underMinInsync(image.get()))
-                .description("Partitions with a leader and fewer replicas in sync than min.insync.replicas")
+                .description("Partitions with a leader and fewer in-sync replicas than min.insync.replicas")
                 .register(registry);
         Gauge.builder("thalweg.cluster.moves", movingSince::size)
-                .description("Partitions that are moving to other brokers")
+                .description("Partitions that are being reassigned")
                 .register(registry);
         Gauge.builder("thalweg.cluster.oldest.move.seconds", () -> oldest(movingSince))
-                .description("Age of the oldest move; 0 without one")
+                .description("Age of the oldest reassignment in progress; 0 if there is none")
                 .register(registry);
         Gauge.builder("thalweg.cluster.drains", drainingSince::size)
-                .description("Brokers that drain and still lead partitions")
+                .description("Draining brokers that still lead partitions")
                 .register(registry);
         Gauge.builder("thalweg.cluster.oldest.drain.seconds", () -> oldest(drainingSince))
-                .description("Age of the oldest drain that is not finished; 0 without one")
+                .description("Age of the oldest unfinished drain; 0 if there is none")
                 .register(registry);
     }
 

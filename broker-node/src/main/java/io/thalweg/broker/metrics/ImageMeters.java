@@ -28,13 +28,13 @@ public final class ImageMeters {
                 .description("Log index of the newest metadata that this broker has")
                 .register(registry);
         Gauge.builder("thalweg.image.applied.index", appliedIndex::getAsLong)
-                .description("Log index of the metadata that all replicas here go by")
+                .description("Log index of the metadata that all replicas on this broker have applied")
                 .register(registry);
         Gauge.builder("thalweg.cluster.partitions.offline", offline::getAsLong)
                 .description("Partitions of the cluster without a leader")
                 .register(registry);
         Gauge.builder("thalweg.cluster.partitions.under.replicated", underReplicated::getAsLong)
-                .description("Partitions of the cluster with fewer replicas in sync than they have")
+                .description("Partitions of the cluster with at least one replica out of sync")
                 .register(registry);
     }
 }

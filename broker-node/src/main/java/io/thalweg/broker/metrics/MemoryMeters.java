@@ -17,11 +17,11 @@ public final class MemoryMeters {
      */
     public static void register(MetricsRegistry metrics, String part, LongSupplier held, long limitBytes) {
         Gauge.builder("thalweg.memory.bytes", held::getAsLong)
-                .description("Memory that a bounded part of the broker holds")
+                .description("Memory used by a component of the broker")
                 .tag("part", part)
                 .register(metrics.meters());
         Gauge.builder("thalweg.memory.limit.bytes", () -> limitBytes)
-                .description("The most that the part may hold")
+                .description("Memory limit of the component")
                 .tag("part", part)
                 .register(metrics.meters());
     }

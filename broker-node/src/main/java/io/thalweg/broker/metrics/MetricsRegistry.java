@@ -38,11 +38,11 @@ public final class MetricsRegistry implements AutoCloseable {
         collections.bindTo(registry);
         Gauge.builder("thalweg.process.resident.memory", ResidentMemory::bytes)
                 .baseUnit("bytes")
-                .description("Memory of the process in RAM; NaN where the system does not tell")
+                .description("Resident memory of the process; NaN if the operating system does not report it")
                 .register(registry);
         FunctionCounter.builder("process.cpu", ProcessHandle.current(), MetricsRegistry::processorSeconds)
                 .baseUnit("seconds")
-                .description("Processor time of the process")
+                .description("CPU time of the process")
                 .register(registry);
     }
 

@@ -56,15 +56,15 @@ public final class RequestMeters {
     public RequestMeters(MetricsRegistry metrics) {
         this.registry = metrics.meters();
         this.appends = Timer.builder("thalweg.produce.latency")
-                .description("From the arrival of a batch to its answer")
+                .description("Time from the arrival of a batch to its response")
                 .serviceLevelObjectives(BUCKETS)
                 .register(registry);
         this.appendedRecords = Counter.builder("thalweg.produce.records")
-                .description("Records that producers sent and leaders here appended")
+                .description("Records acknowledged to producers")
                 .register(registry);
         this.appendedBatches = DistributionSummary.builder("thalweg.produce.batch")
                 .baseUnit("bytes")
-                .description("Batches that were appended, and their sizes")
+                .description("Sizes of acknowledged batches")
                 .register(registry);
         this.fetchedRecords = Counter.builder("thalweg.fetch.records")
                 .description("Records sent to consumers")
@@ -79,7 +79,7 @@ public final class RequestMeters {
 
     private static Counter converted(MeterRegistry registry, String reader) {
         return Counter.builder("thalweg.fetch.converted.records")
-                .description("Records that were encoded anew for a reader of the other protocol")
+                .description("Records re-encoded for a consumer that uses the other protocol")
                 .tag("reader", reader)
                 .register(registry);
     }
@@ -89,7 +89,7 @@ public final class RequestMeters {
         calls.computeIfAbsent(
                         method,
                         name -> Timer.builder("thalweg.requests")
-                                .description("Calls of clients, from arrival to answer")
+                                .description("Latency of client requests, from arrival to response")
                                 .tag("method", name)
                                 .serviceLevelObjectives(BUCKETS)
                                 .register(registry))
@@ -101,7 +101,7 @@ public final class RequestMeters {
         errors.computeIfAbsent(
                         reason,
                         name -> Counter.builder("thalweg.request.errors")
-                                .description("Calls and batches that were answered with an error, by reason")
+                                .description("Requests and batches that failed, by reason")
                                 .tag("reason", name)
                                 .register(registry))
                 .increment();

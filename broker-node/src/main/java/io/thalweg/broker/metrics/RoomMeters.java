@@ -13,7 +13,7 @@ public final class RoomMeters {
     /** Registers the free space of the data folder's file system. */
     public static void disk(MetricsRegistry metrics, LongSupplier freeBytes) {
         Gauge.builder("thalweg.disk.free.bytes", freeBytes::getAsLong)
-                .description("Bytes that this broker may still write to the file system of data.dir")
+                .description("Free space of the file system of data.dir")
                 .register(metrics.meters());
     }
 
@@ -37,7 +37,7 @@ public final class RoomMeters {
                 .tag("port", port)
                 .register(metrics.meters());
         Gauge.builder("thalweg.connections.limit", () -> most)
-                .description("The most connections that the port takes at once")
+                .description("Connection limit of the port")
                 .tag("port", port)
                 .register(metrics.meters());
     }
@@ -50,11 +50,11 @@ public final class RoomMeters {
      */
     public static void voters(MetricsRegistry metrics, IntSupplier voters, BooleanSupplier votes) {
         Gauge.builder("thalweg.metadata.voters", voters::getAsInt)
-                .description("Voters of the metadata that this broker knows of")
+                .description("Metadata voters known to this broker")
                 .register(metrics.meters());
         Gauge.builder("thalweg.metadata.votes", () -> votes.getAsBoolean() ? 1 : 0)
-                .description(
-                        "1 while this broker votes on the metadata; the sum over all brokers is the number of live voters")
+                .description("1 while this broker is a metadata voter; the sum over all brokers is the number of live"
+                        + " voters")
                 .register(metrics.meters());
     }
 }

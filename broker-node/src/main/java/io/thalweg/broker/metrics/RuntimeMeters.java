@@ -64,33 +64,35 @@ public final class RuntimeMeters implements RuntimeListener {
     /** Registers the meters. */
     public RuntimeMeters(MetricsRegistry metrics) {
         registry = metrics.meters();
-        appendedRecords = counter("thalweg.log.appended.records", "Records stored by leaders here");
-        appendedBytes = counter("thalweg.log.appended.bytes", "Bytes of batches stored by leaders here");
-        replicatedBytes = counter("thalweg.log.replicated.bytes", "Bytes of batches stored by followers here");
+        appendedRecords = counter("thalweg.log.appended.records", "Records that this broker stored as leader");
+        appendedBytes = counter("thalweg.log.appended.bytes", "Batch bytes that this broker stored as leader");
+        replicatedBytes = counter("thalweg.log.replicated.bytes", "Batch bytes that this broker stored as follower");
         queue = DistributionSummary.builder("thalweg.loop.queue")
-                .description("Entries that waited in a loop's mailbox when it began a turn")
+                .description("Queue length of a partition loop at the start of an iteration")
                 .serviceLevelObjectives(0.5, 1, 10, 100, 1_000, 10_000)
                 .register(registry);
-        turns = timer("thalweg.loop.turn", "One turn of a partition loop");
-        writes = timer("thalweg.store.write", "One atomic write to the store");
-        syncs = timer("thalweg.store.sync", "One sync of the store's log");
+        turns = timer("thalweg.loop.turn", "Duration of one iteration of a partition loop");
+        writes = timer("thalweg.store.write", "Duration of one atomic write to the store");
+        syncs = timer("thalweg.store.sync", "Duration of one fsync of the journal");
         memoryReads = reads("memory");
         storeReads = reads("store");
         hotBytes = sent("hot");
         bulkBytes = sent("bulk");
-        faults = counter("thalweg.partition.faults", "Replicas that stopped because bytes are wrong");
+        faults = counter("thalweg.partition.faults", "Replicas that were found damaged or were stopped by an error");
         quarantinedRecords = counter(
                 "thalweg.quarantine.records", "Records copied to quarantine because a recovery declared them lost");
         quarantinedBytes = counter("thalweg.quarantine.bytes", "Bytes of batches copied to quarantine");
         reclaimed = counter("thalweg.store.reclaimed.bytes", "Bytes that garbage collection has freed");
         cleanerRead = counter("thalweg.compaction.read.bytes", "Bytes of batches that the cleaner read");
-        cleanerAppended = counter("thalweg.compaction.written.bytes", "Bytes of surviving batches that it appended");
+        cleanerAppended =
+                counter("thalweg.compaction.written.bytes", "Bytes of surviving batches that the cleaner appended");
         removedRecords = counter("thalweg.compaction.removed.records", "Records that compaction removed");
         unreadableBatches = counter(
-                "thalweg.compaction.unreadable.batches", "Batches kept whole by a cleaning that could not unpack them");
-        failedCleanings = counter("thalweg.compaction.failures", "Cleanings that could not be done");
+                "thalweg.compaction.unreadable.batches",
+                "Batches that the cleaner could not decode and kept unchanged");
+        failedCleanings = counter("thalweg.compaction.failures", "Compactions that failed");
         cleanings = Timer.builder("thalweg.compaction.cleaning")
-                .description("One cleaning of a log")
+                .description("Duration of one compaction of a partition")
                 .serviceLevelObjectives(
                         Duration.ofMillis(100),
                         Duration.ofSeconds(1),
@@ -103,13 +105,15 @@ public final class RuntimeMeters implements RuntimeListener {
 
     private void registerGauges() {
         Gauge.builder("thalweg.compaction.dirty.bytes", dirtyBytes, AtomicLong::get)
-                .description("Bytes of the logs led here that are old enough to be compacted, and are not")
+                .description(
+                        "Bytes in partitions led by this broker that are old enough for compaction but not compacted"
+                                + " yet")
                 .register(registry);
         Gauge.builder("thalweg.compaction.due.partitions", dueLogs, AtomicLong::get)
-                .description("Partitions that were due for a cleaning when the cleaner began its pass")
+                .description("Partitions that were due for compaction when the cleaner started its pass")
                 .register(registry);
         Gauge.builder("thalweg.compaction.lag.seconds", dirtyMillis, millis -> millis.get() / 1e3)
-                .description("Age of the oldest record that is old enough to be compacted, and is not")
+                .description("Age of the oldest record that is old enough for compaction but not compacted yet")
                 .register(registry);
         Gauge.builder("thalweg.partition.leaders", leaders, AtomicInteger::get)
                 .description("Partitions that this broker leads")
@@ -118,7 +122,7 @@ public final class RuntimeMeters implements RuntimeListener {
                 .description("Replicas that this broker has")
                 .register(registry);
         Gauge.builder("thalweg.retention.held.back", heldBack, AtomicInteger::get)
-                .description("1 while no record is deleted by age because the clock is in doubt")
+                .description("1 while time-based retention is suspended because the broker does not trust its clock")
                 .register(registry);
         Gauge.builder("thalweg.log.high.watermark.sum", () -> sum(highWatermarks))
                 .description("Sum of the high watermarks of the partitions that this broker leads")
@@ -148,7 +152,7 @@ public final class RuntimeMeters implements RuntimeListener {
 
     private Counter sent(String lane) {
         return Counter.builder("thalweg.replication.sent.bytes")
-                .description("Bytes of batches sent to followers; those of the bulk lane are for catching up")
+                .description("Bytes of batches sent to followers; the bulk lane serves replicas that are catching up")
                 .tag("lane", lane)
                 .register(registry);
     }

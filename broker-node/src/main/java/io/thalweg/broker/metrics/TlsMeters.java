@@ -38,11 +38,11 @@ public final class TlsMeters {
     public static <T> void port(
             MetricsRegistry metrics, String name, T port, ToDoubleFunction<T> plaintext, ToDoubleFunction<T> refused) {
         Gauge.builder("thalweg.plaintext.connections", port, plaintext)
-                .description("Open connections without TLS to a port that takes TLS")
+                .description("Open plaintext connections to a port that offers TLS")
                 .tag("port", name)
                 .register(metrics.meters());
         FunctionCounter.builder("thalweg.tls.refused", port, refused)
-                .description("Connections refused for plaintext or a failed handshake")
+                .description("Failed handshakes and rejected plaintext connections")
                 .tag("port", name)
                 .register(metrics.meters());
     }
@@ -58,7 +58,7 @@ public final class TlsMeters {
     /** Registers whether a certificate, its key or its authorities have changed and cannot be used. */
     public static void reload(MetricsRegistry metrics, String setting, BooleanSupplier failing) {
         Gauge.builder("thalweg.tls.reload.failing", () -> failing.getAsBoolean() ? 1 : 0)
-                .description("1 while changed TLS files cannot be used and the old ones stay")
+                .description("1 while changed TLS files cannot be loaded and the previous ones remain in use")
                 .tag("certificate", setting)
                 .register(metrics.meters());
     }

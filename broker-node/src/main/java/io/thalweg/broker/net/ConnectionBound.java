@@ -70,7 +70,7 @@ public final class ConnectionBound extends ChannelInboundHandlerAdapter {
             connection.unsafe().closeForcibly();
             if (refusedInARow.getAndIncrement() == 0) {
                 LOG.warn(
-                        "Closed a new connection to {}: {} are open, as many as may be.",
+                        "Closed a new connection to {}: the limit of {} open connections is reached.",
                         context.channel().localAddress(),
                         most);
             }

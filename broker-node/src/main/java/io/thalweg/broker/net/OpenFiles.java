@@ -42,9 +42,9 @@ public record OpenFiles(long limit) {
         warnings.accept(String.format(
                 Locale.ROOT,
                 "This process may open %d files, and %d connections are allowed (listener.client.connections and"
-                        + " listener.peer.connections). So that the store keeps the files that it needs, there may be %d"
-                        + " connections of clients and %d of other brokers. Allow %d files: LimitNOFILE= in the systemd"
-                        + " unit, --ulimit nofile= of a container, or ulimit -n.",
+                        + " listener.peer.connections). To reserve file descriptors for the store, the limits are"
+                        + " lowered to %d client connections and %d peer connections. Allow %d files: LimitNOFILE= in"
+                        + " the systemd unit, --ulimit nofile= of a container, or ulimit -n.",
                 limit,
                 all,
                 client,

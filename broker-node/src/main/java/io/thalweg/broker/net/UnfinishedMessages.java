@@ -81,7 +81,8 @@ final class UnfinishedMessages extends ServerStreamTracer.Factory implements Ser
         }
         connections.entrySet().stream().max(Map.Entry.comparingByValue()).ifPresent(greatest -> {
             LOG.warn(
-                    "Closed the connection from {}: it held {} bytes of unfinished messages, and more than {} are held here.",
+                    "Closed the connection from {}: it held {} bytes of incomplete messages, and the total exceeds the"
+                            + " limit of {}.",
                     greatest.getKey(),
                     greatest.getValue(),
                     mostBytes);

@@ -303,7 +303,7 @@ public final class VoterChannels
             try {
                 requests.onNext(request);
             } catch (IllegalStateException e) {
-                call.cancel("the stream is over", e);
+                call.cancel("the stream is closed", e);
             }
         }
 
@@ -312,13 +312,13 @@ public final class VoterChannels
             try {
                 requests.onCompleted();
             } catch (IllegalStateException e) {
-                call.cancel("the stream is over", e);
+                call.cancel("the stream is closed", e);
             }
         }
 
         @Override
         public void cancel() {
-            call.cancel("the session was given up", null);
+            call.cancel("the session was abandoned", null);
             givenUp.run();
         }
     }

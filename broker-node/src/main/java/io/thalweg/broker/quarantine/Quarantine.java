@@ -92,7 +92,7 @@ public final class Quarantine {
         }
         if (!unreadable.isEmpty()) {
             throw new QuarantineFailure(folder.batches(part) + " has " + unreadable.size()
-                    + " batches that cannot be unpacked, the first at offset " + unreadable.first()
+                    + " batches that cannot be decoded, the first at offset " + unreadable.first()
                     + "; all other records were read");
         }
     }

@@ -71,7 +71,8 @@ public final class BatchValidator {
         byte magic = bytes.get(bytes.position() + BatchHeader.MAGIC_OFFSET);
         if (magic != BatchHeader.MAGIC) {
             return new BatchProblem(
-                    BatchProblem.Cause.UNKNOWN_MAGIC, "magic " + magic + ", this broker knows " + BatchHeader.MAGIC);
+                    BatchProblem.Cause.UNKNOWN_MAGIC,
+                    "unsupported magic " + magic + "; this broker supports " + BatchHeader.MAGIC);
         }
         int length = bytes.duplicate().getInt(bytes.position() + BatchHeader.LENGTH_OFFSET);
         if (length != size) {
@@ -89,7 +90,8 @@ public final class BatchValidator {
         if (!batch.crcMatches(seed)) {
             return new BatchProblem(
                     BatchProblem.Cause.CRC_MISMATCH,
-                    "checksum does not match: damaged on the way, or made for another topic or partition");
+                    "checksum does not match: the batch was damaged in transit, or built for another topic or"
+                            + " partition");
         }
         if (Codec.ofId(batch.codecId()) == null) {
             return new BatchProblem(BatchProblem.Cause.UNKNOWN_CODEC, "codec " + batch.codecId());
@@ -110,7 +112,7 @@ public final class BatchValidator {
 
     private static @Nullable BatchProblem checkClientHeader(RecordBatch batch) {
         if (batch.hasKafkaRecords()) {
-            return invalidHeader("Kafka records (attribute bit 8) are taken on the Kafka port only");
+            return invalidHeader("Kafka records (attribute bit 8) are accepted only on the Kafka port");
         }
         if (batch.isControl()) {
             return invalidHeader("control batches are written by brokers only");
@@ -127,7 +129,7 @@ public final class BatchValidator {
                 && batch.baseSequence() <= Long.MAX_VALUE - MAX_RECORDS;
         if (!plain && !idempotent) {
             return invalidHeader("producer id " + batch.producerId() + ", epoch " + batch.producerEpoch()
-                    + ", base sequence " + batch.baseSequence() + ": all -1 or all at least 0");
+                    + ", base sequence " + batch.baseSequence() + ": must all be -1 or all be at least 0");
         }
         return null;
     }

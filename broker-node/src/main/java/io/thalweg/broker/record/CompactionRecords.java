@@ -57,7 +57,7 @@ public final class CompactionRecords {
             return null;
         }
         if (value == null || !value.hasRemaining()) {
-            throw new MalformedBatchException("control record of type " + kind.type + " is cut off");
+            throw new MalformedBatchException("control record of type " + kind.type + " is truncated");
         }
         return value.slice(value.position() + 1, value.remaining() - 1);
     }

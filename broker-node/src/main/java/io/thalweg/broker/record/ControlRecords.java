@@ -85,7 +85,7 @@ public final class ControlRecords {
             return Optional.empty();
         }
         if (value.remaining() < minBytes) {
-            throw new MalformedBatchException("control record of type " + type + " is cut off");
+            throw new MalformedBatchException("control record of type " + type + " is truncated");
         }
         ByteBuffer content = value.duplicate();
         content.get();

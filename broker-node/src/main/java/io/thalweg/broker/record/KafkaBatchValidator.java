@@ -37,7 +37,8 @@ public final class KafkaBatchValidator {
         int headerSum = KafkaHeader.sum(
                 kafka.slice(KafkaHeader.ATTRIBUTES_OFFSET, KafkaHeader.BYTES - KafkaHeader.ATTRIBUTES_OFFSET));
         if (Crc32cSum.append(headerSum, sectionSum, sectionBytes) != kafka.getInt(KafkaHeader.CRC_OFFSET)) {
-            return new BatchProblem(BatchProblem.Cause.CRC_MISMATCH, "checksum does not match: damaged on the way");
+            return new BatchProblem(
+                    BatchProblem.Cause.CRC_MISMATCH, "checksum does not match: the batch was damaged in transit");
         }
         problem = checkHeader(kafka);
         if (problem == null) {
@@ -53,7 +54,7 @@ public final class KafkaBatchValidator {
             return new BatchProblem(
                     BatchProblem.Cause.UNKNOWN_MAGIC,
                     "message format " + kafka.get(KafkaHeader.MAGIC_OFFSET)
-                            + "; only format 2, which clients write since Kafka 0.11, is taken");
+                            + "; only format 2, which clients write since Kafka 0.11, is supported");
         }
         if (size < KafkaHeader.BYTES) {
             return new BatchProblem(
@@ -64,7 +65,8 @@ public final class KafkaBatchValidator {
         if (length != size) {
             return new BatchProblem(
                     BatchProblem.Cause.LENGTH_MISMATCH,
-                    "header says " + length + " bytes, got " + size + "; a request has one batch for a partition");
+                    "header says " + length + " bytes, got " + size
+                            + "; a request must have exactly one batch per partition");
         }
         if (size - ALLOWANCE_BYTES > maxBytes) {
             return new BatchProblem(
@@ -83,7 +85,7 @@ public final class KafkaBatchValidator {
             return invalidHeader("transactional batches are not supported by this version");
         }
         if ((attributes & ~BatchHeader.CODEC_MASK) != 0) {
-            return invalidHeader("attributes " + attributes + ": a producer sets nothing but the codec");
+            return invalidHeader("attributes " + attributes + ": a producer may set only the compression codec");
         }
         int count = kafka.getInt(KafkaHeader.RECORD_COUNT_OFFSET);
         int lastOffsetDelta = kafka.getInt(KafkaHeader.LAST_OFFSET_DELTA_OFFSET);

@@ -40,7 +40,7 @@ final class ProtobufReader {
     /** Whether the message that ends there has more fields. */
     boolean before(int end) {
         if (position > end) {
-            throw new MalformedBatchException("a field reaches over the end of its message");
+            throw new MalformedBatchException("a field extends past the end of its message");
         }
         return position < end;
     }
@@ -111,7 +111,7 @@ final class ProtobufReader {
         long value = 0;
         for (int shift = 0; shift < 64; shift += 7) {
             if (position >= limit) {
-                throw new MalformedBatchException("a number is cut off");
+                throw new MalformedBatchException("a number is truncated");
             }
             byte next = bytes.get(position++);
             value |= (long) (next & 0x7F) << shift;
@@ -125,7 +125,7 @@ final class ProtobufReader {
     /** Passes over bytes, and gives where they begin. */
     int advance(int count) {
         if (count < 0 || count > limit - position) {
-            throw new MalformedBatchException("a field is cut off");
+            throw new MalformedBatchException("a field is truncated");
         }
         position += count;
         return position - count;

@@ -60,7 +60,7 @@ public final class RecordBatch {
         }
         int length = view.getInt(start + BatchHeader.LENGTH_OFFSET);
         if (length < HEADER_BYTES || length > available) {
-            throw new IllegalArgumentException("batch length " + length + " with " + available + " bytes at hand");
+            throw new IllegalArgumentException("batch length " + length + " with " + available + " bytes available");
         }
         return new RecordBatch(view, start, length);
     }

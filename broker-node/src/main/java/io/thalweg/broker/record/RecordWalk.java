@@ -152,7 +152,7 @@ public final class RecordWalk implements AutoCloseable {
             throw new MalformedBatchException("a record has " + headerCount + " headers, more than " + MOST_HEADERS);
         }
         if (headerCount == 0 ? headersAt != end : headerCount != walkHeaders().count()) {
-            throw new MalformedBatchException("a record does not end behind its " + headerCount + " headers");
+            throw new MalformedBatchException("a record does not end after its " + headerCount + " headers");
         }
         // A reader believes the header, so where every offset has a record, the records are not asked for theirs.
         int delta = batch.isSparse() ? storedOffsetDelta : found;

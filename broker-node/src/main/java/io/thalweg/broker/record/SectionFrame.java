@@ -22,7 +22,7 @@ final class SectionFrame {
 
     private static final int SKIPPABLE_MAGIC = 0x184D2A50;
     private static final int SKIPPABLE_MASK = ~0xf;
-    private static final String CUT_OFF = "it is cut off";
+    private static final String CUT_OFF = "it is truncated";
 
     private static final XXHash32 HASH = XXHashFactory.fastestJavaInstance().hash32();
 
@@ -82,7 +82,7 @@ final class SectionFrame {
             }
             SectionFrame block = new SectionFrame(bytes.slice(at - length, length));
             if (!block.snappyLength() || block.content > Codec.MAX_SNAPPY_EXPANSION * length) {
-                return "it has a block that is no snappy";
+                return "it has an invalid snappy block";
             }
             add(block.content);
         }
@@ -103,10 +103,10 @@ final class SectionFrame {
         boolean known =
                 size >= 18 && u8(at) == 0x1f && u8(at + 1) == 0x8b && u8(at + 2) == 8 && (u8(at + 3) & 0xe0) == 0;
         if (!known) {
-            return "it is no gzip member";
+            return "it is not a gzip member";
         }
         if (u8(at + 3) == 0 && ((u8(at + 10) >> 1) & 3) == 3) {
-            return "its first block is of no known type";
+            return "its first block has an unknown type";
         }
         // Of the last member, if there are several.
         content = int32(end - 4) & 0xffffffffL;
@@ -145,7 +145,7 @@ final class SectionFrame {
             return CUT_OFF;
         }
         boolean zero = literals <= SHORT_LITERALS && u8(at + 1) == 0;
-        return (tag & 3) != 0 || zero ? "it is no raw snappy block; the framing format is not allowed" : null;
+        return (tag & 3) != 0 || zero ? "it is not a raw snappy block; the framing format is not allowed" : null;
     }
 
     private @Nullable String frames(Codec codec) {
@@ -174,7 +174,7 @@ final class SectionFrame {
         int blockCode = u8(at + 1) >> 4;
         boolean sized = (flags & 0x08) != 0;
         if (magic != 0x184D2204 || (flags & 0xc2) != 0x40 || (u8(at + 1) & 0x8f) != 0 || blockCode < 4) {
-            return "it is no LZ4 frame";
+            return "it is not an LZ4 frame";
         }
         if ((flags & 1) != 0) {
             return "it needs a dictionary";
@@ -217,14 +217,14 @@ final class SectionFrame {
     private @Nullable String zstd(int magic) {
         int flags = u8(at++);
         if (magic != 0xFD2FB528 || (flags & 0x08) != 0) {
-            return "it is no zstd frame";
+            return "it is not a zstd frame";
         }
         boolean single = (flags & 0x20) != 0;
         if (!single) {
             int window = u8(at++);
             long base = 1L << (10 + (window >> 3));
             if (base + base / 8 * (window & 7) > 1L << 27) {
-                return "its window is larger than the 128 MiB that readers have";
+                return "its window exceeds the readers' limit of 128 MiB";
             }
         }
         int dictionaryBytes = (1 << (flags & 3)) >> 1;
@@ -248,7 +248,7 @@ final class SectionFrame {
             int type = (header >> 1) & 3;
             int length = header >> 3;
             if (type == 3 || length > MOST_ZSTD_BLOCK_BYTES) {
-                return "it has a block of no known type or size";
+                return "it has a block with an invalid type or size";
             }
             if (!sized) {
                 add(type == 2 ? 0 : length);

@@ -72,7 +72,7 @@ final class SnappyBlocks extends InputStream {
             }
             int length = section.remaining() < Integer.BYTES ? -1 : section.getInt();
             if (length < 1 || length > section.remaining()) {
-                throw new MalformedBatchException("a snappy block is cut off");
+                throw new MalformedBatchException("a snappy block is truncated");
             }
             block = Sections.decompress(Codec.SNAPPY, section.slice(section.position(), length), maxBytes);
             section.position(section.position() + length);

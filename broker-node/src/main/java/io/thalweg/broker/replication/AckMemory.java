@@ -96,8 +96,8 @@ final class AckMemory {
 
         @Override
         public String toString() {
-            return "amnesia: " + entry + " had called everything below " + durableEnd + " durable, and its log ends at "
-                    + follow.logEnd();
+            return "amnesia: " + entry + " had acknowledged all offsets below " + durableEnd
+                    + " as durable, but its log ends at " + follow.logEnd();
         }
     }
 }

@@ -11,11 +11,12 @@ import io.thalweg.broker.replication.view.PartitionView;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides on an append before anything is stored, so that every refusal is definite: first whether a lease is needed
- * and held, then whether it is a repetition, then its conditions, then whether enough holders live, then the bounds.
+ * Accepts or rejects an append before anything is stored, so that every rejection is definite. The checks run in this
+ * order: the lease (if the append needs one), duplicate detection, the append's preconditions, the number of in-sync
+ * holders, and the limits on pending appends.
  *
- * <p>What is acknowledged before it is committed needs enough holders that follow, too: a leader that nobody can follow
- * gives its place away, and its successor lacks what only this one has.
+ * <p>An append that is acknowledged before it is committed also requires enough holders that are actively following. A
+ * leader without followers gives up its leadership, and its successor would lack the records that only this leader has.
  */
 final class Admission {
     private final ReplicaContext context;

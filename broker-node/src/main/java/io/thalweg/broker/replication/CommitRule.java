@@ -7,10 +7,11 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the log is committed: the largest n such that (a) this leader's end is at or above n; (b) so is the end that
- * every entry of the committed set and of an unresolved proposal acknowledged at the entry's broker epoch, the newer
- * one where both sets name a broker; (c) the committed set has at least minIsr entries; (d) n lies above the leader's
- * EpochStart. Ends count as the durability mode says.
+ * Computes the commit point of the log: the largest offset n such that (a) this leader's log end is at least n; (b)
+ * every entry of the committed holder set and of an unresolved proposal has acknowledged a log end of at least n at the
+ * entry's broker epoch, using the newer epoch if both sets contain the broker; (c) the committed set has at least
+ * minIsr entries; and (d) n is above the leader's EpochStart. The durability mode determines whether the written or the
+ * synced log end counts.
  */
 final class CommitRule {
     /** The end of a member that has acknowledged nothing at the epoch in question. */

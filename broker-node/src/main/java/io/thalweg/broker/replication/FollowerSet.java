@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** The followers of one leader epoch: what each has acknowledged, what it is sent next, what it was told. */
+/**
+ * The leader's state for each follower during one leader epoch: the acknowledged offset, the next data to send, and the
+ * positions last sent.
+ */
 final class FollowerSet {
     /** Followers are few, and idle partitions many. */
     private static final int FEW = 4;

@@ -199,7 +199,7 @@ final class FollowingState implements ReplicaState, LeaderMessage.Handler {
     private void cutBelowWatermark(long cut, LeaderMessage.Diverged message) {
         ReplicaLog log = context.log();
         if (!context.recoveredCuts().mayCutBelowWatermark()) {
-            stopBelowWatermark("asks to cut at " + cut);
+            stopBelowWatermark("requests truncation at " + cut);
             return;
         }
         long kept = Math.min(cut, message.highWatermark());

@@ -10,8 +10,9 @@ import io.thalweg.broker.replication.message.PeerStream;
 import io.thalweg.metadata.model.BrokerId;
 
 /**
- * The log is a prefix of the leader's. Data makes it longer, positions of the leader move the high watermark and the
- * log start, and the leader hears of every growth that counts.
+ * The state of a follower whose log is a prefix of the leader's log. The follower appends the leader's batches,
+ * advances its high watermark and log start to the positions that the leader sends, and acknowledges each advance of
+ * its log end as the durability mode counts it.
  */
 final class MatchedState implements ReplicaState, LeaderMessage.Handler {
     private final ReplicaContext context;

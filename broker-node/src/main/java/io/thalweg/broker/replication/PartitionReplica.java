@@ -22,20 +22,22 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One broker's replica of one partition: leader, follower or neither, as the metadata says. Every call says what
- * happened and returns what to do about it; nothing is done inside.
+ * The replication state machine for one broker's replica of one partition. The metadata determines whether it is the
+ * leader, a follower or neither. Each call reports an event and returns the resulting actions; the class performs no
+ * I/O itself.
  *
- * <p><b>Thread</b>: one, the partition loop that owns it. {@link #positions} gives an immutable value for others.
+ * <p><b>Threading</b>: confined to the partition loop that owns it. {@link #positions} returns an immutable value for
+ * other threads.
  *
- * <p><b>A turn</b> of the loop: {@link #onTime}, then any calls; then all {@link ReplicaAction.StoreAction}s in order
- * in one atomic write; then {@link #onWritten}, for each replica that asked for store actions; then all other actions
- * in order, those of {@code onWritten} included. The sync runs meanwhile on another thread; when it returns,
- * {@link #onSynced} for each replica with something written and not yet synced ({@link #awaitsSync}). Sends do not wait
- * for the sync. A write or a sync that fails stops the process.
+ * <p><b>One turn</b> of the loop: {@link #onTime}, then any other calls; then all {@link ReplicaAction.StoreAction}s,
+ * in order, in one atomic write; then {@link #onWritten} for each replica that requested store actions; then all other
+ * actions in order, including those of {@code onWritten}. The sync runs concurrently on another thread. When it
+ * completes, {@link #onSynced} is called for each replica with unsynced writes ({@link #awaitsSync}). Sends do not wait
+ * for the sync. A failed write or sync stops the process.
  *
- * <p><b>Always</b>: {@code logStart <= highWatermark <= logEnd}, {@code durableEnd <= logEnd}; the high watermark never
- * goes back, and nothing below it is ever removed but by the log start; except after a recovery, once what is removed
- * is in quarantine.
+ * <p><b>Invariants</b>: {@code logStart <= highWatermark <= logEnd} and {@code durableEnd <= logEnd}. The high
+ * watermark never decreases, and records below it are removed only by advancing the log start. The one exception is
+ * truncation after a recovery, once the removed records are in quarantine.
  *
  * <p><b>Transitions</b> are listed in {@link ReplicaTransitions}.
  */

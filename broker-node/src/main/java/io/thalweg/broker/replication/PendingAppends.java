@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 
-/** Appends of this leader that are stored and not answered, ordered by the end that they wait for. */
+/** The appends that this leader has stored but not yet acknowledged, ordered by the log end that each waits for. */
 final class PendingAppends {
     private static final Comparator<Pending> BY_END =
             Comparator.comparingLong(Pending::end).thenComparingLong(Pending::arrival);

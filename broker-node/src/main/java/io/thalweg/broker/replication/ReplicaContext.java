@@ -63,7 +63,7 @@ final class ReplicaContext {
             case DAMAGED -> DamagedState.fromStart(this);
             case UNREADABLE -> {
                 log().damaged(true, outbox);
-                yield new DamagedState(this, "what a replica must know of its log cannot be read");
+                yield new DamagedState(this, "the replica's log state cannot be read");
             }
         };
     }

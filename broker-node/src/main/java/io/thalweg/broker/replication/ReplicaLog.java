@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * The positions of the replica's log and what derives from it: epoch list, chain hashes of the tail, producer table.
- * Every change also asks the store for it, so memory and store agree after each write.
+ * The offsets of the replica's log and the state derived from the log: the epoch list, the chain hashes of the tail,
+ * and the producer table. Every change also emits the corresponding store action, so memory and store agree after each
+ * write.
  */
 final class ReplicaLog {
     /** Minimum number of chain hashes to keep, about 2 KB. Those from the high watermark on are always kept. */

@@ -35,7 +35,7 @@ public final class LeaderHints {
     public Failure leaseExpired(PartitionId partition) {
         return new Failure(
                 ErrorReason.ERROR_REASON_LEASE_EXPIRED,
-                "This broker has not heard from the metadata leader for so long that another one may lead "
+                "This broker has lost contact with the metadata leader, so another broker may now lead "
                         + display(partition) + ".",
                 Map.of("topic", topicName(partition), "partition", Integer.toString(partition.index())));
     }
@@ -85,6 +85,6 @@ public final class LeaderHints {
 
     private static String leaderText(Map<String, String> details) {
         String leader = details.get("leader");
-        return leader == null ? "it has no leader now." : "broker " + leader + " does.";
+        return leader == null ? "it currently has no leader." : "the leader is broker " + leader + ".";
     }
 }

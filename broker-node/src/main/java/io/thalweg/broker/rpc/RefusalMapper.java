@@ -37,7 +37,7 @@ public final class RefusalMapper implements Refusal.Handler<Failure>, Rejection.
         return new Failure(
                 ErrorReason.ERROR_REASON_OFFSET_OUT_OF_RANGE,
                 "Offset " + refusal.offset() + " is not between " + refusal.logStart() + " and "
-                        + refusal.highWatermark() + ", or belongs to another history.",
+                        + refusal.highWatermark() + ", or belongs to a diverged log.",
                 Map.of(
                         "offset", Long.toString(refusal.offset()),
                         "logStart", Long.toString(refusal.logStart()),
@@ -48,7 +48,7 @@ public final class RefusalMapper implements Refusal.Handler<Failure>, Rejection.
     public Failure offsetNotYetAvailable(Refusal.OffsetNotYetAvailable refusal) {
         return new Failure(
                 ErrorReason.ERROR_REASON_OFFSET_NOT_YET_AVAILABLE,
-                "Offset " + refusal.offset() + " is not committed here yet.",
+                "Offset " + refusal.offset() + " is not committed on this broker yet.",
                 Map.of(
                         "offset", Long.toString(refusal.offset()),
                         "highWatermark", Long.toString(refusal.highWatermark())));
@@ -96,7 +96,7 @@ public final class RefusalMapper implements Refusal.Handler<Failure>, Rejection.
     public Failure outOfOrderSequence(Rejection.OutOfOrderSequence rejection) {
         return new Failure(
                 ErrorReason.ERROR_REASON_OUT_OF_ORDER_SEQUENCE,
-                "Sequence " + rejection.got() + " came where " + rejection.expected() + " was expected.",
+                "Received sequence " + rejection.got() + ", but expected " + rejection.expected() + ".",
                 Map.of("expected", Long.toString(rejection.expected()), "got", Long.toString(rejection.got())));
     }
 
@@ -117,12 +117,12 @@ public final class RefusalMapper implements Refusal.Handler<Failure>, Rejection.
 
     @Override
     public Failure overloaded(Rejection.Overloaded rejection) {
-        return Failure.of(ErrorReason.ERROR_REASON_OVERLOADED, "Too many requests of the partition wait already.");
+        return Failure.of(ErrorReason.ERROR_REASON_OVERLOADED, "Too many requests are pending for the partition.");
     }
 
     @Override
     public Failure timedOut(Rejection.TimedOut rejection) {
-        return Failure.of(ErrorReason.ERROR_REASON_TIMED_OUT, "The wait ended before the outcome was known.");
+        return Failure.of(ErrorReason.ERROR_REASON_TIMED_OUT, "The request timed out before its outcome was known.");
     }
 
     @Override

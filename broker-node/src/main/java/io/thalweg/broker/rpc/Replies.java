@@ -62,7 +62,8 @@ public final class Replies {
             return failure(unanswered.refusal());
         }
         if (cause instanceof TimeoutException) {
-            return Failure.of(ErrorReason.ERROR_REASON_TIMED_OUT, "The wait ended before the outcome was known.");
+            return Failure.of(
+                    ErrorReason.ERROR_REASON_TIMED_OUT, "The request timed out before its outcome was known.");
         }
         return Failure.of(ErrorReason.ERROR_REASON_INTERNAL, cause.toString());
     }

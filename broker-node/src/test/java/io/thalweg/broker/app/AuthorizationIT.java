@@ -252,7 +252,8 @@ final class AuthorizationIT {
             assertThat(produce.ask(batch(lost, 1)).hasError()).isFalse();
             fetch.send(open(1, kept));
             fetch.send(open(2, lost));
-            assertThat(fetch.ask(open(3, secret)).getEnded().getMessage()).contains("may read no topic with the id");
+            assertThat(fetch.ask(open(3, secret)).getEnded().getMessage())
+                    .contains("is not authorized to read a topic with the id");
 
             broker.revoke("streams", "ALL TOPIC lost");
 

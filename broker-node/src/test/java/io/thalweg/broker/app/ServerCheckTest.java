@@ -65,7 +65,7 @@ final class ServerCheckTest {
         String before = Files.readString(marker);
         Files.setLastModifiedTime(marker, FileTime.from(Instant.now().plus(Duration.ofDays(1))));
 
-        assertThat(check(0)).contains("has the data of this broker", "is before the last write");
+        assertThat(check(0)).contains("contains the data of this broker", "is before the last write");
         assertThat(marker).hasContent(before);
     }
 
@@ -92,13 +92,13 @@ final class ServerCheckTest {
     void shouldRefuseAFileInPlaceOfTheFolder() throws Exception {
         Files.createFile(folder.resolve("data"));
 
-        assertThat(check(4)).contains("is no folder");
+        assertThat(check(4)).contains("is not a directory");
     }
 
     @Test
     void shouldNameHostsWithoutAnAddress() throws Exception {
         ServerSettings settings = line("listener.client.advertised=localhost:1").settings(Map.of(), warning -> {});
 
-        assertThat(AddressCheck.names(settings, "127.0.0.1"::equals).text()).isEqualTo("no address for localhost");
+        assertThat(AddressCheck.names(settings, "127.0.0.1"::equals).text()).isEqualTo("cannot resolve localhost");
     }
 }

@@ -89,7 +89,7 @@ class ServerProcessIT {
             assertThat(second.exitValue()).isEqualTo(ServerMain.REFUSED);
             assertThat(Files.readString(log))
                     .contains("leaving: broker 2: broker 2 was removed from the cluster", "stopped: broker 2")
-                    .contains("thalweg: The cluster refuses this broker (BROKER_REMOVED)", "empty data folder")
+                    .contains("thalweg: The cluster rejected this broker (BROKER_REMOVED)", "empty data directory")
                     .doesNotContain("ERROR");
 
             Path again = folder.resolve("again");

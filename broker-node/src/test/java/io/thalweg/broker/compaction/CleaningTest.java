@@ -175,7 +175,9 @@ final class CleaningTest {
         long end = partition.leader.end;
 
         partition.room = 50;
-        assertThatThrownBy(partition::clean).isInstanceOf(CleaningAborted.class).hasMessageContaining("room for 50");
+        assertThatThrownBy(partition::clean)
+                .isInstanceOf(CleaningAborted.class)
+                .hasMessageContaining("available space is 50");
         assertThat(partition.leader.end).isEqualTo(end);
 
         partition.room = 200;

@@ -94,10 +94,10 @@ final class SecuritySettingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            tls.key=~/k           | replaced by shells
-            admin.secret.file=~/s | replaced by shells
-            console.tls.ca=~/c    | replaced by shells
-            broker.rack.file=~/r  | replaced by shells
+            tls.key=~/k           | expanded only by shells
+            admin.secret.file=~/s | expanded only by shells
+            console.tls.ca=~/c    | expanded only by shells
+            broker.rack.file=~/r  | expanded only by shells
             console.tls.ca="/c"   | Quotes
             broker.rack.file="/r" | Quotes
             """)

@@ -152,7 +152,7 @@ class ServerSettingsTest {
         SettingsException problem = problemOf(with(key, value));
 
         assertThat(problem).hasMessageContaining(key).hasMessageContaining(value);
-        assertThat(problem.why()).startsWith("Allowed is ");
+        assertThat(problem.why()).startsWith("Expected ");
     }
 
     @Test

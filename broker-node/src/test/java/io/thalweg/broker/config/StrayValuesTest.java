@@ -82,7 +82,7 @@ final class StrayValuesTest {
         Path used = Files.createDirectories(strange.resolve("broker"));
 
         assertThat(load("data.dir", strange.toString()).node().dataDirectory()).isEqualTo(strange);
-        assertThat(warnings).singleElement().asString().contains("Check that it is meant");
+        assertThat(warnings).singleElement().asString().contains("Check that this is intended");
         assertThat(load("data.dir", used.resolve("new").toString()).node().dataDirectory())
                 .isEqualTo(used.resolve("new"));
     }
@@ -97,9 +97,9 @@ final class StrayValuesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-                    listener.client.advertised | b1.example :7400          | Allowed is HOST:PORT
+                    listener.client.advertised | b1.example :7400          | Expected HOST:PORT
                     listener.client.advertised | "b1.example:7400"         | Quotes
-                    listener.client.advertised | 'b1.example':7400         | Allowed is HOST:PORT
+                    listener.client.advertised | 'b1.example':7400         | Expected HOST:PORT
                     listener.client.advertised | http://b1.example:7400    | protocol
                     listener.client.advertised | $(POD_NAME).thalweg:7400  | Variables
                     listener.client.bind       | 0.0.0.0:7400 # all        | comment
@@ -112,16 +112,16 @@ final class StrayValuesTest {
                     metadata.voters            | 1@b1:7401:7402,2@b1:7401:7402 | ID@HOST
                     """)
     void shouldSayWhatIsStrangeInAValueThatIsNotAllowed(String key, String value, String named) {
-        assertThat(problemOf(key, value).why()).contains("Allowed is ", named);
+        assertThat(problemOf(key, value).why()).contains("Expected ", named);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                     metadata.voters            | 1@b1:7401:7402,2@b2:7401:7402 | one, three or five
                     listener.client.advertised | b1:0                          | 7400
-                    listener.client.bind       | 0.0.0.0:0                     | others are told 7400
-                    listener.client.advertised | localhost:7400                | only this machine
-                    listener.peer.advertised   | b7:7401                       | metadata.voters names this broker b1:7401
+                    listener.client.bind       | 0.0.0.0:0                     | advertised address is 7400
+                    listener.client.advertised | localhost:7400                | only from this host
+                    listener.peer.advertised   | b7:7401                       | metadata.voters lists this broker as b1:7401
                     broker.rack                | a1 # row three                | comment
                     broker.rack                | "a1"                          | Quotes
                     """)

@@ -45,7 +45,7 @@ class GroupShardTest {
     void shouldNoteWhoComesAndGoes() {
         String member = "Group billing: member m1 (client 'client' at 127.0.0.1, user alice) ";
         assertThat(join("m1", 1).notes()).containsExactly(member + "joined for orders");
-        assertThat(shard.onTick(now + 11_000).notes()).containsExactly(member + "is out: its session timed out");
+        assertThat(shard.onTick(now + 11_000).notes()).containsExactly(member + "was removed: its session timed out");
     }
 
     @Test

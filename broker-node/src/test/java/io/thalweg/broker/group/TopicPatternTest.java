@@ -35,7 +35,7 @@ final class TopicPatternTest {
                 .withMessageContaining("at most 249 bytes");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> TopicPattern.compile("((a{40}){40}){40}"))
-                .withMessageContaining("at most 1000 copies");
+                .withMessageContaining("must be at most 1000");
         assertThat(TopicPattern.compile("(".repeat(124) + ")".repeat(124)).matches(""))
                 .isTrue();
     }

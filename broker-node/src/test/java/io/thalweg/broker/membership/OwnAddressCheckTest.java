@@ -43,7 +43,10 @@ final class OwnAddressCheckTest implements VoterTransport {
         check.begin(new Endpoint("old", 2));
 
         await().until(() -> !warnings.isEmpty());
-        assertThat(warnings).singleElement().asString().contains("broker 3 at old:2", "broker 2", "metadata.voters");
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .contains("Broker 3 advertises old:2", "broker 2", "metadata.voters");
     }
 
     @Test

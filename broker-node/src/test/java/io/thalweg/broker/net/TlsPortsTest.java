@@ -181,7 +181,7 @@ final class TlsPortsTest {
         TlsIdentity own = dialling.identity(Role.BROKER);
 
         listening.write(SERVICE, OURS);
-        assertEnded(dial(listen(required(Role.SERVER)), own), "is no broker");
+        assertEnded(dial(listen(required(Role.SERVER)), own), "is not a broker");
         listening.write(OURS.issue(CertificateRequest.broker(List.of("elsewhere"))), OURS);
         assertEnded(dial(listen(required(Role.BROKER)), own), "No subject alternative names");
         assertEnded(dial(listen(null), own), "not an SSL/TLS record");

@@ -122,7 +122,7 @@ class KafkaBatchValidatorTest {
                 .flip();
 
         assertRefused(old, Cause.UNKNOWN_MAGIC, "message format 1");
-        assertRefused(two, Cause.LENGTH_MISMATCH, "one batch for a partition");
+        assertRefused(two, Cause.LENGTH_MISMATCH, "one batch per partition");
         assertRefused(plain().limit(60), Cause.LENGTH_MISMATCH, "at least 61");
         assertRefused(plain().put(70, (byte) 1), Cause.CRC_MISMATCH, "damaged");
         assertRefused(plain().put(30, (byte) 9), Cause.CRC_MISMATCH, "damaged");
@@ -152,7 +152,7 @@ class KafkaBatchValidatorTest {
         byte[] whole = section(sent(codec, threeRecords()));
 
         assertRefused(
-                withSection(plain(), codec, Arrays.copyOf(whole, whole.length - 1)), Cause.INVALID_HEADER, "cut off");
+                withSection(plain(), codec, Arrays.copyOf(whole, whole.length - 1)), Cause.INVALID_HEADER, "truncated");
     }
 
     @Test
@@ -170,7 +170,7 @@ class KafkaBatchValidatorTest {
 
         assertThat(BatchValidator.validate(batch.bytes(), SEED, 1 << 20))
                 .isEqualTo(new BatchProblem(
-                        Cause.INVALID_HEADER, "Kafka records (attribute bit 8) are taken on the Kafka port only"));
+                        Cause.INVALID_HEADER, "Kafka records (attribute bit 8) are accepted only on the Kafka port"));
     }
 
     @ParameterizedTest

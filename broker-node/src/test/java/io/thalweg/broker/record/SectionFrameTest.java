@@ -73,7 +73,7 @@ final class SectionFrameTest {
 
     @Test
     void shouldNameWhatNoReaderCanUnpack() {
-        assertThat(problem(Codec.LZ4, decode(LZ4_LEGACY), 1)).contains("no LZ4 frame");
+        assertThat(problem(Codec.LZ4, decode(LZ4_LEGACY), 1)).contains("not an LZ4 frame");
         assertThat(problem(Codec.ZSTD, decode(ZSTD_WITH_A_DICTIONARY), 1)).contains("dictionary");
         byte[] window = decode(ZSTD_OF_A_STREAM);
         window[5] = (byte) 0xa0;
@@ -138,7 +138,7 @@ final class SectionFrameTest {
 
         assertThat(atTheDoor).isInstanceOfSatisfying(BatchProblem.class, problem -> {
             assertThat(problem.cause()).isEqualTo(BatchProblem.Cause.INVALID_HEADER);
-            assertThat(problem.message()).contains("ZSTD", "no zstd frame");
+            assertThat(problem.message()).contains("ZSTD", "not a zstd frame");
         });
         assertThat(stored).isInstanceOf(Sound.class);
     }

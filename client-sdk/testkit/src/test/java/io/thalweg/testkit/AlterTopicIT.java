@@ -155,7 +155,7 @@ final class AlterTopicIT {
 
             // then
             assertThat(altered.partitions()).isEqualTo(6);
-            assertThat(altered.warnings()).singleElement().asString().contains("another partition");
+            assertThat(altered.warnings()).singleElement().asString().contains("a different partition");
             Set<String> seen = new TreeSet<>();
             await().atMost(LONGEST).untilAsserted(() -> {
                 for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(200))) {

@@ -198,7 +198,7 @@ final class MoveReplicasIT {
             assertThat(admin().reassign(orders(chosen.partition()), wanted)
                             .join()
                             .warnings())
-                    .anyMatch(warning -> warning.contains("Broker 4 stays a replica"));
+                    .anyMatch(warning -> warning.contains("Broker 4 remains a replica"));
             await().atMost(LONGEST).until(() -> moving().inSync().contains(newcomer));
 
             assertThat(admin().cancelReassignment(orders(chosen.partition()))
@@ -244,7 +244,7 @@ final class MoveReplicasIT {
         assertThat(partitions()).allMatch(partition -> !partition.replicas().contains(4));
         await().atMost(LONGEST).until(() -> !cluster.broker(4).isRunning());
         assertThatThrownBy(() -> cluster.broker(4).start())
-                .hasRootCauseMessage("The cluster refuses this broker (BROKER_REMOVED)");
+                .hasRootCauseMessage("The cluster rejected this broker (BROKER_REMOVED)");
         cluster.broker(4).kill();
 
         delete(folder.resolve("broker-4"));

@@ -87,7 +87,7 @@ final class VoterLifecycle implements VoterHost, AutoCloseable {
         try {
             switch (voter.seat()) {
                 case TAKEN -> vote();
-                case LOST -> watch("the Raft folder that this broker voted with is gone");
+                case LOST -> watch("the Raft directory that this broker voted with is missing");
                 case LEFT -> watch("");
                 case EMPTY -> form();
             }
@@ -116,7 +116,7 @@ final class VoterLifecycle implements VoterHost, AutoCloseable {
             return;
         }
         if (settings.storage().served()) {
-            watch("its data folder has served in this cluster, but what it voted with is gone");
+            watch("its data directory was used in this cluster, but its Raft state is missing");
             return;
         }
         List<Voter> others = settings.otherVoters();
@@ -142,7 +142,7 @@ final class VoterLifecycle implements VoterHost, AutoCloseable {
     }
 
     private void waitFor(List<Voter> silent) {
-        waitingFor = "voter " + settings.self() + " has no Raft data and waits for an answer of " + silent;
+        waitingFor = "voter " + settings.self() + " has no Raft data and is waiting for a response from " + silent;
         if (attempts++ % LOG_EVERY == 0) {
             LOG.info("{}", waitingFor);
         }
@@ -155,8 +155,8 @@ final class VoterLifecycle implements VoterHost, AutoCloseable {
         state = State.WATCHING;
         if (!reason.isEmpty()) {
             LOG.warn(
-                    "Broker {} does not vote: {}. It must never vote under its old name again. It serves without a vote;"
-                            + " give it a new one with: thalweg cluster voters replace {}",
+                    "Broker {} does not vote: {}. It must never vote with its old peer id again. It continues to serve"
+                            + " as a non-voter; to make it a voter again, run: thalweg cluster voters replace {}",
                     settings.self(),
                     reason,
                     settings.self());
@@ -210,13 +210,16 @@ final class VoterLifecycle implements VoterHost, AutoCloseable {
         return switch (state) {
             case DECIDING -> new Rejected(RejectionReason.BROKER_NOT_READY, name + " is starting", details);
             case VOTING, JOINING ->
-                new Rejected(RejectionReason.ALREADY_VOTER, name + " votes with the Raft folder that it has", details);
+                new Rejected(
+                        RejectionReason.ALREADY_VOTER,
+                        name + " is already voting with its current Raft directory",
+                        details);
             case WATCHING ->
                 raftPortIsFree()
                         ? null
                         : new Rejected(
                                 RejectionReason.VOTER_UNREACHABLE,
-                                name + " can't listen on its Raft port: see listener.raft.bind",
+                                name + " cannot listen on its Raft port: see listener.raft.bind",
                                 details);
         };
     }
@@ -253,7 +256,7 @@ final class VoterLifecycle implements VoterHost, AutoCloseable {
             if (voter.voters().contains(peerId)) {
                 state = State.VOTING;
             } else {
-                leave("it was made ready to vote, and not made a voter");
+                leave("it was prepared as a voter, but not added to the voters");
             }
         }
     }
@@ -291,12 +294,12 @@ final class VoterLifecycle implements VoterHost, AutoCloseable {
     }
 
     private void leave(String reason) {
-        LOG.info("Broker {} ends its vote: {}", settings.self(), reason);
+        LOG.info("Broker {} stops voting: {}", settings.self(), reason);
         try {
             voter.leave();
             state = State.WATCHING;
         } catch (IOException e) {
-            LOG.warn("The Raft folder of an ended vote could not be set aside", e);
+            LOG.warn("The Raft directory of a former voter could not be moved aside", e);
         }
     }
 
@@ -307,7 +310,7 @@ final class VoterLifecycle implements VoterHost, AutoCloseable {
                 try {
                     outcome.complete(task.run());
                 } catch (IOException | RuntimeException e) {
-                    LOG.warn("A change of this broker's vote failed", e);
+                    LOG.warn("A change of this broker's voter state failed", e);
                     outcome.completeExceptionally(e);
                 }
             });

@@ -29,7 +29,7 @@ final class AllocateProducerIdsHandler {
         }
         long first = edit.counters().nextProducerId();
         if (first > Long.MAX_VALUE - ProducerBlock.SIZE) {
-            return CommandReply.rejected(RejectionReason.OVERLOADED, "producer ids are used up");
+            return CommandReply.rejected(RejectionReason.OVERLOADED, "producer ids are exhausted");
         }
         edit.counters(edit.counters().withNextProducerId(first + ProducerBlock.SIZE));
         edit.putQuietly(broker.withProducerBlock(new ProducerBlock(command.requestNumber(), first)));

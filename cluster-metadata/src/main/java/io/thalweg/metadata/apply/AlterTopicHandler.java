@@ -53,7 +53,7 @@ final class AlterTopicHandler {
         if (topic.version() != command.version()
                 || command.firstAdded() != topic.partitions().size()) {
             Map<String, String> details = Map.of("topic", topic.name());
-            String message = "topic '" + topic.name() + "' was altered meanwhile";
+            String message = "topic '" + topic.name() + "' was altered concurrently";
             return new CommandReply.Rejected(RejectionReason.STALE_VERSION, message, details);
         }
         int replicas = fewestReplicas();

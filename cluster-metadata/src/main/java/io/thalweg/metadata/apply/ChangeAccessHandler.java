@@ -50,7 +50,7 @@ final class ChangeAccessHandler implements AccessChange.Handler<CommandReply> {
         }
         if (isStale(command)) {
             return CommandReply.rejected(
-                    RejectionReason.STALE_VERSION, "others changed users or rules at the same time; try again");
+                    RejectionReason.STALE_VERSION, "users or ACLs were changed concurrently; try again");
         }
         if (command.bySuperUser()) {
             next.version(edit.index());
@@ -83,7 +83,7 @@ final class ChangeAccessHandler implements AccessChange.Handler<CommandReply> {
         if (old != null && !old.equals(user)) {
             return new CommandReply.Rejected(
                     RejectionReason.USER_EXISTS,
-                    "user '" + old.name() + "' exists already",
+                    "user '" + old.name() + "' already exists",
                     Map.of("user", old.name()));
         }
         next.put(user);
@@ -126,12 +126,11 @@ final class ChangeAccessHandler implements AccessChange.Handler<CommandReply> {
                     ? CommandReply.done()
                     : CommandReply.rejected(
                             RejectionReason.INVALID_REQUEST,
-                            "another token has the id " + token.id() + "; make a new one");
+                            "another token has the id " + token.id() + "; create a new token");
         }
         if (token.expiredAt(token.createdMillis())) {
             return CommandReply.rejected(
-                    RejectionReason.INVALID_REQUEST,
-                    "the token would have expired already; check its end and your clock");
+                    RejectionReason.INVALID_REQUEST, "the token's expiry time is in the past; check it and your clock");
         }
         List<ApiToken> own = before.tokensOf(token.user());
         List<ApiToken> expired = own.stream()
@@ -179,7 +178,8 @@ final class ChangeAccessHandler implements AccessChange.Handler<CommandReply> {
         if (change.mode() == AccessMode.ENFORCE && !plaintext.isEmpty()) {
             return new CommandReply.Rejected(
                     RejectionReason.BROKER_NOT_SECURED,
-                    "enforce needs tls.mode = required on every broker; start these with it, or decommission them: "
+                    "enforce needs tls.mode = required on every broker; restart these brokers with that setting, or"
+                            + " decommission them: "
                             + plaintext,
                     Map.of("brokers", plaintext));
         }
@@ -213,7 +213,7 @@ final class ChangeAccessHandler implements AccessChange.Handler<CommandReply> {
     private static CommandReply notFound(String user) {
         return new CommandReply.Rejected(
                 RejectionReason.USER_NOT_FOUND,
-                "user '" + user + "' has no entry; create it first",
+                "user '" + user + "' does not exist; create it first",
                 Map.of("user", user));
     }
 }

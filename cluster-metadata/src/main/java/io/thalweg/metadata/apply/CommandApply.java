@@ -8,9 +8,9 @@ import io.thalweg.metadata.image.ImageChanges;
 import io.thalweg.metadata.image.ImageEdit;
 
 /**
- * The state machine of the cluster metadata: pure, total and deterministic. Every voter and every broker runs it on the
- * same commands and so holds the same image at the same index. It knows no clock, no chance and no settings; it never
- * throws for anything that a log can contain. Thread-safe, as it has no state.
+ * The state machine of the cluster metadata: pure, total and deterministic. Every voter and every broker applies the
+ * same commands, and therefore has the same image at the same index. It uses no clock, no randomness and no settings,
+ * and never throws for any entry that a log can contain. Stateless, and therefore thread-safe.
  */
 public final class CommandApply {
 

@@ -21,7 +21,7 @@ final class FinaliseFeaturesHandler {
         if (command.level() < finalised) {
             return new CommandReply.Rejected(
                     RejectionReason.INVALID_REQUEST,
-                    "feature level " + finalised + " is finalised, and never goes back to " + command.level(),
+                    "feature level " + finalised + " is finalised, and cannot be lowered to " + command.level(),
                     Map.of());
         }
         String behind = edit.base().brokers().stream()

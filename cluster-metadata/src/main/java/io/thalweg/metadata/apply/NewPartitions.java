@@ -31,15 +31,15 @@ record NewPartitions(TopicId topic, int first, List<List<BrokerId>> replicas) {
     CommandReply refusal(ImageEdit edit, int replicasOfEach) {
         int total = first + replicas.size();
         if (total < 1 || total > TopicLimits.MAX_PARTITIONS) {
-            return invalid("a topic has from 1 to " + TopicLimits.MAX_PARTITIONS + " partitions, not " + total);
+            return invalid("a topic must have from 1 to " + TopicLimits.MAX_PARTITIONS + " partitions, not " + total);
         }
         if (edit.counters().nextPartitionUid() > Integer.MAX_VALUE - replicas.size()) {
-            return CommandReply.rejected(RejectionReason.OVERLOADED, "partition numbers are used up");
+            return CommandReply.rejected(RejectionReason.OVERLOADED, "partition numbers are exhausted");
         }
         for (List<BrokerId> placed : replicas) {
             if (placed.isEmpty() || placed.size() != replicasOfEach || placed.size() > TopicLimits.MAX_REPLICAS) {
                 return invalid(
-                        "every partition has the same number of replicas, from 1 to " + TopicLimits.MAX_REPLICAS);
+                        "every partition must have the same number of replicas, from 1 to " + TopicLimits.MAX_REPLICAS);
             }
             if (new HashSet<>(placed).size() != placed.size()) {
                 return invalid("a partition has two replicas on one broker");
@@ -60,7 +60,7 @@ record NewPartitions(TopicId topic, int first, List<List<BrokerId>> replicas) {
                 return refused(RejectionReason.BROKER_NOT_FOUND, id, "is not registered");
             }
             if (broker.draining()) {
-                return refused(RejectionReason.BROKER_NOT_READY, id, "is draining and takes no new replicas");
+                return refused(RejectionReason.BROKER_NOT_READY, id, "is draining and accepts no new replicas");
             }
             anyActive |= broker.active();
         }

@@ -54,7 +54,7 @@ final class RecoverLeaderHandler {
         BrokerIdentity winner = winner();
         if (winner == null) {
             return CommandReply.rejected(
-                    RejectionReason.WOULD_LOSE_DATA, "no replica that could lead is among the evidence");
+                    RejectionReason.WOULD_LOSE_DATA, "the evidence includes no replica that is eligible to lead");
         }
         Recovery recovery =
                 new Recovery(edit.index(), winner.id(), command.forced(), command.reason(), command.evidence());
@@ -68,13 +68,13 @@ final class RecoverLeaderHandler {
             return CommandReply.rejected(RejectionReason.RECOVERY_NOT_NEEDED, "the partition needs no recovery");
         }
         if (!partition.leaderEpoch().equals(command.leaderEpoch()) || partition.version() != command.version()) {
-            return CommandReply.rejected(RejectionReason.STALE_VERSION, "the partition has changed since");
+            return CommandReply.rejected(RejectionReason.STALE_VERSION, "the partition was changed concurrently");
         }
         Set<BrokerId> heard = new HashSet<>();
         for (RecoveryEvidence evidence : command.evidence()) {
             if (!counts(evidence) || !heard.add(evidence.broker().id())) {
                 return CommandReply.rejected(
-                        RejectionReason.INVALID_REQUEST, "evidence of " + evidence.broker() + " does not count");
+                        RejectionReason.INVALID_REQUEST, "the evidence of " + evidence.broker() + " is not valid");
             }
         }
         return heard.isEmpty() || command.forced() ? forceRefusal(heard) : evidenceRefusal(heard);
@@ -103,7 +103,8 @@ final class RecoverLeaderHandler {
         boolean whole = command.evidence().stream().noneMatch(RecoveryEvidence::damaged);
         return unsynced && complete && whole
                 ? null
-                : CommandReply.rejected(RejectionReason.WOULD_LOSE_DATA, "recovery may lose data; an operator decides");
+                : CommandReply.rejected(
+                        RejectionReason.WOULD_LOSE_DATA, "recovery may lose data and requires an operator's decision");
     }
 
     private boolean active(BrokerId id) {

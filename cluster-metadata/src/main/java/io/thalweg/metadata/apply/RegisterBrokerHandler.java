@@ -80,7 +80,7 @@ final class RegisterBrokerHandler {
 
     private @Nullable CommandReply refusal(@Nullable Broker old) {
         if (old != null && old.active() && !old.storageId().equals(registration.storageId())) {
-            return inUse("broker " + old.id() + " is alive on another data folder");
+            return inUse("broker " + old.id() + " is already running with another data directory");
         }
         if (old == null && registration.previousEpoch().value() > 0) {
             Map<String, String> details = Map.of("broker", registration.id().toString());
@@ -94,7 +94,7 @@ final class RegisterBrokerHandler {
         }
         for (Broker other : edit.base().brokers()) {
             if (!other.id().equals(registration.id()) && other.storageId().equals(registration.storageId())) {
-                return inUse("the data folder belongs to broker " + other.id());
+                return inUse("the data directory belongs to broker " + other.id());
             }
         }
         return ReportSecurityHandler.refusal(edit, registration.id(), registration.security());

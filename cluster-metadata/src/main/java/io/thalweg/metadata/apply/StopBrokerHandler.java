@@ -25,7 +25,7 @@ final class StopBrokerHandler {
             if (other.stopping() && !other.id().equals(broker.id())) {
                 return new CommandReply.Rejected(
                         RejectionReason.ANOTHER_BROKER_STOPS,
-                        "broker " + other.id() + " stops at the moment",
+                        "broker " + other.id() + " is currently shutting down",
                         Map.of("broker", other.id().toString()));
             }
         }

@@ -29,7 +29,7 @@ public final class TopicSettings {
             return null;
         }
         String key = TopicConfig.MIN_INSYNC_REPLICAS;
-        String message = key + " " + config.minInsyncReplicas() + " is above the " + replicas + " replicas";
+        String message = key + " " + config.minInsyncReplicas() + " exceeds the " + replicas + " replicas";
         return refusal(new InvalidSetting(key, key, message));
     }
 

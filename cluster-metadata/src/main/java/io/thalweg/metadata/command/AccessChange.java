@@ -156,7 +156,7 @@ public sealed interface AccessChange {
     private static List<AccessRule> bounded(List<AccessRule> rules) {
         if (rules.isEmpty() || rules.size() > AccessLimits.MOST_RULES_AT_ONCE) {
             throw new IllegalArgumentException(
-                    "name 1 to " + AccessLimits.MOST_RULES_AT_ONCE + " rules at once, not " + rules.size());
+                    "specify 1 to " + AccessLimits.MOST_RULES_AT_ONCE + " ACLs per request, not " + rules.size());
         }
         return rules.stream().distinct().toList();
     }

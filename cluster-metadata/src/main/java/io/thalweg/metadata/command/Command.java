@@ -19,8 +19,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of the cluster metadata, as the Raft log stores it. A command carries everything that its effect depends on:
- * ids, placements and the time. Each is a compare-and-set, so applying it twice does no harm.
+ * A change to the cluster metadata, as stored in the Raft log. A command contains every input that its effect depends
+ * on: ids, placements and the time. Each command is a compare-and-set, so applying it twice is harmless.
  */
 public sealed interface Command {
 

@@ -101,7 +101,9 @@ final class EarlyElection implements AutoCloseable {
                 division.getInfo().getCurrentTerm(),
                 nowMillis());
         if (wait != EarlyStanding.NEVER) {
-            LOG.info("Nothing listens at the Raft port of the metadata leader {}: it has died", leader.getId());
+            LOG.info(
+                    "The Raft port of the metadata leader {} refuses connections: assuming that it has failed",
+                    leader.getId());
             after(wait, () -> takeTurn(division, leader.getId()));
         }
     }
@@ -129,7 +131,7 @@ final class EarlyElection implements AutoCloseable {
         if (last == null) {
             return;
         }
-        LOG.info("Standing for election in the place of {}, last entry {}", dead, last);
+        LOG.info("Starting an election to replace {}, last entry {}", dead, last);
         boolean stands = server.startLeaderElection(StartLeaderElectionRequestProto.newBuilder()
                         .setServerRequest(RaftRpcRequestProto.newBuilder()
                                 .setRequestorId(dead.toByteString())
@@ -140,7 +142,7 @@ final class EarlyElection implements AutoCloseable {
                 .getServerReply()
                 .getSuccess();
         if (!stands) {
-            LOG.info("The Raft server does not stand; the election timeout decides");
+            LOG.info("The Raft server did not start an early election; waiting for the election timeout");
         }
     }
 
@@ -148,7 +150,7 @@ final class EarlyElection implements AutoCloseable {
         try {
             timer.schedule(() -> run(step), millis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
-            LOG.debug("closed: no election any more", e);
+            LOG.debug("closed: skipping the election", e);
         }
     }
 
@@ -156,7 +158,7 @@ final class EarlyElection implements AutoCloseable {
         try {
             step.run();
         } catch (IOException | RuntimeException e) {
-            LOG.warn("Could not stand for election early; the election timeout decides", e);
+            LOG.warn("Could not start an early election; waiting for the election timeout", e);
         }
     }
 

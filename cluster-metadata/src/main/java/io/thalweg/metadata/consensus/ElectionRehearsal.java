@@ -33,7 +33,7 @@ record ElectionRehearsal(RaftServer server, RaftServer.Division division, VoterP
             try {
                 server.getServerRpc().requestVote(question(RaftPeerId.valueOf(other), last));
             } catch (IOException | RuntimeException e) {
-                LOG.debug("Voter {} can't be asked yet", other, e);
+                LOG.debug("Voter {} is not reachable yet", other, e);
             }
         }
     }

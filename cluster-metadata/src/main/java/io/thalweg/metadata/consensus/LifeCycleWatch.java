@@ -56,7 +56,7 @@ final class LifeCycleWatch implements AutoCloseable {
             try {
                 task.run();
             } catch (RuntimeException e) {
-                LOG.error("Could not look after the Raft server; the next look comes", e);
+                LOG.error("Could not check the state of the Raft server; retrying at the next interval", e);
             }
         };
     }

@@ -83,8 +83,8 @@ final class MetadataStateMachine extends BaseStateMachine {
             return -1;
         }
         if (!loaded.image().clusterId().equals(clusterId)) {
-            throw new ConsensusRefusal("the metadata snapshot is of cluster "
-                    + loaded.image().clusterId() + ", the settings name cluster " + clusterId);
+            throw new ConsensusRefusal("the metadata snapshot belongs to cluster "
+                    + loaded.image().clusterId() + ", but the settings specify cluster " + clusterId);
         }
         setLastAppliedTermIndex(loaded.position());
         applied.restart(loaded.image());
@@ -96,7 +96,7 @@ final class MetadataStateMachine extends BaseStateMachine {
                 RaftLogFiles.firstIndex(storage.getStorageDir().getCurrentDir().toPath());
         if (first.isPresent() && first.getAsLong() > covered + 1) {
             throw new ConsensusRefusal("the metadata log begins at entry " + first.getAsLong()
-                    + " but no intact snapshot covers the entries before it: replace this voter by a new one");
+                    + " but no intact snapshot covers the entries before it: replace this voter with a new one");
         }
     }
 

@@ -25,7 +25,7 @@ final class PrivateFolder {
                 Files.setPosixFilePermissions(folder, permissions);
             }
         } catch (IOException | UnsupportedOperationException e) {
-            LOG.warn("Other users of this machine may read {} ({}). Run chmod o-rwx on it.", folder, e.toString());
+            LOG.warn("Other users of this machine can read {} ({}). Run chmod o-rwx on it.", folder, e.toString());
         }
     }
 }

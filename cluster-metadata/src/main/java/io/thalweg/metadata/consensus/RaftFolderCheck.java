@@ -76,8 +76,8 @@ final class RaftFolderCheck {
 
     private static void cut(Path file, RaftSegmentScan scan) throws IOException {
         LOG.warn(
-                "The metadata log {} ends in a write that a power cut interrupted: cut at entry {}, which was never"
-                        + " acknowledged",
+                "The metadata log {} ends with a write that was interrupted by a power failure: truncating at entry {},"
+                        + " which was never acknowledged",
                 file,
                 scan.nextIndex());
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
@@ -93,6 +93,6 @@ final class RaftFolderCheck {
 
     private static ConsensusRefusal refusal(String what) {
         return new ConsensusRefusal(what
-                + "; entries that this voter acknowledged may be lost, so it must not vote with" + " what is left");
+                + "; entries that this voter acknowledged may be lost, so it must not vote with the remaining log");
     }
 }

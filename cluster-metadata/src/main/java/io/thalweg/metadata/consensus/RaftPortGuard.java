@@ -149,7 +149,7 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
                 copy.update();
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot force the votes in " + voteDirectory, e);
+            throw new UncheckedIOException("cannot sync the votes in " + voteDirectory, e);
         }
     }
 }

@@ -137,10 +137,9 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
     public void resume() throws IOException {
         VoterFile.Content content = voterFile.read();
         if (content.peerId().isEmpty()) {
-            throw new ConsensusRefusal(
-                    "the Raft folder " + settings.groupDirectory() + " has lost the file that says who"
-                            + " voted with it: move it away, start this broker, and replace its vote"
-                            + " (docs/operations/voters.md)");
+            throw new ConsensusRefusal("the Raft directory " + settings.groupDirectory()
+                    + " has lost the file that identifies its voter: move the directory away, start this"
+                    + " broker, and replace the voter (docs/operations/voters.md)");
         }
         leaving = false;
         guard = guard(content.peerId());
@@ -166,7 +165,7 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
             throw e;
         }
         LOG.info(
-                "Voter {} runs, Raft port {}",
+                "Voter {} started, Raft port {}",
                 content.peerId(),
                 settings.voterBind().port());
     }
@@ -351,7 +350,7 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
         @Override
         public void onShutdown() {
             if (!closing.get() && !leaving) {
-                LOG.warn("The Raft server stopped by itself: this voter was removed, or it is broken");
+                LOG.warn("The Raft server stopped unexpectedly: this voter was removed, or has failed");
             }
         }
     }

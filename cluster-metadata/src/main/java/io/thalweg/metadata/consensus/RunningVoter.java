@@ -160,20 +160,20 @@ final class RunningVoter implements VoterState {
             DivisionInfo info = division.getInfo();
             if (unready.mustStepDown(
                     info.isLeader(), info.isLeaderReady(), info.getCurrentTerm(), nanoTime.getAsLong())) {
-                LOG.warn("Stepping down: the metadata leader of term {} does not become ready", info.getCurrentTerm());
+                LOG.warn("Stepping down: the metadata leader of term {} did not become ready", info.getCurrentTerm());
                 proposals.stepDown(ServerEnd.TRANSFER_TIMEOUT_MILLIS);
             }
             observeQuorum(info.getCurrentTerm());
             links.look(membership, info, nowMillis());
         } catch (IOException e) {
-            LOG.warn("Could not look at the metadata leadership", e);
+            LOG.warn("Could not check the metadata leadership", e);
         }
     }
 
     private void observeQuorum(long term) {
         boolean lost = quorum.hasLostQuorum(membership.positions(), term, nowMillis());
         if (lost && !quorumLost) {
-            LOG.warn("The metadata leader of term {} hears no majority and takes no commands", term);
+            LOG.warn("The metadata leader of term {} cannot reach a majority and rejects commands", term);
         }
         quorumLost = lost;
     }

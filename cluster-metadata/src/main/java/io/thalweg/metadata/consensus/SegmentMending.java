@@ -32,7 +32,7 @@ final class SegmentMending {
         Path open = segment.file();
         Path closed = open.resolveSibling("log_" + segment.first() + "-" + (scan.nextIndex() - 1));
         LOG.warn(
-                "The metadata log {} was finished, but a power cut took its new name back: it is {} again",
+                "The metadata log {} was complete, but a power failure undid its renaming: renamed it to {} again",
                 open,
                 closed.getFileName());
         try (FileChannel channel = FileChannel.open(open, StandardOpenOption.WRITE)) {
@@ -59,7 +59,7 @@ final class SegmentMending {
         }
         for (RaftLogFiles.Segment segment : segments.subList(0, needed)) {
             LOG.warn(
-                    "The metadata log {} is removed: the snapshot at {} covers it, and others like it are gone",
+                    "Removed the metadata log {}: the snapshot at {} covers it, and other covered segments are missing",
                     segment.file(),
                     covered.getAsLong());
             Files.delete(segment.file());

@@ -53,7 +53,7 @@ final class SerialAppends implements InvocationHandler {
 
     private CompletableFuture<AppendEntriesReplyProto> enqueue(AppendEntriesRequestProto request) throws IOException {
         if (!room.tryAcquire()) {
-            throw new IOException(MOST_WAITING + " appends wait for the disk of voter " + server.getId());
+            throw new IOException(MOST_WAITING + " appends are waiting for the disk of voter " + server.getId());
         }
         CompletableFuture<Boolean> ended = new CompletableFuture<>();
         return last.getAndSet(ended).thenCompose(previous -> append(request)).whenComplete((reply, failure) -> {

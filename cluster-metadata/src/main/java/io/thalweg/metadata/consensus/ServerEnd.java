@@ -44,15 +44,15 @@ final class ServerEnd {
                         .transferLeadership(target, TRANSFER_TIMEOUT_MILLIS)
                         .get(2 * TRANSFER_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
                 if (reply.isSuccess()) {
-                    LOG.info("Handed the metadata leadership to {}", target);
+                    LOG.info("Transferred the metadata leadership to {}", target);
                     return;
                 }
             }
-            LOG.warn("No voter took the metadata leadership over before this one stops");
+            LOG.warn("No voter took over the metadata leadership before shutdown");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException | ExecutionException | TimeoutException e) {
-            LOG.warn("Could not hand the metadata leadership over before stopping", e);
+            LOG.warn("Could not transfer the metadata leadership before shutdown", e);
         }
     }
 
@@ -92,7 +92,7 @@ final class ServerEnd {
             return true;
         }
         LOG.warn(
-                "The Raft server did not close within {} s, and is left as it is. It waits at {}",
+                "The Raft server did not close within {} s and is abandoned. It is blocked at {}",
                 LONGEST_CLOSE.toSeconds(),
                 Arrays.stream(closer.getStackTrace())
                         .map(StackTraceElement::toString)

@@ -67,7 +67,7 @@ final class SnapshotFolder implements StateMachineStorage {
                 latest = new SingleFileSnapshotInfo(new FileInfo(file, md5), loaded.position());
                 return loaded;
             } catch (SnapshotFile.CorruptSnapshot e) {
-                LOG.error("Setting a damaged metadata snapshot aside", e);
+                LOG.error("Moving a damaged metadata snapshot aside", e);
                 Files.move(
                         file,
                         file.resolveSibling(file.getFileName() + ".corrupt"),
@@ -83,7 +83,7 @@ final class SnapshotFolder implements StateMachineStorage {
             try {
                 return OptionalLong.of(verified(file).position().getIndex());
             } catch (SnapshotFile.CorruptSnapshot e) {
-                LOG.warn("{} is damaged and counts for nothing", file);
+                LOG.warn("{} is damaged and is ignored", file);
             }
         }
         return OptionalLong.empty();

@@ -128,7 +128,7 @@ final class VoteCopy {
         String[] words = text.lines().findFirst().orElse("").split(" ", 2);
         Vote read = words.length == 2 ? vote(words[0], words[1]) : null;
         if (read == null || !read.text().equals(text)) {
-            LOG.warn("{} is damaged and ignored; the next vote writes it anew", copy);
+            LOG.warn("{} is damaged and ignored; the next vote rewrites it", copy);
             return null;
         }
         return read;

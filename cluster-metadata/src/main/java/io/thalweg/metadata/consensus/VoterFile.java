@@ -74,8 +74,8 @@ final class VoterFile {
         } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new ConsensusRefusal(
                     "cannot read " + file
-                            + ": move it and the Raft folder beside it away, start this broker, and replace"
-                            + " its vote (docs/operations/voters.md)",
+                            + ": move this file and the Raft directory next to it away, start this broker, and replace"
+                            + " the voter (docs/operations/voters.md)",
                     e);
         }
     }

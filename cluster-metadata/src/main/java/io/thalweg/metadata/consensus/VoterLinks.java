@@ -120,7 +120,7 @@ final class VoterLinks implements AutoCloseable {
 
     private void renew(String name) {
         onCloser(() -> {
-            LOG.info("Nothing heard of voter {}, which can be reached: connecting anew", name);
+            LOG.info("Voter {} is reachable but has sent no messages: reconnecting", name);
             rpc.handleException(RaftPeerId.valueOf(name), new IOException("silent"), true);
         });
     }
@@ -129,7 +129,7 @@ final class VoterLinks implements AutoCloseable {
         try {
             closers.execute(task);
         } catch (RejectedExecutionException e) {
-            LOG.debug("All are busy closing connections; the next turn comes");
+            LOG.debug("All threads are busy closing connections; retrying at the next interval");
         }
     }
 
@@ -137,7 +137,7 @@ final class VoterLinks implements AutoCloseable {
         try {
             thread.execute(task);
         } catch (RejectedExecutionException e) {
-            LOG.debug("closed: connections stay as they are");
+            LOG.debug("closed: skipping the reconnection");
         }
     }
 

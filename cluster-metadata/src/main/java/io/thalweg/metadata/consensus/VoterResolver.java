@@ -85,8 +85,8 @@ final class VoterResolver extends NameResolver {
     }
 
     private StatusOr<List<EquivalentAddressGroup>> nowhere(List<Voter> all) {
-        return StatusOr.fromStatus(
-                Status.UNAVAILABLE.withDescription("voter " + peerId + " answers at none of its places: " + all));
+        return StatusOr.fromStatus(Status.UNAVAILABLE.withDescription(
+                "voter " + peerId + " does not respond at any of its addresses: " + all));
     }
 
     private StatusOr<List<EquivalentAddressGroup>> addresses(Voter place) {

@@ -15,10 +15,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the metadata leader owes the cluster: ticks, activating, fencing, forgetting, digests. One object per term.
- * Pure; confined to one thread.
+ * Determines the commands that the metadata leader must propose on its own: ticks, activating and fencing brokers,
+ * forgetting deleted topics, and digests. One instance per term. Pure; confined to one thread.
  *
- * <p>A duty stays due until the image shows it done, so the caller must not propose a command again that is under way.
+ * <p>A duty remains due until the image shows its effect, so the caller must not propose a command that is already in
+ * flight.
  */
 public final class LeaderDuties {
 

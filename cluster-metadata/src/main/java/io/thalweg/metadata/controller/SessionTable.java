@@ -11,9 +11,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sessions of the brokers with this metadata leader, at most one per broker id. Confined to one thread.
+ * The brokers' sessions with this metadata leader, at most one per broker id. Confined to one thread.
  *
- * <p>What concerns another epoch than the one that opened the session is ignored.
+ * <p>Events for a broker epoch other than the one that opened the session are ignored.
  */
 public final class SessionTable {
 

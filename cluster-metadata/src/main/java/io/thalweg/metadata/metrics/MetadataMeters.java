@@ -43,7 +43,7 @@ public final class MetadataMeters implements MeterBinder, LeaderListener {
                         "thalweg.metadata.leader",
                         quorum,
                         voter -> voter.leadership().leading() ? 1 : 0)
-                .description("1 while this voter leads the metadata")
+                .description("1 while this voter is the metadata leader")
                 .register(registry);
         Gauge.builder(
                         "thalweg.metadata.applied.index",
@@ -56,18 +56,18 @@ public final class MetadataMeters implements MeterBinder, LeaderListener {
                         () -> voters.positions().stream()
                                 .filter(VoterPosition::live)
                                 .count())
-                .description("Voters that this metadata leader hears, itself included; 0 on other brokers")
+                .description("Voters in contact with this metadata leader, including itself; 0 on other brokers")
                 .register(registry);
         Gauge.builder("thalweg.metadata.sessions", sessions, AtomicInteger::get)
                 .description("Brokers with an open session with this metadata leader")
                 .register(registry);
         bound.add(new Bound(
                 Timer.builder("thalweg.metadata.commit")
-                        .description("From submitting a command on the leader to its apply")
+                        .description("Time from submitting a command on the leader to applying it")
                         .publishPercentiles(0.5, 0.99)
                         .register(registry),
                 Timer.builder("thalweg.metadata.snapshot")
-                        .description("Time for which a snapshot stopped the apply")
+                        .description("Time for which a snapshot blocked applying commands")
                         .register(registry),
                 Counter.builder("thalweg.metadata.fenced")
                         .description("Brokers that this metadata leader fenced")

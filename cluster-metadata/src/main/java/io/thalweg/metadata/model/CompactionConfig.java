@@ -37,7 +37,7 @@ public record CompactionConfig(long deleteRetentionMillis, long minLagMillis, lo
         Require.atLeast(deleteRetentionMillis, 0, DELETE_RETENTION_MS);
         Require.atLeast(minLagMillis, 0, MIN_LAG_MS);
         Require.atLeast(maxLagMillis, Math.max(1, minLagMillis), MAX_LAG_MS);
-        Require.that(minDirtyRatio >= 0 && minDirtyRatio <= 1, MIN_DIRTY_RATIO + " is from 0 to 1");
+        Require.that(minDirtyRatio >= 0 && minDirtyRatio <= 1, MIN_DIRTY_RATIO + " must be from 0 to 1");
         minDirtyRatio = Math.round(minDirtyRatio * RATIO_STEPS) / RATIO_STEPS;
     }
 

@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 /** What people who know another log write for a topic, and what it is called here. Pure. */
 final class ForeignTopicSettings {
 
-    private static final String PARTITIONS = "how many partitions a topic has is no setting: use --partitions";
+    private static final String PARTITIONS = "the number of partitions is not a setting: use --partitions";
     private static final String REPLICAS =
-            "how many replicas a topic has is no setting: use --replicas when it is created";
+            "the replication factor is not a setting: use --replicas when you create the topic";
     private static final String INTERNAL =
-            "how the files of a log are cut is no setting here; retention.ms and retention.bytes say what is kept";
+            "log segments are not configurable; retention.ms and retention.bytes control retention";
     private static final String COMPRESSION =
-            "producers choose the compression, and brokers store batches as they come: set it in the producer";
+            "brokers store batches with the producer's compression: set it in the producer";
 
     /** Names of times: what is wanted instead, and the unit that the number had. */
     private static final Map<String, String> TIMES = Map.ofEntries(
@@ -48,8 +48,8 @@ final class ForeignTopicSettings {
             Map.entry("segment.bytes", INTERNAL),
             Map.entry("segment.ms", INTERNAL),
             Map.entry("roll.hours", INTERNAL),
-            Map.entry("flush.ms", "how soon records are durable is the setting durability: fsync or os"),
-            Map.entry("flush.messages", "how soon records are durable is the setting durability: fsync or os"));
+            Map.entry("flush.ms", "flushing is controlled by the setting durability: fsync or os"),
+            Map.entry("flush.messages", "flushing is controlled by the setting durability: fsync or os"));
 
     private ForeignTopicSettings() {}
 

@@ -46,7 +46,7 @@ public record TopicConfig(
         Require.atLeast(retentionBytes, -1, RETENTION_BYTES);
         Require.atLeast(minInsyncReplicas, 1, MIN_INSYNC_REPLICAS);
         Require.atLeast(maxMessageBytes, 1, MAX_MESSAGE_BYTES);
-        Require.that(maxMessageBytes <= MAX_MESSAGE_BYTES_LIMIT, MAX_MESSAGE_BYTES + " is at most 8 MiB");
+        Require.that(maxMessageBytes <= MAX_MESSAGE_BYTES_LIMIT, MAX_MESSAGE_BYTES + " must be at most 8 MiB");
     }
 
     /** Reads settings by name, with units; a key that is absent has its default. */

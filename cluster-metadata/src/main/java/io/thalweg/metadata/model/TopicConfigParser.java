@@ -50,7 +50,7 @@ final class TopicConfigParser {
         Map<String, String> settings = new TreeMap<>(before.everySetting());
         for (String key : new TreeSet<>(reset)) {
             if (changes.containsKey(key)) {
-                String message = "topic setting '" + key + "' can't be changed and set back to its default at once";
+                String message = "topic setting '" + key + "' cannot be both changed and reset to its default";
                 return new TopicConfigParse.Invalid(new InvalidSetting(key, key, message));
             }
             // An unknown key stays in, so that it is refused like any other.
@@ -126,7 +126,7 @@ final class TopicConfigParser {
         long maxLag = unboundedOr(CompactionConfig.MAX_LAG_MS, absent.maxLagMillis());
         long minLag = unboundedOr(CompactionConfig.MIN_LAG_MS, absent.minLagMillis());
         if (maxLag < 1) {
-            throw new BadValue(CompactionConfig.MAX_LAG_MS, "must be at least 1, or -1 for no bound");
+            throw new BadValue(CompactionConfig.MAX_LAG_MS, "must be at least 1, or -1 for no limit");
         }
         if (maxLag < minLag) {
             throw new BadValue(

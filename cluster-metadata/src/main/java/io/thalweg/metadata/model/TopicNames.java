@@ -16,7 +16,7 @@ public final class TopicNames {
     /** What is wrong with the name, or null. Letters, digits, dot, underscore and hyphen of ASCII are allowed. */
     public static @Nullable String problem(String name, boolean internal) {
         if (name.isEmpty() || name.length() > MAX_LENGTH) {
-            return "a topic name has from 1 to " + MAX_LENGTH + " characters";
+            return "a topic name must have from 1 to " + MAX_LENGTH + " characters";
         }
         if (name.equals(".") || name.equals("..")) {
             return "a topic can't be named '.' or '..'";
@@ -25,7 +25,7 @@ public final class TopicNames {
             return "topic name '" + name + "' has characters other than letters, digits, '.', '_' and '-'";
         }
         if (name.startsWith(INTERNAL_PREFIX) != internal) {
-            return "names of internal topics start with '" + INTERNAL_PREFIX + "', and no others";
+            return "only the names of internal topics start with '" + INTERNAL_PREFIX + "'";
         }
         return null;
     }

@@ -51,7 +51,7 @@ public final class AlterationPlanner {
         if (wanted < has || wanted > TopicLimits.MAX_PARTITIONS) {
             String message = "topic '" + topic.name() + "' has " + has + " partitions and can have up to "
                     + TopicLimits.MAX_PARTITIONS + ", but not " + wanted
-                    + (wanted < has ? ": partitions are never removed" : "");
+                    + (wanted < has ? ": partitions cannot be removed" : "");
             return refused(RejectionReason.INVALID_REQUEST, message, Map.of("topic", topic.name()));
         }
         if (!request.placement().isEmpty()) {
@@ -63,8 +63,9 @@ public final class AlterationPlanner {
         }
         int replicas = replicas();
         if (wanted > has && replicas > placement.brokers()) {
-            String message = "new partitions need " + replicas + " replicas, as the topic's others have, but only "
-                    + placement.brokers() + " brokers are active and not draining";
+            String message =
+                    "new partitions need " + replicas + " replicas, like the topic's existing partitions, but only "
+                            + placement.brokers() + " brokers are active and not draining";
             Map<String, String> details =
                     Map.of("wanted", Integer.toString(replicas), "active", Integer.toString(placement.brokers()));
             return refused(RejectionReason.NOT_ENOUGH_BROKERS, message, details);

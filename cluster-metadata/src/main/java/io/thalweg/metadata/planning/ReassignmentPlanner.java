@@ -74,21 +74,22 @@ public final class ReassignmentPlanner {
         if (wanted.isEmpty() || wanted.size() > TopicLimits.MAX_REPLICAS) {
             return refusal(
                     RejectionReason.INVALID_REQUEST,
-                    "a partition has from 1 to " + TopicLimits.MAX_REPLICAS + " replicas, not " + wanted.size(),
+                    "a partition must have from 1 to " + TopicLimits.MAX_REPLICAS + " replicas, not " + wanted.size(),
                     Map.of());
         }
         Set<BrokerId> seen = new HashSet<>();
         for (BrokerId replica : wanted) {
             if (!seen.add(replica)) {
                 return refusal(
-                        RejectionReason.INVALID_REQUEST, "broker " + replica + " is named twice", broker(replica));
+                        RejectionReason.INVALID_REQUEST, "broker " + replica + " is specified twice", broker(replica));
             }
         }
         int fewest = image.minInsyncReplicas(partition);
         if (wanted.size() < fewest) {
             return refusal(
                     RejectionReason.INVALID_REQUEST,
-                    "min.insync.replicas is " + fewest + ": name as many brokers at least, or lower that setting first",
+                    "min.insync.replicas is " + fewest
+                            + ": specify at least that many brokers, or lower that setting first",
                     Map.of());
         }
         return null;
@@ -109,8 +110,8 @@ public final class ReassignmentPlanner {
             }
             if (!partition.replicas().contains(replica) && (!broker.active() || broker.draining())) {
                 String why = broker.active()
-                        ? "drains: lift that first, or choose another one"
-                        : "is fenced, so it could not catch up: start it first, or choose another one";
+                        ? "is draining: end the drain first, or choose another broker"
+                        : "is fenced, so it could not catch up: start it first, or choose another broker";
                 return refusal(RejectionReason.BROKER_NOT_USABLE, "broker " + replica + " " + why, broker(replica));
             }
         }
@@ -121,7 +122,8 @@ public final class ReassignmentPlanner {
         return refusal(
                 RejectionReason.REASSIGNMENT_IN_PROGRESS,
                 name(image, partition.id()) + " is being moved from " + present.from() + " to " + present.to()
-                        + (present.cancelled() ? " and goes back" : "") + ": wait for that, or cancel it",
+                        + (present.cancelled() ? " and the move is being cancelled" : "")
+                        + ": wait for the move to complete, or cancel it",
                 Map.of());
     }
 
@@ -138,7 +140,7 @@ public final class ReassignmentPlanner {
         RejectionReason reason = outcome.rejection();
         return reason == null
                 ? plan
-                : new ReassignmentPlan.Refused(refusal(reason, "the metadata refuses the move", Map.of()));
+                : new ReassignmentPlan.Refused(refusal(reason, "the metadata leader rejected the move", Map.of()));
     }
 
     private static Map<String, String> broker(BrokerId id) {

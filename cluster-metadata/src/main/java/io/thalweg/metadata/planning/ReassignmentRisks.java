@@ -53,8 +53,8 @@ final class ReassignmentRisks {
         List<BrokerId> inSync = image.inSync(partition);
         for (BrokerId replica : wanted) {
             if (partition.replicas().contains(replica) && !inSync.contains(replica)) {
-                waits.add("Broker " + replica + " stays a replica of " + name
-                        + " and is not in sync now: the move ends when it is.");
+                waits.add("Broker " + replica + " remains a replica of " + name
+                        + " but is not in sync: the move completes when it has caught up.");
             }
         }
         return waits;

@@ -34,17 +34,17 @@ final class RecoveryLosses {
             }
         }
         if (leader.damaged()) {
-            sentences.add("The new leader's replica is damaged: what it cannot read is lost.");
+            sentences.add("The new leader's replica is damaged: its unreadable records are lost.");
         }
         if (leader.incomplete()) {
             sentences.add("The new leader's replica" + incompleteness(leader) + " These keys will be lost.");
         }
         if (leader.logEnd() == 0) {
-            sentences.add("The new leader's log is empty: the partition begins anew.");
+            sentences.add("The new leader's log is empty: the partition restarts without records.");
         }
         if (sentences.isEmpty()) {
-            sentences.add("No replica has more than broker " + name(leader)
-                    + "; records that all of them lost, if there were any, are gone already.");
+            sentences.add("No replica has more records than broker " + name(leader)
+                    + "; any records that all replicas lost are already gone.");
         }
         return List.copyOf(sentences);
     }
@@ -52,10 +52,12 @@ final class RecoveryLosses {
     private void missing(BrokerId id) {
         Holder entry = partition.holder(id);
         if (entry != null && image.validated(entry)) {
-            sentences.add("Broker " + id + " has every acknowledged record and is not running: start it instead if it"
-                    + " can be started. What only it has will be lost.");
+            sentences.add("Broker " + id
+                    + " has every acknowledged record and is not running: start it instead if possible. Records"
+                    + " that only this broker has will be lost.");
         } else {
-            sentences.add("What only broker " + id + " has will be lost; it did not tell what it has.");
+            sentences.add(
+                    "Records that only broker " + id + " has will be lost; it did not report the state of its log.");
         }
     }
 
@@ -73,8 +75,8 @@ final class RecoveryLosses {
                     + ": all of them may have been acknowledged and will be lost, whatever their offsets.");
         }
         if (other.highWatermark() > end) {
-            sentences.add("Records " + range(end, other.highWatermark()) + " were committed, as broker " + name(other)
-                    + " knows, and will be lost.");
+            sentences.add("Records " + range(end, other.highWatermark()) + " were committed, according to broker "
+                    + name(other) + ", and will be lost.");
         }
         long from = Math.max(end, other.highWatermark());
         if (other.logEnd() > from) {

@@ -47,7 +47,7 @@ public final class RecoveryPlanner {
         List<BrokerId> missing = missing();
         if (!missing.isEmpty() && !request.force()) {
             String ids = missing.stream().map(BrokerId::toString).collect(Collectors.joining(","));
-            String message = "it is not known what the replicas on these brokers have: " + ids
+            String message = "the state of the replicas on these brokers is unknown: " + ids
                     + "; start them, or force the recovery without them";
             return refused(RejectionReason.WOULD_LOSE_DATA, message, Map.of("missing", ids));
         }

@@ -14,9 +14,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans the moves that rebalance a cluster or empty a broker, both by the rules of {@link Spread}. Pure; the same image
- * gives the same plan. Moves under way count as done, so a plan made in the middle of another copies no more than the
- * rest of that one.
+ * Plans the reassignments that rebalance a cluster or empty a broker, both by the rules of {@link Spread}. Pure; the
+ * same image gives the same plan. Reassignments in progress count as complete, so a plan made while another is running
+ * copies no more data than the remainder of that plan.
  */
 public final class SpreadPlanner {
 
@@ -35,7 +35,7 @@ public final class SpreadPlanner {
                 return down(broker.id());
             }
             if (broker.draining()) {
-                warnings.add("Broker " + broker.id() + " drains: it keeps its replicas and gets no new ones.");
+                warnings.add("Broker " + broker.id() + " is draining: it keeps its replicas and gets no new ones.");
             }
             if (racks && broker.rack().isEmpty()) {
                 warnings.add("Broker " + broker.id() + " has no broker.rack: all such brokers count as one more rack.");
@@ -93,8 +93,8 @@ public final class SpreadPlanner {
         String name = ReassignmentPlanner.name(image, partition.id());
         return leaves(partition, leaving)
                 ? new ReassignmentRisks(image, leaving).waits(partition, List.of(), name)
-                : List.of(name + " is being moved and keeps broker " + leaving + ": it leaves that when the move has"
-                        + " ended, or at once if you cancel it.");
+                : List.of(name + " is being moved and keeps a replica on broker " + leaving
+                        + ": that replica can be moved when the current move has completed or is cancelled.");
     }
 
     private static ReassignmentPlan down(BrokerId broker) {

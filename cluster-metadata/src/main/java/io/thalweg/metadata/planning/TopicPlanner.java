@@ -88,17 +88,20 @@ public final class TopicPlanner {
         }
         int partitions = request.partitions() == 0 ? DEFAULT_PARTITIONS : request.partitions();
         if (partitions < 1 || partitions > TopicLimits.MAX_PARTITIONS) {
-            String message = "a topic has from 1 to " + TopicLimits.MAX_PARTITIONS + " partitions, not " + partitions;
+            String message =
+                    "a topic must have from 1 to " + TopicLimits.MAX_PARTITIONS + " partitions, not " + partitions;
             return refused(RejectionReason.INVALID_REQUEST, message, Map.of());
         }
         int usable = placement.brokers();
         int replicas = request.replicas() == 0 ? defaultReplicas(placement) : request.replicas();
         if (replicas < 0 || replicas > TopicLimits.MAX_REPLICAS) {
-            String message = "a partition has from 1 to " + TopicLimits.MAX_REPLICAS + " replicas, not " + replicas;
+            String message =
+                    "a partition must have from 1 to " + TopicLimits.MAX_REPLICAS + " replicas, not " + replicas;
             return refused(RejectionReason.INVALID_REQUEST, message, Map.of());
         }
         if ((replicas > usable && request.placement().isEmpty()) || usable == 0) {
-            String message = replicas + " replicas wanted, but only " + usable + " brokers are active and not draining";
+            String message =
+                    replicas + " replicas requested, but only " + usable + " brokers are active and not draining";
             Map<String, String> details =
                     Map.of("wanted", Integer.toString(replicas), "active", Integer.toString(usable));
             return refused(RejectionReason.NOT_ENOUGH_BROKERS, message, details);

@@ -29,7 +29,7 @@ final class TopicRisks {
             return List.of(
                     "The topic has one replica: it is unavailable while that broker is down, and lost with its disk.");
         } else if (replicas == least) {
-            return List.of("The topic takes no writes while any of its " + replicas + " replicas is down, because "
+            return List.of("The topic rejects writes while any of its " + replicas + " replicas is down, because "
                     + TopicConfig.MIN_INSYNC_REPLICAS + " is " + least + ".");
         } else if (least == 1) {
             return List.of(
@@ -46,8 +46,9 @@ final class TopicRisks {
         risks.addAll(ofIdleSettings(config));
         if (config.maxMessageBytes() < KIB) {
             risks.add("Batches above " + config.maxMessageBytes()
-                    + " bytes are refused, which is nearly every one: a number"
-                    + " without a unit is in bytes, so one megabyte is " + TopicConfig.MAX_MESSAGE_BYTES + "=1MB.");
+                    + " bytes are rejected, which is nearly every batch: a number without a unit is in bytes, so one"
+                    + " megabyte is "
+                    + TopicConfig.MAX_MESSAGE_BYTES + "=1MB.");
         }
         return risks;
     }
@@ -61,8 +62,8 @@ final class TopicRisks {
         }
         long bytes = config.retentionBytes();
         if (bytes >= 0 && bytes < MIB) {
-            risks.add("Of each partition only the last " + bytes
-                    + " bytes are kept: a number without a unit is in bytes, so" + " 10 gigabytes are "
+            risks.add("Only the last " + bytes
+                    + " bytes of each partition are kept: a number without a unit is in bytes, so 10 gigabytes are "
                     + TopicConfig.RETENTION_BYTES + "=10GB.");
         }
         return risks;
@@ -84,15 +85,17 @@ final class TopicRisks {
 
     private static List<String> ofPolicyChange(TopicConfig before, TopicConfig after) {
         if (after.cleanupPolicy().compacts() && !before.cleanupPolicy().compacts()) {
-            return List.of("Compaction removes every record that is followed by a newer one with the same key, also"
-                    + " among those that are there now. That cannot be undone.");
+            return List.of(
+                    "Compaction removes every record that is followed by a newer one with the same key, including"
+                            + " existing records. That cannot be undone.");
         }
         boolean limited = after.retentionMillis() >= 0 || after.retentionBytes() >= 0;
         if (limited
                 && after.cleanupPolicy().deletes()
                 && !before.cleanupPolicy().deletes()) {
-            return List.of("Records are deleted by retention.ms and retention.bytes from now on, also the newest of a"
-                    + " key. That cannot be undone.");
+            return List.of(
+                    "Records are deleted by retention.ms and retention.bytes from now on, including the newest record"
+                            + " of a key. That cannot be undone.");
         }
         return List.of();
     }
@@ -109,10 +112,10 @@ final class TopicRisks {
         risks.removeAll(known);
         risks.addAll(ofPolicyChange(before.config(), after.config()));
         if (after.partitions().size() > before.partitions().size()) {
-            risks.add("Records of a key may go to another partition from now on than the earlier records of that key.");
+            risks.add("New records of a key may go to a different partition than the earlier records of that key.");
         }
         if (after.config().durability() == Durability.OS && before.config().durability() != Durability.OS) {
-            risks.add("With durability os a power cut of several brokers can lose acknowledged records.");
+            risks.add("With durability os, a power failure of several brokers can lose acknowledged records.");
         }
         int least = after.config().minInsyncReplicas();
         if (least != before.config().minInsyncReplicas()) {
@@ -126,7 +129,7 @@ final class TopicRisks {
                     .count();
             if (waiting > 0) {
                 risks.add(waiting + " of " + partitions.size() + " partitions have fewer than " + least
-                        + " replicas in sync now and take no writes until more have caught up.");
+                        + " in-sync replicas and reject writes until more replicas have caught up.");
             }
         }
         return risks;

@@ -44,7 +44,7 @@ public final class FormationRule {
         for (Map.Entry<Integer, VoterDescription> entry : answers.entrySet()) {
             if (!entry.getValue().clusterId().equals(clusterId.toString())) {
                 return new Refuse("voter " + entry.getKey() + " belongs to cluster "
-                        + entry.getValue().clusterId() + ", the settings of this one name " + clusterId
+                        + entry.getValue().clusterId() + ", but this broker's settings specify " + clusterId
                         + ": correct cluster.id or metadata.voters");
             }
         }
@@ -91,8 +91,8 @@ public final class FormationRule {
     private static String absence(VoterPeer self, VoterSet formed) {
         VoterPeer known = formed.ofBroker(self.brokerId());
         return known == null
-                ? "the voters have formed without broker " + self.brokerId()
+                ? "the voters formed the cluster without broker " + self.brokerId()
                 : "broker " + self.brokerId() + " voted as " + known.peerId()
-                        + " with a Raft folder that is not there any more";
+                        + " with a Raft directory that no longer exists";
     }
 }

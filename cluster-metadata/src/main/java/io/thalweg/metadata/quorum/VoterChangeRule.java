@@ -27,12 +27,12 @@ public final class VoterChangeRule {
     private static @Nullable Rejected namesAreWrong(
             VoterChange change, List<VoterPosition> voters, ClusterImage image) {
         if (!change.adds() && !change.removes()) {
-            return new Rejected(RejectionReason.INVALID_REQUEST, "no voter to add or remove is named", Map.of());
+            return new Rejected(RejectionReason.INVALID_REQUEST, "no voter to add or remove is specified", Map.of());
         }
         if (change.removes() && !votes(voters, change.remove())) {
             return new Rejected(
                     RejectionReason.NOT_A_VOTER,
-                    "broker " + change.remove() + " is no voter",
+                    "broker " + change.remove() + " is not a voter",
                     Map.of("broker", "" + change.remove()));
         }
         return change.adds() ? cannotCome(change, voters, image) : null;
@@ -47,12 +47,12 @@ public final class VoterChangeRule {
         }
         if (change.add() != change.remove() && votes(voters, change.add())) {
             return new Rejected(
-                    RejectionReason.ALREADY_VOTER, "broker " + change.add() + " is a voter already", details);
+                    RejectionReason.ALREADY_VOTER, "broker " + change.add() + " is already a voter", details);
         }
         if (broker.state() != BrokerState.ACTIVE) {
             return new Rejected(
                     RejectionReason.VOTER_UNREACHABLE,
-                    "broker " + change.add() + " is fenced: it does not run, or is cut off",
+                    "broker " + change.add() + " is fenced: it is not running, or is unreachable",
                     details);
         }
         return null;
@@ -69,7 +69,7 @@ public final class VoterChangeRule {
         if (2 * live <= size) {
             return new Rejected(
                     RejectionReason.WOULD_LOSE_QUORUM,
-                    "of the " + size + " voters that there would be, " + live + " live: no majority",
+                    "of the resulting " + size + " voters, only " + live + " would be alive, which is not a majority",
                     Map.of("voters", "" + size, "live", "" + live));
         }
         if (change.adds() && change.removes() && before < 3) {

@@ -128,7 +128,7 @@ public final class LeaderLoop implements AutoCloseable {
         predecessor.look(now, nowMillis);
         LeaderTerm term = current;
         if (term != null && (!now.leading() || now.term() != term.term())) {
-            LOG.info("This voter's term {} as metadata leader is over", term.term());
+            LOG.info("This voter's term {} as metadata leader has ended", term.term());
             term.end(StatusMapper.notLeader(otherLeader()));
             current = null;
             term = null;

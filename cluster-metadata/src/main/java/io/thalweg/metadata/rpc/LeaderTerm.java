@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Everything that one term of leadership does and remembers. Confined to the leader's thread. */
+/** The state and behavior of the metadata leader during one Raft term. Confined to the leader's thread. */
 final class LeaderTerm {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderTerm.class);
@@ -181,7 +181,7 @@ final class LeaderTerm {
                         EvidenceCodec.decode(found.getEvidence()));
             }
         } catch (IllegalArgumentException e) {
-            stream.fail(StatusMapper.invalid("evidence that cannot be: " + e.getMessage()));
+            stream.fail(StatusMapper.invalid("invalid evidence: " + e.getMessage()));
             return;
         }
         stream.request();
@@ -207,7 +207,7 @@ final class LeaderTerm {
             stream.gone(false);
         }
         listener.onSessions(streams.size());
-        LOG.info("The session stream of broker {} {}", broker, farewell ? "was closed by it" : "broke");
+        LOG.info("The session stream of broker {} {}", broker, farewell ? "was closed by the broker" : "broke");
         run();
     }
 
@@ -316,7 +316,7 @@ final class LeaderTerm {
                 accepted(command, applied.index());
                 return;
             }
-            LOG.warn("The metadata refused {}: {}", command, applied.reply());
+            LOG.warn("The metadata state machine rejected {}: {}", command, applied.reply());
         }
         thread.after(RETRY_MILLIS, () -> underWay.remove(command));
     }
@@ -331,8 +331,8 @@ final class LeaderTerm {
         } else if (command instanceof Command.RecoverLeader recover) {
             Partition partition = image().partition(recover.partition());
             LOG.warn(
-                    "Recovered partition {} at {}: no holder was sound, so records that were acknowledged before they"
-                            + " were synced may be lost; evidence: {}",
+                    "Recovered partition {} at {}: no holder was electable, so records that were acknowledged before"
+                            + " they were synced may be lost; evidence: {}",
                     partition == null ? recover.partition() : image().nameOf(partition.id()),
                     index,
                     recover.evidence());
@@ -342,12 +342,12 @@ final class LeaderTerm {
     /** A broker that said farewell stops on purpose. */
     private void tellFenced(BrokerIdentity fenced, long index) {
         if (fenced.equals(saidFarewell.get(fenced.id()))) {
-            LOG.info("Broker {} stops: fenced at {}", fenced.id(), index);
+            LOG.info("Broker {} is shutting down: fenced at {}", fenced.id(), index);
             return;
         }
         Broker broker = image().broker(fenced.id());
         Endpoint peer = broker == null ? null : broker.listener("peer");
-        LOG.warn("Fenced broker {} ({}) at {}: its leaders go to other replicas", fenced.id(), peer, index);
+        LOG.warn("Fenced broker {} ({}) at {}: its partitions get new leaders", fenced.id(), peer, index);
     }
 
     private void probe(Broker broker) {
@@ -359,7 +359,7 @@ final class LeaderTerm {
         Consumer<PortProbe.Answer> answered = answer -> {
             probes.answered(identity, now());
             if (answer == PortProbe.Answer.REFUSED && !over && !streams.containsKey(identity.id())) {
-                LOG.warn("Broker {} has died: nothing listens at {}", identity.id(), peer);
+                LOG.warn("Broker {} has died: connections to {} are refused", identity.id(), peer);
                 duties.provenDead(identity);
                 run();
             }

@@ -122,7 +122,7 @@ public final class MetadataService extends MetadataServiceImplBase {
     private void refuse(Command.RemoveBroker removal, StreamObserver<ProposeResponse> response) {
         Rejected refusal = new Rejected(
                 RejectionReason.BROKER_IN_USE,
-                "broker " + removal.broker().id() + " is a voter of the metadata: remove its vote first",
+                "broker " + removal.broker().id() + " is a metadata voter: remove it from the voters first",
                 Map.of("broker", removal.broker().id().toString()));
         response.onNext(ProposeResponse.newBuilder()
                 .setIndex(quorum.applied().index())

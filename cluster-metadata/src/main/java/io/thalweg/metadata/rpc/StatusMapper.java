@@ -26,17 +26,17 @@ final class StatusMapper {
 
     static StatusRuntimeException notLeader(@Nullable Voter leader) {
         if (leader == null) {
-            return toException(RejectionReason.NOT_METADATA_LEADER, "this voter does not lead the metadata", Map.of());
+            return toException(RejectionReason.NOT_METADATA_LEADER, "this voter is not the metadata leader", Map.of());
         }
         return toException(
                 RejectionReason.NOT_METADATA_LEADER,
-                "voter " + leader.id() + " leads the metadata",
+                "voter " + leader.id() + " is the metadata leader",
                 Map.of("leader", "" + leader.id(), "host", leader.host(), "port", "" + leader.peerPort()));
     }
 
     static StatusRuntimeException noQuorum() {
         return toException(
-                RejectionReason.NO_METADATA_QUORUM, "the metadata has no leader at the moment; retry", Map.of());
+                RejectionReason.NO_METADATA_QUORUM, "there is currently no metadata leader; retry", Map.of());
     }
 
     static StatusRuntimeException wrongCluster(String expected, String got) {
@@ -122,7 +122,7 @@ final class StatusMapper {
 
         @Override
         public StatusRuntimeException overloaded(ProposalOutcome.Overloaded outcome) {
-            return toException(RejectionReason.OVERLOADED, "too many metadata changes are under way", Map.of());
+            return toException(RejectionReason.OVERLOADED, "too many metadata changes are in progress", Map.of());
         }
 
         @Override

@@ -134,13 +134,13 @@ public final class VoterChanges implements AutoCloseable {
         } catch (StatusRuntimeException e) {
             throw isDocumented(e)
                     ? e
-                    : unreachable(id, "broker " + id + " at " + peer + " does not answer: " + e.getMessage());
+                    : unreachable(id, "broker " + id + " at " + peer + " does not respond: " + e.getMessage());
         }
         Endpoint raft = new Endpoint(prepared.voter().host(), prepared.voter().raftPort());
         if (await(probe.probe(raft), HAND_OVER_SECONDS) != PortProbe.Answer.LISTENING) {
             client.release(prepared);
             throw unreachable(
-                    id, "the Raft port " + raft + " of broker " + id + " can't be reached from the metadata leader");
+                    id, "the Raft port " + raft + " of broker " + id + " cannot be reached from the metadata leader");
         }
         return prepared;
     }
@@ -175,11 +175,13 @@ public final class VoterChanges implements AutoCloseable {
             case BUSY -> inProgress();
             case STALE ->
                 StatusMapper.toException(new Rejected(
-                        RejectionReason.STALE_VERSION, "the voters changed meanwhile, or too many at once", Map.of()));
+                        RejectionReason.STALE_VERSION,
+                        "the voters were changed concurrently, or the request changes too many voters",
+                        Map.of()));
             case NOT_CAUGHT_UP ->
                 unreachable(
                         change.add(),
-                        "broker " + change.add() + " did not catch up with the metadata; the voters are as before");
+                        "broker " + change.add() + " did not catch up with the metadata; the voters are unchanged");
             case NOT_LEADER -> StatusMapper.notLeader(otherLeader());
             case UNKNOWN, DONE -> unknown();
         };
@@ -187,12 +189,14 @@ public final class VoterChanges implements AutoCloseable {
 
     private static StatusRuntimeException unknown() {
         return StatusMapper.toException(new Rejected(
-                RejectionReason.TIMED_OUT, "it is not known whether the voters changed: list them", Map.of()));
+                RejectionReason.TIMED_OUT,
+                "it is not known whether the voters changed: list the voters to check",
+                Map.of()));
     }
 
     private static StatusRuntimeException inProgress() {
         return StatusMapper.toException(new Rejected(
-                RejectionReason.VOTER_CHANGE_IN_PROGRESS, "another change of the voters is under way", Map.of()));
+                RejectionReason.VOTER_CHANGE_IN_PROGRESS, "another voter change is in progress", Map.of()));
     }
 
     private static StatusRuntimeException unreachable(int broker, String message) {

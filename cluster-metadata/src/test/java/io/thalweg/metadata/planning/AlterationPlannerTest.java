@@ -48,7 +48,7 @@ final class AlterationPlannerTest {
         assertThat(plan.command().added().stream().map(replicas -> replicas.get(0)))
                 .contains(new BrokerId(2), new BrokerId(3), new BrokerId(4));
         assertThat(plan.after().partitions()).hasSize(8);
-        assertThat(plan.warnings()).singleElement().asString().contains("another partition");
+        assertThat(plan.warnings()).singleElement().asString().contains("a different partition");
         cluster.accept(plan.command());
         Topic topic = Objects.requireNonNull(cluster.image().topic("t"));
         assertThat(topic.partitions()).hasSize(8);
@@ -116,13 +116,13 @@ final class AlterationPlannerTest {
                 planned(plan(0, Map.of(TopicConfig.MIN_INSYNC_REPLICAS, "1"))).warnings();
 
         assertThat(raised)
-                .anyMatch(warning -> warning.contains("takes no writes while any of its 3"))
+                .anyMatch(warning -> warning.contains("rejects writes while any of its 3"))
                 .anyMatch(warning -> warning.contains("1 of 1 partitions have fewer than 3"));
         assertThat(lowered).singleElement().asString().contains("single lost disk");
         assertThat(planned(plan(0, Map.of(TopicConfig.DURABILITY, "os"))).warnings())
                 .singleElement()
                 .asString()
-                .contains("power cut");
+                .contains("power failure");
         assertThat(planned(plan(0, Map.of(TopicConfig.RETENTION_MS, "1h"))).warnings())
                 .isEmpty();
     }

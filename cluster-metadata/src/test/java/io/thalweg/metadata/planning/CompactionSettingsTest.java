@@ -108,6 +108,6 @@ final class CompactionSettingsTest {
         assertThat(warningsOfChange(cluster, Map.of("cleanup.policy", "compact,delete")))
                 .singleElement()
                 .asString()
-                .contains("also the newest of a key");
+                .contains("including the newest record of a key");
     }
 }

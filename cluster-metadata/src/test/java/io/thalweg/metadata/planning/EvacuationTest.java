@@ -148,7 +148,7 @@ final class EvacuationTest {
         assertThat(plan.warnings())
                 .singleElement()
                 .asString()
-                .startsWith("staying-0 is being moved and keeps broker 4");
+                .startsWith("staying-0 is being moved and keeps a replica on broker 4");
         assertThat(SpreadPlanner.leaves(cluster.now(leaving), FOUR)).isTrue();
         assertThat(SpreadPlanner.leaves(cluster.now(staying), FOUR)).isFalse();
     }

@@ -67,7 +67,7 @@ final class ReassignmentPlannerTest {
     @Test
     void shouldRefuseAListThatIsNone() {
         assertRefused(plan(), RejectionReason.INVALID_REQUEST, "1 to 15 replicas, not 0");
-        assertRefused(plan(1, 2, 1), RejectionReason.INVALID_REQUEST, "broker 1 is named twice");
+        assertRefused(plan(1, 2, 1), RejectionReason.INVALID_REQUEST, "broker 1 is specified twice");
         assertRefused(plan(4), RejectionReason.INVALID_REQUEST, "min.insync.replicas is 2");
     }
 
@@ -78,7 +78,7 @@ final class ReassignmentPlannerTest {
         drain(5);
 
         assertRefused(plan(1, 2, 4), RejectionReason.BROKER_NOT_USABLE, "broker 4 is fenced");
-        assertRefused(plan(1, 2, 5), RejectionReason.BROKER_NOT_USABLE, "broker 5 drains");
+        assertRefused(plan(1, 2, 5), RejectionReason.BROKER_NOT_USABLE, "broker 5 is draining");
         assertThat(refused(plan(1, 2, 5)).details())
                 .containsEntry("broker", "5")
                 .containsEntry("topic", "t")
@@ -92,7 +92,7 @@ final class ReassignmentPlannerTest {
         assertRefused(
                 plan(1, 2, 5),
                 RejectionReason.REASSIGNMENT_IN_PROGRESS,
-                "t-0 is being moved from [1, 2, 3] to [1, 2, 4]: wait for that, or cancel it");
+                "t-0 is being moved from [1, 2, 3] to [1, 2, 4]: wait for the move to complete, or cancel it");
     }
 
     @Test
@@ -101,7 +101,8 @@ final class ReassignmentPlannerTest {
 
         assertThat(planned(plan(1, 3, 4, 5)).warnings())
                 .containsExactly(
-                        "Broker 3 stays a replica of t-0 and is not in sync now: the move ends when it is.",
+                        "Broker 3 remains a replica of t-0 but is not in sync: the move completes when it has caught"
+                                + " up.",
                         "t-0 will have 4 replicas instead of 3.");
         cluster.fence(1, 2);
         assertThat(planned(plan(1, 2, 4)).warnings())

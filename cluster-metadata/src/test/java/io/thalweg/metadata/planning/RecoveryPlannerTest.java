@@ -80,7 +80,7 @@ final class RecoveryPlannerTest {
         assertThat(plan.leader()).isEqualTo(new BrokerId(1));
         assertThat(plan.losses())
                 .containsExactly(
-                        "Records 1200..1299 were committed, as broker 2 knows, and will be lost.",
+                        "Records 1200..1299 were committed, according to broker 2, and will be lost.",
                         "Records 1300..1350, which broker 2 has, may have been acknowledged and will be lost.");
     }
 
@@ -101,7 +101,7 @@ final class RecoveryPlannerTest {
         RecoveryPlan.Planned plan = planned(plan(null, false, evidence(1, 5, 10, 40), evidence(2, 5, 30, 44)));
 
         assertThat(plan.leader()).isEqualTo(new BrokerId(2));
-        assertThat(plan.losses()).singleElement().asString().startsWith("No replica has more than broker 2");
+        assertThat(plan.losses()).singleElement().asString().startsWith("No replica has more records than broker 2");
         assertThat(cluster.apply(plan.command()).accepted()).isTrue();
     }
 
@@ -113,7 +113,7 @@ final class RecoveryPlannerTest {
         assertThat(planned(plan(null, false, evidence(1, 0, 0, 0), damaged)).losses())
                 .hasSize(4)
                 .anySatisfy(loss -> assertThat(loss).contains("damaged"))
-                .anySatisfy(loss -> assertThat(loss).contains("begins anew"));
+                .anySatisfy(loss -> assertThat(loss).contains("restarts without records"));
     }
 
     @Test

@@ -80,7 +80,8 @@ final class TopicPlannerTest {
     void shouldWarnWhenOneFailureStopsWrites() {
         ClusterFixture cluster = ClusterFixture.withBrokers(3);
 
-        assertThat(planned(plan(cluster, "t", 1, 2)).warnings()).anyMatch(warning -> warning.contains("no writes"));
+        assertThat(planned(plan(cluster, "t", 1, 2)).warnings())
+                .anyMatch(warning -> warning.contains("rejects writes"));
     }
 
     @Test

@@ -55,8 +55,10 @@ final class InsecureWarning {
             String remedy = settings.isExposed()
                     ? "Set tls.certificate, tls.key, tls.ca and admin.secret.file, with tls.mode = required"
                     : "Run thalweg access enforce";
-            log.accept("This broker is not secured: whoever reaches its ports may read, write and delete everything. "
-                    + remedy + " (docs/operations/security.md), or set insecure = true if the network is trusted.");
+            log.accept("This broker is not secured: anyone who can connect to its ports can read, write and delete all"
+                    + " data. "
+                    + remedy
+                    + " (docs/operations/security.md), or set insecure = true if the network is trusted.");
         }
     }
 }

@@ -78,7 +78,7 @@ public final class NodeAuthorization implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException | RejectedExecutionException e) {
-            LOG.warn("The audit log may lack its last lines: its appender did not take them in time.");
+            LOG.warn("The last lines of the audit log may be missing: the log appender did not accept them in time.");
         }
     }
 }

@@ -140,7 +140,7 @@ final class ClassicGroup {
         members.remove(former, ClassicError.FENCED_INSTANCE_ID, decision);
         ClassicMember member = members.add(join.newMemberId(), join.profile(), nowMillis);
         member.awaitJoin(ticket, decision);
-        note(member, "joined in place of " + former.id(), decision);
+        note(member, "joined, replacing " + former.id(), decision);
         if (leads(former)) {
             leader = member.id();
             store(decision);
@@ -280,7 +280,10 @@ final class ClassicGroup {
                 .sum();
         long allowed = Math.min(ClassicLimits.MAX_GROUP_BYTES, members.assignmentBytes() + roomBytes);
         if (bytes > allowed) {
-            note(from, "is refused: its assignments have " + bytes + " bytes, there is room for " + allowed, decision);
+            note(
+                    from,
+                    "was rejected: its assignments have " + bytes + " bytes, but the available space is " + allowed,
+                    decision);
             ClassicError error = bytes > ClassicLimits.MAX_GROUP_BYTES
                     ? ClassicError.MESSAGE_TOO_LARGE
                     : ClassicError.COORDINATOR_NOT_AVAILABLE;
@@ -321,7 +324,7 @@ final class ClassicGroup {
     // ---- time
 
     void tick(long nowMillis, ClassicDecision.Builder decision) {
-        if (dismissAll(member -> member.isSilent(nowMillis), "is out: its session timed out", decision)) {
+        if (dismissAll(member -> member.isSilent(nowMillis), "was removed: its session timed out", decision)) {
             rebalance(nowMillis, decision);
         }
         if (members.size() == 0) {
@@ -329,7 +332,7 @@ final class ClassicGroup {
         }
         boolean overdue = nowMillis - sinceMillis >= members.rebalanceTimeoutMillis();
         if (state != PREPARING_REBALANCE) {
-            if (overdue && dismissAll(this::owesSync, "is out: it did not ask for its assignment", decision)) {
+            if (overdue && dismissAll(this::owesSync, "was removed: it did not request its assignment", decision)) {
                 rebalance(nowMillis, decision);
             }
         } else if (overdue) {
@@ -348,7 +351,7 @@ final class ClassicGroup {
     private void giveUpWaiting(long nowMillis, ClassicDecision.Builder decision) {
         dismissAll(
                 member -> !member.hasJoined() && !member.profile().isStatic(),
-                "is out: it did not join within the rebalance timeout",
+                "was removed: it did not join within the rebalance timeout",
                 decision);
         if (members.all().stream().anyMatch(ClassicMember::hasJoined)) {
             openBarrier(nowMillis, decision);

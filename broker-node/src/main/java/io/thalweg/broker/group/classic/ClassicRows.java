@@ -111,17 +111,17 @@ final class ClassicRows {
             int kind = keyIn.readUnsignedByte();
             int version = in.readUnsignedByte();
             if (version != VERSION) {
-                throw new IllegalArgumentException("classic group row version " + version + " is not known");
+                throw new IllegalArgumentException("unknown classic group row version " + version);
             }
             switch (kind) {
                 case GROUP -> reader.group(readGroup(keyIn), readHead(in));
                 case MEMBER -> reader.member(readGroup(keyIn), readMember(keyIn), readProfile(in));
                 case ASSIGNMENT -> reader.assignment(readGroup(keyIn), readMember(keyIn), readBytes(in));
                 case FLOOR -> reader.floor(in.readInt());
-                default -> throw new IllegalArgumentException("classic group row kind " + kind + " is not known");
+                default -> throw new IllegalArgumentException("unknown classic group row kind " + kind);
             }
         } catch (IOException e) {
-            throw new IllegalArgumentException("a classic group row ends too early", e);
+            throw new IllegalArgumentException("a classic group row is truncated", e);
         }
     }
 
@@ -136,7 +136,7 @@ final class ClassicRows {
     private static Head readHead(DataInputStream in) throws IOException {
         int state = in.readUnsignedByte();
         if (state >= STATES.size()) {
-            throw new IllegalArgumentException("classic group state " + state + " is not known");
+            throw new IllegalArgumentException("unknown classic group state " + state);
         }
         return new Head(STATES.get(state), in.readInt(), in.readUTF(), in.readUTF(), in.readUTF());
     }

@@ -19,7 +19,8 @@ import java.util.Optional;
 public final class ClassicShard {
     private static final JoinRule.Refusal OTHER_MEMBERS = new JoinRule.Refusal(
             ClassicError.INCONSISTENT_GROUP_PROTOCOL,
-            "the group has members that do not use the classic protocol; stop them first, it keeps its positions");
+            "the group has members that do not use the classic protocol; stop them first (the group keeps its committed"
+                    + " offsets)");
 
     private final ClassicTable groups = new ClassicTable();
     private final OfferedIds offered = new OfferedIds();

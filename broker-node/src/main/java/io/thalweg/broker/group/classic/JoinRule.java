@@ -5,8 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Whether a group can have a member, whatever state it is in. Changes nothing. */
 final class JoinRule {
-    private static final String SHARD_FULL =
-            "the classic groups of its coordinator partition take all the room there is";
+    private static final String SHARD_FULL = "the coordinator's memory limit for classic groups is reached";
 
     /** @param why for the log, since the answer has only a code */
     record Refusal(ClassicError error, String why) {}
@@ -27,19 +26,19 @@ final class JoinRule {
         if (session < ClassicLimits.MIN_SESSION_MILLIS || session > ClassicLimits.MAX_SESSION_MILLIS) {
             return refused(
                     ClassicError.INVALID_SESSION_TIMEOUT,
-                    "the session timeout is " + ClassicLimits.MIN_SESSION_MILLIS + " to "
+                    "the session timeout must be " + ClassicLimits.MIN_SESSION_MILLIS + " to "
                             + ClassicLimits.MAX_SESSION_MILLIS + " ms, not " + session);
         }
         int protocols = profile.protocols().size();
         if (join.protocolType().isEmpty() || protocols == 0 || protocols > ClassicLimits.MAX_PROTOCOLS) {
             return refused(
                     ClassicError.INCONSISTENT_GROUP_PROTOCOL,
-                    "a member names a protocol type and 1 to " + ClassicLimits.MAX_PROTOCOLS + " protocols");
+                    "a member must specify a protocol type and 1 to " + ClassicLimits.MAX_PROTOCOLS + " protocols");
         }
         if (profile.bytes() > ClassicLimits.MAX_MEMBER_BYTES) {
             return refused(
                     ClassicError.MESSAGE_TOO_LARGE,
-                    "a member's metadata has at most " + ClassicLimits.MAX_MEMBER_BYTES + " bytes, not "
+                    "a member's metadata must have at most " + ClassicLimits.MAX_MEMBER_BYTES + " bytes, not "
                             + profile.bytes());
         }
         return Optional.empty();
@@ -50,12 +49,12 @@ final class JoinRule {
         if (group.members().size() > 0 && !group.protocolType().equals(join.protocolType())) {
             return refused(
                     ClassicError.INCONSISTENT_GROUP_PROTOCOL,
-                    "the members have the protocol type " + group.protocolType() + ", not " + join.protocolType());
+                    "the group's protocol type is " + group.protocolType() + ", not " + join.protocolType());
         }
         if (group.members().sharedWith(join.profile(), replaced).isEmpty()) {
             return refused(
                     ClassicError.INCONSISTENT_GROUP_PROTOCOL,
-                    "none of its protocols (assignors) is one that all members have");
+                    "none of its protocols (assignors) is supported by all members");
         }
         return Optional.empty();
     }
@@ -65,13 +64,14 @@ final class JoinRule {
         if (replaced == null && members.size() >= ClassicLimits.MAX_MEMBERS) {
             return refused(
                     ClassicError.GROUP_MAX_SIZE_REACHED,
-                    "a group has at most " + ClassicLimits.MAX_MEMBERS + " members");
+                    "a group can have at most " + ClassicLimits.MAX_MEMBERS + " members");
         }
         long more = profile.bytes() - (replaced == null ? 0 : replaced.profile().bytes());
         if (members.profileBytes() + more > ClassicLimits.MAX_GROUP_BYTES) {
             return refused(
                     ClassicError.GROUP_MAX_SIZE_REACHED,
-                    "the metadata of a group's members has at most " + ClassicLimits.MAX_GROUP_BYTES + " bytes");
+                    "the total metadata of a group's members must have at most " + ClassicLimits.MAX_GROUP_BYTES
+                            + " bytes");
         }
         if (replaced == null && more > roomBytes - ClassicLimits.RESERVED_BYTES) {
             return refused(ClassicError.GROUP_MAX_SIZE_REACHED, SHARD_FULL);

@@ -87,9 +87,10 @@ final class AlterConfigsApi {
         if (!wanted.resource().isTopic()) {
             // Nothing is set, so deleting succeeds: Kafka's tool for reassignments removes its throttles in any case.
             if (wanted.edits().stream().anyMatch(edit -> edit.operation() != DELETE)) {
-                throw Errors.INVALID_CONFIG.exception("The settings of a Thalweg broker are in its configuration file."
-                        + " Set retention and the like for each topic, and throttle moves with"
-                        + " `thalweg partition reassign --throttle`.");
+                throw Errors.INVALID_CONFIG.exception(
+                        "Broker settings can be changed only in the broker's configuration file. Set retention and"
+                                + " similar settings per topic, and throttle reassignments with `thalweg partition"
+                                + " reassign --throttle`.");
             }
             return CompletableFuture.completedFuture(null);
         }
@@ -119,7 +120,7 @@ final class AlterConfigsApi {
                 case DELETE -> changes.delete(edit.name());
                 case APPEND -> changes.append(edit.name(), edit.value());
                 case SUBTRACT -> changes.subtract(edit.name(), edit.value());
-                default -> throw new RejectedException(Failure.invalid("There is no operation " + edit.operation()));
+                default -> throw new RejectedException(Failure.invalid("Unknown operation " + edit.operation()));
             }
         }
         if (wanted.deletesOthers()) {

@@ -61,7 +61,7 @@ final class BrokersApi {
                     : Errors.UNSUPPORTED_ENDPOINT_TYPE;
             return CompletableFuture.completedFuture(new DescribeClusterResponseData()
                     .setErrorCode(error.code())
-                    .setErrorMessage("Thalweg has no controllers apart from its brokers: use --bootstrap-server."));
+                    .setErrorMessage("Thalweg has no separate controllers: use --bootstrap-server."));
         }
         ClusterImage image = parts.view().image();
         boolean reachable = KafkaIds.endpoint(image.broker(parts.self())) != null;

@@ -30,7 +30,7 @@ record ConfigResource(byte type, String name) {
     void require(Operation operation, KafkaCall call) throws RejectedException {
         if (type != TOPIC && type != BROKER) {
             throw Errors.INVALID_REQUEST.exception(
-                    "Thalweg has settings of topics and brokers only: none of groups, loggers or client metrics.");
+                    "Thalweg supports only topic and broker settings, not those of groups, loggers or client metrics.");
         }
         call.caller().require(isTopic() ? Right.topic(operation, name) : Right.cluster(operation));
     }

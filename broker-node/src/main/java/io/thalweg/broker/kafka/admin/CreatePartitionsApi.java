@@ -42,7 +42,7 @@ final class CreatePartitionsApi implements ApiTable.Handler<CreatePartitionsRequ
 
     private CompletableFuture<Void> add(CreatePartitionsTopic topic, boolean validateOnly, KafkaCall call) {
         if (topic.count() < 1) {
-            throw Errors.INVALID_PARTITIONS.exception("The count is how many partitions the topic shall have in all.");
+            throw Errors.INVALID_PARTITIONS.exception("The count must be the new total number of partitions.");
         }
         AlterTopicRequest.Builder change = AlterTopicRequest.newBuilder()
                 .setName(topic.name())

@@ -60,11 +60,12 @@ final class CreateTopicsApi implements ApiTable.Handler<CreateTopicsRequestData>
 
     private static CreateTopicRequest creation(CreatableTopic topic, boolean validateOnly) throws RejectedException {
         if (topic.numPartitions() < 1 && topic.numPartitions() != UNSAID) {
-            throw Errors.INVALID_PARTITIONS.exception("A topic has at least one partition; -1 asks for the default.");
+            throw Errors.INVALID_PARTITIONS.exception(
+                    "The number of partitions must be at least 1, or -1 for the default.");
         }
         if (topic.replicationFactor() < 1 && topic.replicationFactor() != UNSAID) {
             throw Errors.INVALID_REPLICATION_FACTOR.exception(
-                    "A topic has at least one replica; -1 asks for the default.");
+                    "The replication factor must be at least 1, or -1 for the default.");
         }
         ConfigChanges configs = ConfigChanges.ofNewTopic();
         for (CreatableTopicConfig config : topic.configs()) {
@@ -84,14 +85,14 @@ final class CreateTopicsApi implements ApiTable.Handler<CreateTopicsRequestData>
         List<CreatableReplicaAssignment> assigned = new ArrayList<>(topic.assignments());
         if (!assigned.isEmpty() && (topic.numPartitions() != UNSAID || topic.replicationFactor() != UNSAID)) {
             throw Errors.INVALID_REQUEST.exception(
-                    "With an assignment, the numbers of partitions and replicas are -1.");
+                    "With a replica assignment, the number of partitions and the replication factor must be -1.");
         }
         assigned.sort(Comparator.comparingInt(CreatableReplicaAssignment::partitionIndex));
         List<ReplicaPlacement> placement = new ArrayList<>();
         for (CreatableReplicaAssignment partition : assigned) {
             if (partition.partitionIndex() != placement.size()) {
                 throw Errors.INVALID_REPLICA_ASSIGNMENT.exception(
-                        "An assignment names each partition once, from 0 on.");
+                        "A replica assignment must list each partition exactly once, starting at 0.");
             }
             placement.add(ReplicaPlacement.newBuilder()
                     .addAllBrokers(partition.brokerIds())

@@ -52,7 +52,7 @@ final class DeleteTopicsApi implements ApiTable.Handler<DeleteTopicsRequestData>
     /** Completes with the name of the topic. */
     private CompletableFuture<String> delete(DeleteTopicState topic, KafkaCall call) {
         if (hasId(topic) == (topic.name() != null)) {
-            throw Errors.INVALID_REQUEST.exception("Name a topic either by its name or by its id.");
+            throw Errors.INVALID_REQUEST.exception("Specify either the topic name or the topic id.");
         }
         if (!hasId(topic)) {
             return delete(topic.name(), ByteString.EMPTY, call);
@@ -69,7 +69,8 @@ final class DeleteTopicsApi implements ApiTable.Handler<DeleteTopicsRequestData>
             throw Errors.UNKNOWN_TOPIC_ID.exception("No topic has that id.");
         }
         if (!call.caller().admits(Right.topic(Operation.DESCRIBE, topic.name()))) {
-            throw Errors.TOPIC_AUTHORIZATION_FAILED.exception("The user may not delete the topic of that id.");
+            throw Errors.TOPIC_AUTHORIZATION_FAILED.exception(
+                    "The user is not authorized to delete the topic with that id.");
         }
         return topic.name();
     }

@@ -86,8 +86,8 @@ final class DescribeConfigsApi implements ApiTable.Handler<DescribeConfigsReques
         }
         Broker self = image.broker(parts.self());
         if (self == null || !self.id().toString().equals(resource.name())) {
-            throw Errors.INVALID_REQUEST.exception(
-                    "This is broker " + parts.self() + "; ask broker " + resource.name() + " for its settings.");
+            throw Errors.INVALID_REQUEST.exception("This is broker " + parts.self() + "; send the request to broker "
+                    + resource.name() + " to describe its settings.");
         }
         return ShownConfigs.ofBroker(image, self, createsTopics);
     }

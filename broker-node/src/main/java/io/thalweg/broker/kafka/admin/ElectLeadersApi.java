@@ -37,14 +37,16 @@ final class ElectLeadersApi implements ApiTable.Handler<ElectLeadersRequestData>
     private static final byte UNCLEAN = 1;
     private static final long LOOK_AGAIN_MILLIS = 200;
 
-    private static final ItemError NOT_NEEDED = new ItemError(Errors.ELECTION_NOT_NEEDED, "The leader is as wanted.");
+    private static final ItemError NOT_NEEDED =
+            new ItemError(Errors.ELECTION_NOT_NEEDED, "No leader election is needed.");
     private static final ItemError UNDER_WAY =
-            new ItemError(Errors.REQUEST_TIMED_OUT, "The leader is about to hand off to the preferred replica.");
+            new ItemError(Errors.REQUEST_TIMED_OUT, "Leadership is about to be transferred to the preferred replica.");
     private static final ItemError NOT_AVAILABLE = new ItemError(
-            Errors.PREFERRED_LEADER_NOT_AVAILABLE, "The preferred replica is down, drains, or is not in sync.");
+            Errors.PREFERRED_LEADER_NOT_AVAILABLE, "The preferred replica is down, draining, or not in sync.");
     private static final ItemError NOT_UNCLEAN = new ItemError(
             Errors.ELIGIBLE_LEADERS_NOT_AVAILABLE,
-            "No replica may lead. `thalweg partition recover` shows what would be lost, and makes a leader.");
+            "No replica is eligible to lead. `thalweg partition recover` shows the possible data loss and elects a"
+                    + " leader.");
     private static final ItemError UNKNOWN =
             new ItemError(Errors.UNKNOWN_TOPIC_OR_PARTITION, "There is no such partition.");
 
@@ -61,7 +63,7 @@ final class ElectLeadersApi implements ApiTable.Handler<ElectLeadersRequestData>
             throws RejectedException {
         call.caller().require(Right.cluster(Operation.ALTER));
         if (request.electionType() != PREFERRED && request.electionType() != UNCLEAN) {
-            throw new RejectedException(Failure.invalid("There is no election of type " + request.electionType()));
+            throw new RejectedException(Failure.invalid("Unknown election type " + request.electionType()));
         }
         long waitNanos = Math.min(TimeUnit.MILLISECONDS.toNanos(request.timeoutMs()), Items.PATIENCE.toNanos());
         long untilNanos = parts.nanos().getAsLong() + waitNanos;

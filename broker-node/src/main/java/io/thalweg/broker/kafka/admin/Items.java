@@ -88,11 +88,11 @@ final class Items<I, V, A> {
     private CompletableFuture<V> begin(List<I> same) {
         try {
             if (same.size() > 1) {
-                throw Errors.INVALID_REQUEST.exception("It is named more than once in the request.");
+                throw Errors.INVALID_REQUEST.exception("The request contains this item more than once.");
             }
             if (nanos.getAsLong() - cameNanos > PATIENCE.toNanos()) {
                 throw Errors.REQUEST_TIMED_OUT.exception(
-                        "Not tried: the items before it took all the time. Ask again.");
+                        "Not attempted: the request timed out while processing earlier items. Retry the request.");
             }
             return work.begin(same.get(0));
         } catch (RejectedException | RuntimeException e) {

@@ -76,8 +76,8 @@ final class ReassignmentsApi {
                 : reassign(wanted.toBuilder().setDryRun(true).build(), call).thenAccept(plan -> {
                     int has = plan.getMove().getFromCount();
                     if (has != replicas.size()) {
-                        throw Errors.INVALID_REPLICATION_FACTOR.exception(
-                                "The partition has " + has + " replicas, and the request forbids to change that.");
+                        throw Errors.INVALID_REPLICATION_FACTOR.exception("The partition has " + has
+                                + " replicas, and the request does not allow changing the replication factor.");
                     }
                 });
         return checked.thenCompose(none -> reassign(wanted, call)).thenAccept(begun -> {});
@@ -96,7 +96,8 @@ final class ReassignmentsApi {
                 .call(call, AdminServiceGrpc.getCancelReassignmentMethod(), request)
                 .thenAccept(cancelled -> {
                     if (!cancelled.getChanged()) {
-                        throw Errors.NO_REASSIGNMENT_IN_PROGRESS.exception("It does not move, or goes back already.");
+                        throw Errors.NO_REASSIGNMENT_IN_PROGRESS.exception(
+                                "No reassignment is in progress, or it is already being cancelled.");
                     }
                 });
     }

@@ -129,7 +129,7 @@ final class ConsumerGroupHeartbeat {
                         .filter(assignor -> GroupKind.name(assignor).equals(name))
                         .findFirst()
                         .orElseThrow(() -> Errors.UNSUPPORTED_ASSIGNOR.exception(
-                                "group.remote.assignor is uniform or range, or not set"));
+                                "group.remote.assignor must be uniform or range, or not set"));
     }
 
     private static @Nullable Set<PartitionId> owned(

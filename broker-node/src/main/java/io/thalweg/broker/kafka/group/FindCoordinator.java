@@ -86,7 +86,7 @@ final class FindCoordinator {
                 topic.id(), group.coordinatorPartition(topic.partitions().size())));
         BrokerId leader = partition == null ? null : partition.leader();
         if (leader == null) {
-            return refused(group.value(), Errors.COORDINATOR_NOT_AVAILABLE, "The group has no coordinator now.");
+            return refused(group.value(), Errors.COORDINATOR_NOT_AVAILABLE, "The group currently has no coordinator.");
         }
         Endpoint endpoint = KafkaIds.endpoint(image.broker(leader));
         if (endpoint == null) {
@@ -118,8 +118,8 @@ final class FindCoordinator {
                 ? refused(
                         key,
                         Errors.CLUSTER_AUTHORIZATION_FAILED,
-                        "Thalweg has no transactions. Remove transactional.id; in Kafka Streams,"
-                                + " use processing.guarantee=at_least_once.")
+                        "Thalweg does not support transactions. Remove transactional.id; in Kafka Streams, use"
+                                + " processing.guarantee=at_least_once.")
                 : refused(key, Errors.INVALID_REQUEST, "Thalweg has no coordinators of type " + type + ".");
     }
 

@@ -84,13 +84,14 @@ final class KafkaIntake {
             case -1 -> Acks.ALL;
             case 0 -> Acks.NONE;
             case 1 -> Acks.LEADER;
-            default -> throw invalid(Errors.INVALID_REQUIRED_ACKS, "acks is 0, 1 or all, not " + request.acks() + ".");
+            default ->
+                throw invalid(Errors.INVALID_REQUIRED_ACKS, "acks must be 0, 1 or all, not " + request.acks() + ".");
         };
     }
 
     private void requireServed() throws RefusedException {
         if (version < FIRST_VERSION) {
-            throw invalid(Errors.UNSUPPORTED_VERSION, "Clients older than Kafka 0.11 are not served.");
+            throw invalid(Errors.UNSUPPORTED_VERSION, "Clients older than Kafka 0.11 are not supported.");
         }
         if (request.transactionalId() != null && !request.transactionalId().isEmpty()) {
             throw invalid(Errors.UNSUPPORTED_VERSION, "Transactions are not supported; leave transactional.id unset.");
@@ -99,8 +100,8 @@ final class KafkaIntake {
             throw new RefusedException(
                     Errors.UNSUPPORTED_FOR_MESSAGE_FORMAT,
                     ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED,
-                    "Kafka's clients can write from feature level " + FeatureLevel.KAFKA_RECORDS
-                            + " on. Upgrade every broker, then run `thalweg cluster features --finalise "
+                    "Writes from Kafka clients require feature level " + FeatureLevel.KAFKA_RECORDS
+                            + ". Upgrade every broker, then run `thalweg cluster features --finalise "
                             + FeatureLevel.KAFKA_RECORDS + "`.");
         }
     }

@@ -24,7 +24,8 @@ final class AccessCalls {
 
     static void requireFew(int entries, int most) throws RejectedException {
         if (entries > most) {
-            throw new RejectedException(Failure.invalid("A request has at most " + most + " entries; send several."));
+            throw new RejectedException(Failure.invalid(
+                    "A request can have at most " + most + " entries; split it into several requests."));
         }
     }
 

@@ -42,15 +42,15 @@ final class AclBindings {
         AccessControlEntry entry = acl.entry();
         if (!entry.host().equals(ANY_HOST)) {
             throw new IllegalArgumentException(
-                    "Thalweg has no rules by host. Leave the host out, and keep hosts away with a firewall.");
+                    "Thalweg does not support host-based ACLs. Omit the host, and restrict hosts with a firewall.");
         }
         if (!entry.principal().startsWith(USER)) {
-            throw new IllegalArgumentException("A principal is User:NAME, or User:* for every known user.");
+            throw new IllegalArgumentException("A principal must be User:NAME, or User:* for all authenticated users.");
         }
         String user = entry.principal().substring(USER.length());
         if (user.equals("ANONYMOUS")) {
             throw new IllegalArgumentException(
-                    "No rule applies to a client without a credential. Give it one, and name that user.");
+                    "ACLs do not apply to anonymous clients. Give the client a credential, and specify that user.");
         }
         ResourceType type = constant(ResourceType.values(), acl.pattern().resourceType(), "resource type");
         return RuleValidator.requireMatchable(new AccessRule(
@@ -67,7 +67,7 @@ final class AclBindings {
             return name;
         }
         if (!name.equals(Resource.CLUSTER_NAME)) {
-            throw new IllegalArgumentException("The name of the cluster is " + Resource.CLUSTER_NAME + ".");
+            throw new IllegalArgumentException("The cluster resource name must be " + Resource.CLUSTER_NAME + ".");
         }
         return AccessRule.ANY;
     }
@@ -78,6 +78,7 @@ final class AclBindings {
                 return constant;
             }
         }
-        throw new IllegalArgumentException("Thalweg has no " + what + " " + theirs + ", only " + List.of(ours) + ".");
+        throw new IllegalArgumentException(
+                "Thalweg does not support the " + what + " " + theirs + ", only " + List.of(ours) + ".");
     }
 }

@@ -51,8 +51,8 @@ final class AclRequests {
             page -> ListRulesRequest.newBuilder().setPage(page).build(),
             ListRulesResponse::getNextPage);
 
-    private static final ApiError WITHOUT_ITS_DENIAL = new ApiError(
-            Errors.INVALID_REQUEST, "Not created, because an ACL of the same request that denies was refused.");
+    private static final ApiError WITHOUT_ITS_DENIAL =
+            new ApiError(Errors.INVALID_REQUEST, "Not created, because a DENY ACL in the same request was rejected.");
 
     private final NativeCalls calls;
     private final Executor readers;
@@ -137,7 +137,8 @@ final class AclRequests {
             matches.add(matched);
             count += matched.size();
             if (count > AccessLimits.MOST_RULES) {
-                throw Errors.INVALID_REQUEST.exception("The filters match too many ACLs together; send fewer at once.");
+                throw Errors.INVALID_REQUEST.exception(
+                        "The filters match too many ACLs in total; send fewer filters per request.");
             }
         }
         return matches;

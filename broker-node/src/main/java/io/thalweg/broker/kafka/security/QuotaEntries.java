@@ -48,7 +48,7 @@ final class QuotaEntries {
             return user -> false;
         }
         if (request.components().size() > 1) {
-            throw invalid("A filter names the user only once.");
+            throw invalid("A filter can specify the user only once.");
         }
         return request.components().isEmpty()
                 ? user -> !request.strict()
@@ -61,7 +61,7 @@ final class QuotaEntries {
                 user -> user.equals(part.match()) && !user.equals(UserNames.EVERYONE);
             case DescribeClientQuotasRequest.MATCH_TYPE_DEFAULT -> UserNames.EVERYONE::equals;
             case DescribeClientQuotasRequest.MATCH_TYPE_SPECIFIED -> user -> true;
-            default -> throw invalid("There is no match type " + part.matchType() + ".");
+            default -> throw invalid("Unknown match type " + part.matchType() + ".");
         };
     }
 
@@ -86,7 +86,7 @@ final class QuotaEntries {
                 case PRODUCE_RATE -> quota.setProduceBytesPerSecond(rate(operation));
                 case FETCH_RATE -> quota.setFetchBytesPerSecond(rate(operation));
                 default ->
-                    throw invalid("Of Kafka's quotas Thalweg has only " + PRODUCE_RATE + " and " + FETCH_RATE + ".");
+                    throw invalid("The only supported Kafka quotas are " + PRODUCE_RATE + " and " + FETCH_RATE + ".");
             }
         }
         return quota.build();
@@ -98,7 +98,7 @@ final class QuotaEntries {
         }
         double rate = operation.value();
         if (rate < 1 || rate != Math.rint(rate) || Double.isInfinite(rate)) {
-            throw invalid(operation.key() + " is a whole number of bytes a second, at least 1.");
+            throw invalid(operation.key() + " must be a whole number of bytes per second, at least 1.");
         }
         return (long) rate;
     }

@@ -172,7 +172,7 @@ final class ScramRequests {
             if (code < 1 || code > MECHANISMS.size()) {
                 problem = Errors.UNSUPPORTED_SASL_MECHANISM.exception("Use SCRAM-SHA-256 or SCRAM-SHA-512.");
             } else if (!untouched.remove(MECHANISMS.get(code - 1))) {
-                problem = Errors.DUPLICATE_RESOURCE.exception("A request alters a credential only once.");
+                problem = Errors.DUPLICATE_RESOURCE.exception("A request can alter a credential only once.");
             } else if (upsertion != null) {
                 add(MECHANISMS.get(code - 1), upsertion);
             }

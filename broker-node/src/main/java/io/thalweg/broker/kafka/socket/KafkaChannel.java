@@ -202,8 +202,8 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
         connection.refuse(Failure.invalid(
                 other != null
                         ? other.explanation()
-                        : "It announced a request of " + length + " bytes; " + connection.mostFrameBytes()
-                                + " are the most. Lower the client's max.request.size."));
+                        : "The request size of " + length + " bytes exceeds the maximum of "
+                                + connection.mostFrameBytes() + ". Lower the client's max.request.size."));
     }
 
     @Override
@@ -280,7 +280,7 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
         try {
             channel.eventLoop().execute(task);
         } catch (RejectedExecutionException e) {
-            LOG.debug("The broker has stopped, and with it the connection.", e);
+            LOG.debug("The connection was closed because the broker stopped.", e);
         }
     }
 
@@ -288,7 +288,7 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
     public void evict() {
         execute(() -> connection.refuse(Failure.of(
                 ErrorReason.ERROR_REASON_OVERLOADED,
-                "Memory ran short, and it had been longest in the middle of a request or an answer.")));
+                "The broker was low on memory, and this connection had the oldest incomplete request or response.")));
     }
 
     /** What the socket does not take at once is dropped: a client that does not read must not keep it open. */
@@ -322,7 +322,7 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         (cause instanceof IOException ? LOG.atDebug() : LOG.atWarn())
                 .setCause(cause)
-                .log("The Kafka connection from {} broke.", channel.remoteAddress());
+                .log("The Kafka connection from {} failed.", channel.remoteAddress());
         close();
     }
 }

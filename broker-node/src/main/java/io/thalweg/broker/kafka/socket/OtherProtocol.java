@@ -7,8 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What clients speak that have come to the wrong port, known by the four bytes where a frame has its length. */
 enum OtherProtocol {
-    HTTP("It speaks HTTP or gRPC. Those belong on http.bind and listener.client.bind."),
-    TLS("It speaks TLS, and this broker has none. Let it use security.protocol=PLAINTEXT, or configure TLS.");
+    HTTP("The client sent HTTP or gRPC. Use http.bind for HTTP and listener.client.bind for gRPC."),
+    TLS("The client uses TLS, but this broker has no TLS configured. Set security.protocol=PLAINTEXT in the client,"
+            + " or configure TLS.");
 
     private static final Set<String> HTTP_BEGINNINGS = Set.of("GET ", "HEAD", "POST", "PUT ", "OPTI", "DELE", "PRI ");
     private static final int TLS_HANDSHAKE = 0x1603;

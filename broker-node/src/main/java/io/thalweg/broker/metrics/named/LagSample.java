@@ -37,14 +37,15 @@ public final class LagSample {
     MetricSnapshots gauges(boolean named) {
         return MetricSnapshots.of(
                 members.gauge("thalweg_group_members", "Members of a group", named),
-                topics.gauge("thalweg_group_lag_records", "Records that a group has still to read in a topic", named),
+                topics.gauge(
+                        "thalweg_group_lag_records", "Records of a topic that a group has not consumed yet", named),
                 partitions.gauge(
                         "thalweg_group_partition_lag_records",
-                        "Records that a group has still to read in a partition",
+                        "Records of a partition that a group has not consumed yet",
                         named),
                 GaugeSnapshot.builder()
                         .name("thalweg_group_lag_unknown_partitions")
-                        .help("Partitions of groups that are missing in the lag, because no leader answered")
+                        .help("Group partitions omitted from the lag because no leader responded")
                         .dataPoint(GaugeSnapshot.GaugeDataPointSnapshot.builder()
                                 .value((double) unknownPartitions)
                                 .build())

@@ -30,9 +30,10 @@ public final class BrokerCertificates {
 
     static void requireBroker(X509Certificate own, X509Certificate other) throws CertificateException {
         if (!isBroker(own, other)) {
-            throw new CertificateException(other.getSubjectX500Principal() + " is no broker: that takes a certificate"
-                    + " for server and client use with one of the names " + names(own) + ", and it has "
-                    + names(other));
+            throw new CertificateException(other.getSubjectX500Principal()
+                    + " is not a broker: a broker certificate must be valid for server and client use and have one of"
+                    + " the names "
+                    + names(own) + ", but this one has " + names(other));
         }
     }
 

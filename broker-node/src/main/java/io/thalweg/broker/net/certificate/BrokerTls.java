@@ -60,8 +60,8 @@ public final class BrokerTls {
         Stream.of(settings.client().key(), settings.peer().key()).distinct().forEach(BrokerTls::warnIfReadable);
         if (library == TlsLibrary.JDK) {
             LOG.warn(
-                    "BoringSSL cannot be loaded ({}), so the JDK does TLS, which takes more processor time. It needs"
-                            + " glibc and a folder from which code may run: -Dio.netty.native.workdir=FOLDER.",
+                    "BoringSSL cannot be loaded ({}), so the JDK's TLS is used, which needs more CPU time. BoringSSL"
+                            + " requires glibc and a directory that allows execution: -Dio.netty.native.workdir=DIR.",
                     TlsLibrary.whyNotNative());
         }
     }
@@ -77,10 +77,10 @@ public final class BrokerTls {
     private static void warnIfReadable(Path key) {
         try {
             if (Files.getPosixFilePermissions(key).contains(PosixFilePermission.OTHERS_READ)) {
-                LOG.warn("Every user of this machine may read the private key {}. Run chmod o-r on it.", key);
+                LOG.warn("Every user of this machine can read the private key {}. Run chmod o-r on it.", key);
             }
         } catch (IOException | UnsupportedOperationException e) {
-            LOG.debug("The permissions of {} are not known", key, e);
+            LOG.debug("Cannot determine the permissions of {}", key, e);
         }
     }
 

@@ -93,7 +93,7 @@ public final class CertificateCheck {
                     "is not valid for client use",
                     "Issue it with the extended key usage clientAuth"
                             + (role == Role.BROKER
-                                    ? ", or set peer.tls.* to a second one for use among brokers."
+                                    ? ", or set peer.tls.* to a second certificate for connections between brokers."
                                     : "."));
         }
     }
@@ -101,7 +101,7 @@ public final class CertificateCheck {
     private void checkSignature() {
         if (material.authorities().isEmpty()) {
             if (role == Role.BROKER) {
-                add("comes without a CA, which brokers need to check each other", "Set tls.ca.");
+                add("is configured without a CA, which brokers need to verify each other", "Set tls.ca.");
             }
             return;
         }
@@ -125,11 +125,11 @@ public final class CertificateCheck {
                         "does not cover " + host + ", only " + names.all(),
                         "Issue it with the subject alternative name "
                                 + (CertificateNames.isAddress(host) ? "IP:" : "DNS:") + host
-                                + ", or advertise a name that it has."));
+                                + ", or advertise a name that the certificate covers."));
         if (role == Role.BROKER
                 && BrokerCertificates.names(material.certificate()).isEmpty()) {
             add(
-                    "has no DNS or URI name by which brokers could know each other",
+                    "has no DNS or URI name by which brokers could identify each other",
                     "Give the certificates of all brokers one name in common, such as DNS:"
                             + CertificateRequest.BROKER_NAME + ".");
         }

@@ -35,7 +35,7 @@ public final class HandshakeRehearsal {
             }
             return server.getSession().getPeerCertificates().length > 0;
         } catch (SSLException e) {
-            LOG.debug("The rehearsal of a handshake failed", e);
+            LOG.debug("The warm-up TLS handshake failed", e);
             return false;
         }
     }

@@ -44,7 +44,7 @@ public final class LocalAuthority {
     public LocalAuthority(IssuedCertificate own) {
         if (own.certificate().getBasicConstraints() < 0) {
             throw new IllegalArgumentException(own.certificate().getSubjectX500Principal()
-                    + " is no certificate authority: give the certificate and key of one");
+                    + " is not a CA: specify the certificate and key of a CA");
         }
         this.own = own;
     }

@@ -43,10 +43,10 @@ public final class PortTls {
         if (!acceptsPlaintext) {
             refuse(
                     from,
-                    "it speaks plaintext and tls.mode is required. "
+                    "the client uses plaintext and tls.mode is required. "
                             + (identity.isAmongBrokers()
                                     ? "A broker needs tls.mode preferred or required to join."
-                                    : "Switch on TLS in that client."));
+                                    : "Enable TLS in that client."));
             return null;
         }
         plaintext.incrementAndGet();

@@ -140,7 +140,7 @@ public final class TlsIdentity {
         } catch (TlsFileException e) {
             if (!e.why().equals(failure)) {
                 LOG.warn(
-                        "The TLS files for {} have changed and cannot be used; the old ones stay. {}",
+                        "The TLS files for {} have changed and cannot be used; the previous ones remain in use. {}",
                         side(),
                         e.getMessage());
             }
@@ -152,7 +152,7 @@ public final class TlsIdentity {
         if (isAmongBrokers() && !BrokerCertificates.isBroker(material.certificate(), next.certificate())) {
             throw new TlsFileException(
                     "The new certificate has none of the names " + BrokerCertificates.names(material.certificate())
-                            + ", so the other brokers would refuse it.",
+                            + ", so the other brokers would reject it.",
                     "To change the common name, first give all brokers certificates with both names.");
         }
     }

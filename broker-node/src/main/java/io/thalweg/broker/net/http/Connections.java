@@ -49,7 +49,8 @@ final class Connections {
         if (!full) {
             full = true;
             LOG.warn(
-                    "{} connections to http.bind are open, as many as may be: the eldest, from {}, is closed for a new one.",
+                    "The limit of {} connections to http.bind is reached: closing the oldest, from {}, to accept a new"
+                            + " one.",
                     most,
                     eldest.remoteAddress());
         }

@@ -56,7 +56,7 @@ public final class ConsoleHost {
     }
 
     static ConsoleHost off() {
-        return new ConsoleHost(() -> new Absent("the console is turned off by console.enabled = false\n"));
+        return new ConsoleHost(() -> new Absent("the console is disabled by console.enabled = false\n"));
     }
 
     static boolean serves(String path) {
@@ -91,7 +91,7 @@ public final class ConsoleHost {
         WebConsole open;
         synchronized (lock) {
             open = console;
-            console = new Absent("this broker stops\n");
+            console = new Absent("this broker is shutting down\n");
         }
         if (open != null) {
             open.close();

@@ -87,7 +87,7 @@ final class OneRequest extends SimpleChannelInboundHandler<HttpObject> {
         }
         long length = HttpUtil.getContentLength(head, 0L);
         if (length > ConsoleHost.MOST_BODY_BYTES) {
-            return Answer.text(413, "the console takes up to 1 MiB at once\n");
+            return Answer.text(413, "the request body exceeds the limit of 1 MiB\n");
         }
         if (!console.reserve(context.channel(), (int) length)) {
             return Responses.BUSY;

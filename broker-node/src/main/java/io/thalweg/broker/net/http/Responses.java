@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Responses {
 
-    static final Answer BUSY = Answer.text(503, "too many requests at once\n");
+    static final Answer BUSY = Answer.text(503, "too many concurrent requests\n");
     static final int PIECE_BYTES = 64 << 10;
     private static final Logger LOG = LoggerFactory.getLogger(Responses.class);
 
@@ -32,7 +32,7 @@ final class Responses {
         try {
             return answer.get();
         } catch (RuntimeException e) {
-            LOG.warn("A page of http.bind could not be made", e);
+            LOG.warn("Failed to handle a request on http.bind", e);
             return Answer.text(500, e + "\n");
         }
     }

@@ -21,9 +21,9 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands first on an accepted connection until it is let in. The first byte tells TLS from plaintext. Behind it, gRPC
- * and direct streams work as without TLS; they get no byte before the handshake has succeeded, and gRPC's start is held
- * back until it can be told the session.
+ * The first handler of an accepted connection, until the connection is admitted. The first byte distinguishes TLS from
+ * plaintext. The handlers after this one, gRPC and direct streams, work as they do without TLS. They receive no data
+ * before the handshake has succeeded, and gRPC's startup is deferred until the TLS session is available.
  */
 final class TlsNegotiation extends ChannelInboundHandlerAdapter {
     private static final byte TLS_HANDSHAKE = 0x16;

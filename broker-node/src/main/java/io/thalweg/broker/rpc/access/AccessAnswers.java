@@ -49,11 +49,11 @@ final class AccessAnswers {
         Operation operation = AccessReader.operation(request.getOperation());
         if (operation == Operation.ALL || !type.has(operation)) {
             throw new IllegalArgumentException(
-                    "no call needs " + operation + " on a " + type + "; name another operation");
+                    "no request requires " + operation + " on a " + type + "; specify another operation");
         }
         String name = type == ResourceType.CLUSTER ? AccessRule.ANY : request.getResourceName();
         if (name.isEmpty()) {
-            throw new IllegalArgumentException("name the resource");
+            throw new IllegalArgumentException("the resource is required");
         }
         Decision decision = new Policy(access).grants(request.getUser()).decide(operation, type, name);
         TestAccessResponse.Builder response = TestAccessResponse.newBuilder()

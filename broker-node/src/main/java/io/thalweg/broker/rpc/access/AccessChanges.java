@@ -118,7 +118,7 @@ final class AccessChanges {
     /** A caller that gave up may have gone on through another broker; this change must not undo its later ones. */
     private static void requireCaller(AccessCall call) throws RejectedException {
         if (call.context().isCancelled()) {
-            throw new RejectedException(Failure.of(ErrorReason.ERROR_REASON_TIMED_OUT, "The caller gave up waiting."));
+            throw new RejectedException(Failure.of(ErrorReason.ERROR_REASON_TIMED_OUT, "The caller stopped waiting."));
         }
     }
 

@@ -86,7 +86,7 @@ final class AccessLists {
             return AccessReader.rule(
                     io.thalweg.proto.v1.AccessRule.parseFrom(Base64.getDecoder().decode(key)));
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
-            throw new IllegalArgumentException("page must be empty, or the next_page of an answer", e);
+            throw new IllegalArgumentException("page must be empty, or the next_page of a response", e);
         }
     }
 

@@ -58,8 +58,8 @@ final class AccessRights {
                     + " Log in with a password, or use the admin secret.";
         }
         if (locksOut(call, change)) {
-            return "Nobody may delete, disable or demote its own user, or remove its own password."
-                    + " Ask another super user, or use the admin secret.";
+            return "Users cannot delete, disable or demote themselves, or remove their own password. Ask another super"
+                    + " user, or use the admin secret.";
         }
         if (superUser || change instanceof AccessChange.RevokeToken) {
             return null;

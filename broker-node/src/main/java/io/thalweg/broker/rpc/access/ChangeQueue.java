@@ -22,7 +22,7 @@ final class ChangeQueue {
         if (waiting.incrementAndGet() > MOST_WAITING) {
             waiting.decrementAndGet();
             return CompletableFuture.failedFuture(new RejectedException(Failure.of(
-                    ErrorReason.ERROR_REASON_OVERLOADED, "Too many changes of access are waiting; try again later.")));
+                    ErrorReason.ERROR_REASON_OVERLOADED, "Too many access changes are pending; try again later.")));
         }
         CompletableFuture<Void> ended = new CompletableFuture<>();
         return last.getAndSet(ended).thenCompose(previous -> change.get()).whenComplete((outcome, problem) -> {

@@ -67,7 +67,7 @@ final class BrokerRemoval {
 
     CompletableFuture<DecommissionBrokerResponse> step(DecommissionBrokerRequest request) {
         if (request.getBrokerId() < 1 || request.getMostMoving() < 0) {
-            return failed(Failure.invalid("broker_id must be 1 or more, and most_moving not negative."));
+            return failed(Failure.invalid("broker_id must be 1 or more, and most_moving must not be negative."));
         }
         BrokerId id = new BrokerId(request.getBrokerId());
         return images.next().thenCompose(image -> {
@@ -84,7 +84,7 @@ final class BrokerRemoval {
         if (quorum.getVotersList().stream().anyMatch(voter -> voter.getBrokerId() == id.value())) {
             return failed(new Failure(
                     ErrorReason.ERROR_REASON_BROKER_IN_USE,
-                    "Broker " + id + " is a voter of the metadata: end its vote first, by removing or replacing it.",
+                    "Broker " + id + " is a metadata voter: remove or replace it as a voter first.",
                     Map.of("broker", id.toString())));
         }
         try {
@@ -187,7 +187,8 @@ final class BrokerRemoval {
                         return CompletableFuture.completedFuture(how(view.image(), id, response));
                     }
                     return proposals.accepted(outcome).thenApply(index -> {
-                        LOG.info("An operator took broker {} out of the cluster, at {}", broker.identity(), index);
+                        LOG.info(
+                                "An operator removed broker {} from the cluster at index {}", broker.identity(), index);
                         return response.setRemoved(true).setMetadataIndex(index).build();
                     });
                 });

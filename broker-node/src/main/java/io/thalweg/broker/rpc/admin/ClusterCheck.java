@@ -82,23 +82,23 @@ final class ClusterCheck {
         BrokerId id = answer.broker().id();
         BrokerCondition condition = answer.condition();
         if (answer.silent()) {
-            problems.add("broker " + id + " counts as alive, but broker " + self + " cannot reach it at "
+            problems.add("broker " + id + " is registered as active, but broker " + self + " cannot reach it at "
                     + answer.broker().listener(PEER) + ": check listener.peer.advertised of broker " + id
-                    + ", for a voter its entry in metadata.voters, and firewalls");
+                    + ", its entry in metadata.voters if it is a voter, and firewalls");
         }
         if (condition == null) {
             return;
         }
         if (condition.getDiskFull()) {
-            problems.add("broker " + id + " takes no records: its disk has " + condition.getFreeBytes() / MIB
+            problems.add("broker " + id + " rejects writes: its disk has " + condition.getFreeBytes() / MIB
                     + " MiB of free space left for data.dir; free or add disk space, or shorten retention");
         }
         if (condition.getStalledPartitions() > 0) {
-            problems.add(
-                    "broker " + id + " leads " + condition.getStalledPartitions()
-                            + " partitions and does not serve them: "
-                            + names(condition.getStalledList(), condition.getStalledPartitions())
-                            + "; its followers or the metadata leader do not reach it or do not keep up: look at its log, or restart it");
+            problems.add("broker " + id + " leads " + condition.getStalledPartitions()
+                    + " partitions but does not serve them: "
+                    + names(condition.getStalledList(), condition.getStalledPartitions())
+                    + "; its followers or the metadata leader cannot reach it or cannot keep up: check its log,"
+                    + " or restart it");
         }
     }
 
@@ -108,18 +108,18 @@ final class ClusterCheck {
                 partition -> partition.leader() != null
                         && image.inSync(partition).size() < image.minInsyncReplicas(partition));
         if (refusing.count > 0) {
-            problems.add(refusing.count + " partitions take no writes, because fewer replicas are in sync than their"
-                    + " min.insync.replicas: " + names(refusing.first, refusing.count)
-                    + "; bring their brokers back, or lower the setting");
+            problems.add(refusing.count
+                    + " partitions reject writes, because they have fewer in-sync replicas than min.insync.replicas: "
+                    + names(refusing.first, refusing.count) + "; restart their brokers, or lower the setting");
         }
         for (Broker broker : image.brokers()) {
             Names left = broker.active() && broker.draining()
                     ? named(image, partition -> partition.ledBy(broker.id()) && Succession.of(image, partition) == null)
                     : new Names();
             if (left.count > 0) {
-                problems.add("the drain of broker " + broker.id() + " cannot end: " + left.count
-                        + " partitions have no other replica in sync that could lead: " + names(left.first, left.count)
-                        + "; bring their other brokers back, or move the partitions");
+                problems.add("the drain of broker " + broker.id() + " cannot complete: " + left.count
+                        + " partitions have no other in-sync replica that could lead: " + names(left.first, left.count)
+                        + "; restart their other brokers, or reassign the partitions");
             }
         }
     }

@@ -51,11 +51,11 @@ final class Deeds {
         return request.getDryRun() || done.getLogStart() == done.getPreviousLogStart()
                 ? null
                 : "Partition " + request.getTopic() + "-" + request.getPartition() + " trimmed: it begins at offset "
-                        + done.getLogStart() + " in place of " + done.getPreviousLogStart();
+                        + done.getLogStart() + " instead of " + done.getPreviousLogStart();
     }
 
     static String drained(DrainBrokerRequest request) {
-        return "Broker " + request.getBrokerId() + (request.getDrain() ? " drains" : " takes leaders again");
+        return "Broker " + request.getBrokerId() + (request.getDrain() ? " is draining" : " is no longer draining");
     }
 
     static @Nullable String recovered(RecoverPartitionRequest request, RecoverPartitionResponse done) {
@@ -70,17 +70,18 @@ final class Deeds {
     }
 
     static String votersChanged(ChangeVotersRequest request) {
-        String added = request.getAddBroker() == 0 ? "" : " broker " + request.getAddBroker() + " votes";
+        String added = request.getAddBroker() == 0 ? "" : " broker " + request.getAddBroker() + " is now a voter";
         String removed =
-                request.getRemoveBroker() == 0 ? "" : " the vote of broker " + request.getRemoveBroker() + " ended";
+                request.getRemoveBroker() == 0 ? "" : " broker " + request.getRemoveBroker() + " is no longer a voter";
         return "Voters changed:" + removed + (added.isEmpty() || removed.isEmpty() ? "" : ",") + added;
     }
 
     static @Nullable String reassigned(ReassignPartitionRequest request, ReassignPartitionResponse done) {
         return request.getDryRun() || !done.getChanged()
                 ? null
-                : "Partition " + request.getTopic() + "-" + request.getPartition() + " moves from brokers "
-                        + done.getMove().getFromList() + " to " + done.getMove().getToList();
+                : "Partition " + request.getTopic() + "-" + request.getPartition()
+                        + " is being reassigned from brokers " + done.getMove().getFromList() + " to "
+                        + done.getMove().getToList();
     }
 
     static @Nullable String reassigned(ReassignPartitionsRequest request, ReassignPartitionsResponse done) {
@@ -88,12 +89,13 @@ final class Deeds {
                 ? null
                 : done.getBegunList().stream()
                         .map(move -> move.getTopic() + "-" + move.getPartition() + " to " + move.getToList())
-                        .collect(Collectors.joining(", ", "Partitions move: ", ""));
+                        .collect(Collectors.joining(", ", "Reassigning partitions: ", ""));
     }
 
     static @Nullable String cancelled(CancelReassignmentRequest request, CancelReassignmentResponse done) {
         return done.getChanged()
-                ? "The move of partition " + request.getTopic() + "-" + request.getPartition() + " turned back"
+                ? "The reassignment of partition " + request.getTopic() + "-" + request.getPartition()
+                        + " was cancelled"
                 : null;
     }
 
@@ -105,6 +107,6 @@ final class Deeds {
         return done.getRemoved()
                 ? "Broker " + request.getBrokerId() + " removed from the cluster"
                 : "Broker " + request.getBrokerId() + " is being removed: " + done.getMovesCount()
-                        + " partitions begin to move to other brokers";
+                        + " partitions are being reassigned to other brokers";
     }
 }

@@ -71,14 +71,14 @@ final class MoveBatches {
 
     private static void checkForm(ReassignPartitionsRequest request) throws RejectedException {
         if (request.getMovesCount() > MOST_MOVES || request.getMostMoving() < 0) {
-            throw new RejectedException(
-                    Failure.invalid("A call takes at most " + MOST_MOVES + " moves, and most_moving is not negative."));
+            throw new RejectedException(Failure.invalid(
+                    "A request can contain at most " + MOST_MOVES + " moves, and most_moving must not be negative."));
         }
         Set<String> seen = new HashSet<>();
         for (PartitionMove move : request.getMovesList()) {
             if (!seen.add(move.getPartition() + " " + move.getTopic())) {
                 throw new RejectedException(
-                        Failure.invalid(move.getTopic() + "-" + move.getPartition() + " is named twice."));
+                        Failure.invalid(move.getTopic() + "-" + move.getPartition() + " is specified twice."));
             }
         }
     }
@@ -87,7 +87,7 @@ final class MoveBatches {
     static void checkThrottle(ClusterImage image, long throttle) throws RejectedException {
         if (throttle != 0 && throttle < LEAST_THROTTLE) {
             throw new RejectedException(Failure.invalid(
-                    "A throttle is at least " + LEAST_THROTTLE + " bytes per second, not " + throttle + "."));
+                    "A throttle must be at least " + LEAST_THROTTLE + " bytes per second, not " + throttle + "."));
         }
         if (throttle != 0 && image.counters().featureLevel() < FeatureLevel.THROTTLE) {
             throw new RejectedException(new Failure(
@@ -201,8 +201,8 @@ final class MoveBatches {
         for (Broker broker : image.brokers()) {
             if (!broker.active()
                     && moving.stream().anyMatch(partition -> partition.goal().contains(broker.id()))) {
-                response.addWarnings(
-                        "Moves wait for broker " + broker.id() + ", which is down: start it, or cancel them.");
+                response.addWarnings("Reassignments are waiting for broker " + broker.id()
+                        + ", which is down: start it, or cancel them.");
             }
         }
         return response.setMoving(moving.size()).setMetadataIndex(image.index()).build();

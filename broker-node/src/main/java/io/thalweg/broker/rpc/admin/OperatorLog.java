@@ -27,7 +27,7 @@ public final class OperatorLog {
         return outcome.thenApply(answer -> {
             String done = what.apply(answer);
             if (done != null) {
-                LOG.info("{}, as {} at {} asked", done, who, caller);
+                LOG.info("{}, requested by {} at {}", done, who, caller);
             }
             return answer;
         });

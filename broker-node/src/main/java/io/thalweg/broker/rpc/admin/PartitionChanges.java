@@ -29,10 +29,10 @@ final class PartitionChanges {
     private final Map<Kind, Told> told = new EnumMap<>(Kind.class);
 
     private enum Kind {
-        LEADS("are led by this broker in place of another"),
+        LEADS("changed their leader to this broker"),
         LEADS_AGAIN("had no leader, and are led by this broker"),
-        LEADERLESS("have no leader: no holder of their records is alive and sound"),
-        IN_SYNC("that this broker leads have other in-sync replicas");
+        LEADERLESS("have no leader: no replica with all committed records is available"),
+        IN_SYNC("that this broker leads changed their in-sync replicas");
 
         private final String many;
 
@@ -71,12 +71,16 @@ final class PartitionChanges {
                         Kind.LEADS,
                         after,
                         now,
-                        () -> "led by this broker in place of broker " + old.leader() + "; " + inSync(after, now));
+                        () -> "led by this broker instead of broker " + old.leader() + "; " + inSync(after, now));
             } else if (leader == null && self.equals(witness(after, now))) {
-                add(Kind.LEADERLESS, after, now, () -> "has no leader: no holder of its records is alive and sound");
+                add(
+                        Kind.LEADERLESS,
+                        after,
+                        now,
+                        () -> "has no leader: no replica with all committed records is available");
             }
         } else if (self.equals(leader) && !before.inSync(old).equals(after.inSync(now))) {
-            add(Kind.IN_SYNC, after, now, () -> inSync(after, now) + ", before " + names(before.inSync(old)));
+            add(Kind.IN_SYNC, after, now, () -> inSync(after, now) + ", previously " + names(before.inSync(old)));
         }
     }
 

@@ -97,14 +97,14 @@ final class PartitionRecovery {
 
     private static void check(RecoverPartitionRequest request, Partition partition) throws RejectedException {
         if (request.getReason().isBlank()) {
-            throw new RejectedException(Failure.invalid("A recovery needs a reason, for the record."));
+            throw new RejectedException(Failure.invalid("A recovery requires a reason, which is recorded."));
         }
         if (request.getBrokerId() < 0) {
             throw new RejectedException(Failure.invalid("broker_id must be 0 or more."));
         }
         if (request.getExpectedVersion() != 0 && request.getExpectedVersion() != partition.version()) {
             throw new RejectedException(Failure.of(
-                    ErrorReason.ERROR_REASON_STALE_VERSION, "The partition has changed since it was looked at."));
+                    ErrorReason.ERROR_REASON_STALE_VERSION, "The partition has changed since it was inspected."));
         }
     }
 
@@ -132,7 +132,7 @@ final class PartitionRecovery {
             return CompletableFuture.completedFuture(response.build());
         }
         LOG.warn(
-                "An operator recovers partition {} ({} {}) with broker {} as leader, because: {}. {} Evidence: {}",
+                "An operator is recovering partition {} ({} {}) with broker {} as leader, because: {}. {} Evidence: {}",
                 partition.id(),
                 request.getTopic(),
                 request.getPartition(),

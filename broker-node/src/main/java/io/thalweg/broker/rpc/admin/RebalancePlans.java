@@ -87,7 +87,8 @@ final class RebalancePlans {
                 .summaryStatistics();
         if (loads.getMax() > loads.getMin() + 1L
                 && image.brokers().stream().map(Broker::rack).distinct().count() > 1) {
-            response.addWarnings("Racks come before even numbers: brokers of smaller racks have more replicas.");
+            response.addWarnings(
+                    "Rack diversity takes priority over balance: brokers in smaller racks have more replicas.");
         }
     }
 }

@@ -80,7 +80,7 @@ final class ReplicaCensus {
                         Map.of(),
                         Failure.of(
                                 ErrorReason.ERROR_REASON_BROKER_NOT_READY,
-                                "The broker at " + peer + " does not answer.")));
+                                "The broker at " + peer + " does not respond.")));
     }
 
     private static Answer byUid(ReportReplicasResponse response) {
@@ -125,7 +125,9 @@ final class ReplicaCensus {
             return info.setLog(log).build();
         }
         Failure why = failure == null
-                ? Failure.of(ErrorReason.ERROR_REASON_INTERNAL, "The broker has no usable replica; its log says why.")
+                ? Failure.of(
+                        ErrorReason.ERROR_REASON_INTERNAL,
+                        "The broker has no usable replica; see its log for the reason.")
                 : failure;
         return info.setError(StatusMapper.status(why)).build();
     }

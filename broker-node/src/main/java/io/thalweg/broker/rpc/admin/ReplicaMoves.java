@@ -194,7 +194,7 @@ final class ReplicaMoves {
     static List<BrokerId> brokers(List<Integer> ids) throws RejectedException {
         for (int id : ids) {
             if (id < 1) {
-                throw new RejectedException(Failure.invalid("A broker id is 1 or more, not " + id + "."));
+                throw new RejectedException(Failure.invalid("A broker id must be 1 or more, not " + id + "."));
             }
         }
         return ids.stream().map(BrokerId::new).toList();
@@ -203,7 +203,7 @@ final class ReplicaMoves {
     private static <T> CompletableFuture<T> failed(RejectionReason reason, String topic, int partition) {
         return failed(Failure.of(
                 StatusMapper.reason(reason.name()),
-                topic + "-" + partition + " changed meanwhile; look at it and try again."));
+                topic + "-" + partition + " was changed concurrently; check its state and try again."));
     }
 
     private static <T> CompletableFuture<T> failed(Failure failure) {

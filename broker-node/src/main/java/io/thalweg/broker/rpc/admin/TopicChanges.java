@@ -130,7 +130,7 @@ final class TopicChanges {
         if (!id.isEmpty() && !topic.id().equals(PartitionLookup.id(id, name))) {
             throw new RejectedException(new Failure(
                     ErrorReason.ERROR_REASON_TOPIC_NOT_FOUND,
-                    "Topic " + name + " was deleted; the present one of that name has another id.",
+                    "Topic " + name + " was deleted; the current topic with that name has a different id.",
                     Map.of("topic", name)));
         }
         return topic;
@@ -139,8 +139,7 @@ final class TopicChanges {
     static void requireOfClients(Topic topic) throws RejectedException {
         if (topic.internal()) {
             throw new RejectedException(Failure.of(
-                    ErrorReason.ERROR_REASON_INTERNAL_TOPIC,
-                    "Topic " + topic.name() + " belongs to the cluster itself."));
+                    ErrorReason.ERROR_REASON_INTERNAL_TOPIC, "Topic " + topic.name() + " is an internal topic."));
         }
     }
 

@@ -69,7 +69,9 @@ final class TopicDescriber {
     private static CompletableFuture<DescribeTopicResponse> unknowable(String topic) {
         return CompletableFuture.failedFuture(new RejectedException(Failure.of(
                 ErrorReason.ERROR_REASON_NO_METADATA_QUORUM,
-                "This broker knows no topic " + topic + ", and no metadata leader answers whether there is one.")));
+                "Topic " + topic
+                        + " is unknown to this broker, and no metadata leader responded to confirm"
+                        + " whether it exists.")));
     }
 
     private CompletableFuture<DescribeTopicResponse> describe(ClusterImage image, DescribeTopicRequest request) {
@@ -137,7 +139,7 @@ final class TopicDescriber {
     private static Map<Integer, PartitionPositions> silent(List<Integer> partitions, Endpoint peer) {
         Map<Integer, PartitionPositions> positions = new TreeMap<>();
         Failure failure =
-                Failure.of(ErrorReason.ERROR_REASON_BROKER_NOT_READY, "The leader at " + peer + " does not answer.");
+                Failure.of(ErrorReason.ERROR_REASON_BROKER_NOT_READY, "The leader at " + peer + " does not respond.");
         partitions.forEach(index -> positions.put(index, unanswered(index, failure)));
         return positions;
     }

@@ -10,7 +10,7 @@ import java.util.Map;
 final class AuthenticationFailures {
 
     static final Failure OVERLOADED =
-            Failure.of(ErrorReason.ERROR_REASON_OVERLOADED, "Too many credentials wait for their check; try again.");
+            Failure.of(ErrorReason.ERROR_REASON_OVERLOADED, "Too many authentication requests are pending; try again.");
 
     private AuthenticationFailures() {}
 
@@ -24,7 +24,8 @@ final class AuthenticationFailures {
                         outcome,
                         origin.isPrivate()
                                 ? "The credential is not valid. Check it, or get a new one; the broker's audit log has the reason."
-                                : "Credentials count only over TLS. Connect with TLS, and replace a token that was sent without.");
+                                : "Credentials are accepted only over TLS. Connect with TLS, and replace any token that"
+                                        + " was sent in plaintext.");
             case EXPIRED -> unauthenticated(outcome, "The credential has expired. Get a new one, or log in again.");
             case UNAVAILABLE ->
                 Failure.of(

@@ -21,9 +21,9 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the principal of each call to the client port, and refuses calls that need one and have none. It may run on an
- * event loop: a call whose signature must be verified, or whose refusal is delayed, waits without a thread.
- * Thread-safe.
+ * Determines the principal of each call to the client port, and rejects unauthenticated calls that require one. It may
+ * run on an event loop, so a call that waits for signature verification or for a delayed rejection does not block a
+ * thread. Thread-safe.
  */
 public final class AuthenticationInterceptor implements ServerInterceptor {
 

@@ -36,9 +36,9 @@ public final class LoginEndpoint extends AuthServiceGrpc.AuthServiceImplBase {
     /** Longer than a full queue of paced proofs takes. */
     static final long TIMEOUT_MILLIS = 30_000;
 
-    private static final Failure MALFORMED =
-            Failure.invalid("A log-in is two SCRAM messages (RFC 5802) of at most 4 KiB"
-                    + " without channel binding; the first names its mechanism.");
+    private static final Failure MALFORMED = Failure.invalid(
+            "A login must consist of two SCRAM messages (RFC 5802) of at most 4 KiB without channel binding; the first"
+                    + " must specify the mechanism.");
 
     private final AuthenticationParts parts;
     private final ScramServer scram;
@@ -60,7 +60,7 @@ public final class LoginEndpoint extends AuthServiceGrpc.AuthServiceImplBase {
         long nowMillis = parts.monotonicMillis();
         for (Login login : open) {
             if (login.deadlineMillis <= nowMillis) {
-                login.fail(Failure.of(ErrorReason.ERROR_REASON_TIMED_OUT, "The log-in took too long; try again."));
+                login.fail(Failure.of(ErrorReason.ERROR_REASON_TIMED_OUT, "The login timed out; try again."));
             }
         }
     }
@@ -223,7 +223,7 @@ public final class LoginEndpoint extends AuthServiceGrpc.AuthServiceImplBase {
             if (cause instanceof Error error) {
                 throw error;
             }
-            LoggerFactory.getLogger(LoginEndpoint.class).error("a log-in failed", cause);
+            LoggerFactory.getLogger(LoginEndpoint.class).error("a login failed", cause);
             fail(Failure.of(ErrorReason.ERROR_REASON_INTERNAL, "The broker failed; see its log."));
         }
     }

@@ -132,8 +132,9 @@ public final class SaslLogin {
 
     private void refuseMalformed() {
         parts.report(Verdict.invalid(CredentialKind.NONE, "", "a malformed " + mechanism.label()), origin, true);
-        end.complete(new LoginStep.Refused(Failure.invalid("This is no message of SASL " + mechanism.label()
-                + ", or it is too long, binds a channel or asks to act as another user.")));
+        end.complete(new LoginStep.Refused(Failure.invalid("The SASL " + mechanism.label()
+                + " message is malformed or too long, uses channel binding, or requests"
+                + " authorization as another user.")));
     }
 
     /** @param isLast after the delay of a refusal: a new token may have reached the client before this broker */

@@ -23,8 +23,8 @@ import java.net.SocketAddress;
 import java.util.Objects;
 
 /**
- * Lets a call of the client port in as the {@link MethodTable} says, counts its connection, and gives its handler the
- * {@link Caller}. Thread-safe, never blocks.
+ * Admits a call to the client port according to the {@link MethodTable}, counts its connection toward the user's quota,
+ * and passes the {@link Caller} to its handler. Thread-safe, never blocks.
  */
 public final class AccessGate implements ServerInterceptor {
     private final MethodTable table = new MethodTable();

@@ -137,7 +137,7 @@ public final class Caller {
             try {
                 task.run();
             } catch (RuntimeException e) {
-                LOG.warn("A call of {} could not act on changed rules.", method, e);
+                LOG.warn("Failed to apply changed ACLs to a call of {}.", method, e);
             }
         });
         unsubscribe = remove;

@@ -7,8 +7,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each method of the client port needs. A method that is missing here is refused in every mode. Methods are named
- * as text, so that a broker does not load their messages to start; a test compares them with the services.
+ * The access requirement of each method of the client port. A method that is missing from this table is denied in every
+ * access mode. Methods are listed by name, so that a broker does not load their message classes at startup; a test
+ * compares the names with the services.
  */
 final class MethodTable {
     private static final String CLUSTER = "thalweg.v1.ClusterService";

@@ -32,8 +32,8 @@ final class Refusals {
         details.put("topicId", id.toString());
         return forbidden(
                 user,
-                "may " + right.operationText() + " no topic with the id " + id
-                        + " here; ask for the topic's metadata by name.",
+                "is not authorized to " + right.operationText() + " a topic with the id " + id
+                        + " on this broker; request the topic's metadata by name.",
                 details);
     }
 
@@ -52,20 +52,20 @@ final class Refusals {
     static Failure unlisted(String method) {
         return Failure.of(
                 ErrorReason.ERROR_REASON_FORBIDDEN,
-                "The broker does not know what " + method + " needs, so nobody may call it. This is a bug.");
+                "The broker has no permission defined for " + method + ", so all calls are denied. This is a bug.");
     }
 
     static Failure unchecked(String method) {
         return Failure.of(
                 ErrorReason.ERROR_REASON_INTERNAL,
-                "The broker did not check the rights for " + method + ", so it keeps the answer back. This is a bug.");
+                "The broker did not check the permissions for " + method
+                        + ", so it withholds the response. This is a bug.");
     }
 
     static Failure tooManyConnections(String user) {
         return new Failure(
                 ErrorReason.ERROR_REASON_OVERLOADED,
-                "User " + user + " has as many connections to this broker as its quota allows;"
-                        + " close clients, or raise the quota.",
+                "User " + user + " has reached its connection quota on this broker; close clients, or raise the quota.",
                 Map.of("user", user, "quota", "connections"));
     }
 

@@ -60,8 +60,8 @@ final class WatchedTopics {
             }
             if (names.size() > MOST_NAMES || characters > MOST_CHARACTERS) {
                 throw new RejectedException(
-                        Failure.invalid("More than " + MOST_NAMES + " topics, or names of more than " + MOST_CHARACTERS
-                                + " characters, were asked for; ask for all topics."));
+                        Failure.invalid("The request exceeds the limit of " + MOST_NAMES + " topics or of "
+                                + MOST_CHARACTERS + " characters in topic names; request all topics instead."));
             }
         }
         all |= request.getAllTopics();

@@ -105,10 +105,11 @@ public final class FetchEndpoint implements BindableService {
             } catch (RejectedException e) {
                 fail(e, client);
             } catch (RuntimeException e) {
-                LOG.error("a lookup of an offset in {} failed", request.getTopic(), e);
+                LOG.error("an offset lookup in {} failed", request.getTopic(), e);
                 fail(
                         new RejectedException(Failure.of(
-                                ErrorReason.ERROR_REASON_INTERNAL, "The broker failed to look: " + e.getMessage())),
+                                ErrorReason.ERROR_REASON_INTERNAL,
+                                "The offset lookup failed on the broker: " + e.getMessage())),
                         client);
             }
         });

@@ -34,13 +34,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One consumer's stream over many partitions. Partitions that may have data take turns, one message each, while the
- * client grants credit and the connection takes more; nothing is polled. Commands, wake-ups and room on the connection
- * are signals from any thread; one reader thread at a time works and owns the state.
+ * One consumer's fetch stream, which serves many partitions. Partitions that may have data are served round-robin, one
+ * message each, while the client has granted credit and the connection is writable; nothing is polled. Commands,
+ * wake-ups and writability changes are signals from any thread. One reader thread at a time processes them and owns the
+ * state.
  *
- * <p>What a client can make the broker hold is bounded: commands are read from the connection only as they are obeyed,
- * none is obeyed while the client does not take what was sent, and there are at most so many subscriptions. After a
- * round of work other streams have their turn at the thread.
+ * <p>The memory that a client can occupy is bounded: commands are read from the connection only as fast as they are
+ * executed, no command is executed while the client is not reading its responses, and the number of subscriptions is
+ * limited. After each round of work, the stream yields the thread to other streams.
  */
 final class FetchStream implements StreamObserver<FetchCommand> {
 
@@ -236,7 +237,7 @@ final class FetchStream implements StreamObserver<FetchCommand> {
     private void open(OpenPartition open) {
         int number = open.getSubscription();
         if (subscriptions.containsKey(number)) {
-            tellEnd(number, Failure.invalid("Subscription " + number + " is open already."));
+            tellEnd(number, Failure.invalid("Subscription " + number + " is already open."));
             return;
         }
         try {

@@ -65,7 +65,7 @@ public final class CoordinatorTopic {
         return topic != null
                 ? CompletableFuture.completedFuture(topic)
                 : CompletableFuture.failedFuture(new RejectedException(Failure.of(
-                        ErrorReason.ERROR_REASON_BROKER_NOT_READY, "The coordinator topic is not there yet.")));
+                        ErrorReason.ERROR_REASON_BROKER_NOT_READY, "The coordinator topic does not exist yet.")));
     }
 
     /** A step on the topic's partition for a group. */

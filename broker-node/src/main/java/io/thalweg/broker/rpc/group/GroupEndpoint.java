@@ -110,7 +110,7 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
         String port = details.get("port");
         if (leader == null || host == null || port == null) {
             return CompletableFuture.failedFuture(new RejectedException(new Failure(
-                    ErrorReason.ERROR_REASON_NOT_COORDINATOR, "The group has no coordinator now.", details)));
+                    ErrorReason.ERROR_REASON_NOT_COORDINATOR, "The group currently has no coordinator.", details)));
         }
         return CompletableFuture.completedFuture(FindCoordinatorResponse.newBuilder()
                 .setBrokerId(Integer.parseInt(leader))
@@ -278,7 +278,7 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
                     .thenApply(done -> ResetOffsetsResponse.getDefaultInstance());
             return log.tell(
                     reset,
-                    done -> "Group " + group + ": positions of "
+                    done -> "Group " + group + ": offsets of "
                             + GroupMessages.topicNames(offsets.keySet(), view.image()) + " reset");
         });
     }

@@ -34,7 +34,9 @@ final class GroupFailures implements GroupRefusal.Handler<Failure> {
         String leader = details.get("leader");
         return new Failure(
                 ErrorReason.ERROR_REASON_NOT_COORDINATOR,
-                leader == null ? "The group has no coordinator now." : "Broker " + leader + " coordinates the group.",
+                leader == null
+                        ? "The group currently has no coordinator."
+                        : "Broker " + leader + " coordinates the group.",
                 details);
     }
 

@@ -85,7 +85,7 @@ public final class GroupMessages {
 
     private static PartitionId partition(ByteString topicId, int index) throws RejectedException {
         if (topicId.size() != TOPIC_ID_BYTES) {
-            throw new RejectedException(Failure.invalid("topic_id has 16 bytes, not " + topicId.size() + "."));
+            throw new RejectedException(Failure.invalid("topic_id must have 16 bytes, not " + topicId.size() + "."));
         }
         return checked(() -> new PartitionId(TopicId.fromBytes(topicId.toByteArray()), index));
     }

@@ -85,7 +85,7 @@ final class MembershipStream implements StreamObserver<MemberCommand>, MemberStr
         if (command.hasJoin()) {
             join(command.getJoin());
         } else if (from == null) {
-            fail(Failure.invalid("The first message of a member stream is its join."));
+            fail(Failure.invalid("The first message of a member stream must be a join."));
         } else {
             switch (command.getCommandCase()) {
                 case HEARTBEAT -> heartbeat(from);
@@ -94,14 +94,14 @@ final class MembershipStream implements StreamObserver<MemberCommand>, MemberStr
                             from.group(), from.member(), command.getConfirmed().getMemberEpoch());
                 case LEAVE -> leave(from);
                 case JOIN, COMMAND_NOT_SET ->
-                    fail(Failure.invalid("A member command is one of join, heartbeat, confirmed, leave."));
+                    fail(Failure.invalid("A member command must be one of join, heartbeat, confirmed, leave."));
             }
         }
     }
 
     private void join(JoinGroup join) {
         if (known != null) {
-            fail(Failure.invalid("A member stream has one join; open another stream to join again."));
+            fail(Failure.invalid("A member stream allows only one join; open another stream to join again."));
             return;
         }
         try {

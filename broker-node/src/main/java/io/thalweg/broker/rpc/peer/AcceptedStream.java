@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A stream that a follower dialled to this broker. Thread-safe. */
+/** The leader's side of a replication stream, which a follower opened to this broker. Thread-safe. */
 final class AcceptedStream implements StreamObserver<FollowerMessage> {
     /**
      * Data waits for that of other partitions until the leader has no more for now, or there is so much: then a message
@@ -202,7 +202,7 @@ final class AcceptedStream implements StreamObserver<FollowerMessage> {
         try {
             receive(message);
         } catch (RuntimeException e) {
-            LOG.warn("A follower sent what no sound follower sends; its stream is closed.", e);
+            LOG.warn("A follower violated the replication protocol; closing its stream.", e);
             end(Status.INVALID_ARGUMENT.withDescription(e.getMessage()));
         }
     }
@@ -221,7 +221,7 @@ final class AcceptedStream implements StreamObserver<FollowerMessage> {
         PeerStream stream = id;
         if (stream == null) {
             if (!message.hasHello()) {
-                throw new IllegalArgumentException("no hello but " + message.getMessageCase());
+                throw new IllegalArgumentException("expected a hello, got " + message.getMessageCase());
             }
             events.hello().accept(this, message.getHello());
             return;

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A stream that this broker, as a follower, dialled to a leader, with its channel. Thread-safe. */
+/** The follower's side of a replication stream, which this broker opened to a leader, and its channel. Thread-safe. */
 final class DialedStream implements StreamObserver<LeaderMessage> {
     private static final Logger LOG = LoggerFactory.getLogger(DialedStream.class);
 
@@ -183,7 +183,7 @@ final class DialedStream implements StreamObserver<LeaderMessage> {
         try {
             receive(message);
         } catch (RuntimeException e) {
-            LOG.warn("Broker {} sent what no sound leader sends; its stream is closed.", leader, e);
+            LOG.warn("Broker {} violated the replication protocol as leader; closing its stream.", leader, e);
             end(Status.DATA_LOSS.withDescription(e.getMessage()));
         }
     }
@@ -230,7 +230,7 @@ final class DialedStream implements StreamObserver<LeaderMessage> {
 
     private void welcome(LeaderMessage message) {
         if (!message.hasWelcome()) {
-            throw new IllegalArgumentException("no welcome but " + message.getMessageCase());
+            throw new IllegalArgumentException("expected a welcome, got " + message.getMessageCase());
         }
         Welcome welcome = message.getWelcome();
         id = new PeerStream(leader, new BrokerEpoch(welcome.getBrokerEpoch()), number, lane);

@@ -150,7 +150,7 @@ public final class PeerStreams implements PeerLinks {
     public void close() {
         thread.shutdown();
         accepted.values().forEach(AcceptedStream::sendWatermarks);
-        Status status = Status.UNAVAILABLE.withDescription("the broker stops");
+        Status status = Status.UNAVAILABLE.withDescription("the broker is shutting down");
         List.copyOf(accepted.values()).forEach(stream -> stream.close(status));
         List.copyOf(dialed.values()).forEach(stream -> stream.close(status));
     }
@@ -197,12 +197,13 @@ public final class PeerStreams implements PeerLinks {
                 numbers.incrementAndGet(),
                 PeerDecoder.lane(hello.getLane()));
         if (lives.isOver(id)) {
-            stream.close(Status.FAILED_PRECONDITION.withDescription("a later life of the follower said hello before"));
+            stream.close(Status.FAILED_PRECONDITION.withDescription(
+                    "the follower has already connected with a newer broker epoch"));
             return;
         }
         for (AcceptedStream previous : lives.replacedBy(id)) {
             // Its end is told before the new stream is known, so nothing of the old life is taken for the new one.
-            previous.close(Status.ABORTED.withDescription("the follower said hello again"));
+            previous.close(Status.ABORTED.withDescription("the follower reconnected"));
             acceptedEnded(previous, Status.ABORTED);
         }
         lives.add(id, stream);
@@ -219,13 +220,14 @@ public final class PeerStreams implements PeerLinks {
     private @Nullable Status refusal(Hello hello) {
         if (!hello.getClusterId().equals(settings.clusterId().toString())) {
             return Status.FAILED_PRECONDITION.withDescription(
-                    "WRONG_CLUSTER: this broker is of " + settings.clusterId());
+                    "WRONG_CLUSTER: this broker belongs to cluster " + settings.clusterId());
         }
         if (hello.getProtocol() != PeerSettings.PROTOCOL) {
-            return Status.FAILED_PRECONDITION.withDescription("this broker speaks protocol " + PeerSettings.PROTOCOL);
+            return Status.FAILED_PRECONDITION.withDescription(
+                    "this broker uses protocol version " + PeerSettings.PROTOCOL);
         }
         if (hello.getLane() == io.thalweg.proto.v1.Lane.UNRECOGNIZED) {
-            return Status.UNIMPLEMENTED.withDescription("this broker does not know the lane");
+            return Status.UNIMPLEMENTED.withDescription("this broker does not support the lane");
         }
         return null;
     }
@@ -284,7 +286,7 @@ public final class PeerStreams implements PeerLinks {
         try {
             pingAll(dials);
         } catch (RuntimeException e) {
-            LOG.error("Could not ping all peers; the next ping comes", e);
+            LOG.error("Could not ping all peers; retrying at the next interval", e);
         }
     }
 
@@ -321,7 +323,7 @@ public final class PeerStreams implements PeerLinks {
         try {
             thread.schedule(task, afterMillis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
-            LOG.debug("The streams are closed; nothing more happens to them.");
+            LOG.debug("The replication streams are closed; dropping a task.");
         }
     }
 

@@ -152,7 +152,7 @@ public final class AppendBudget {
         try {
             task.run();
         } catch (RuntimeException e) {
-            LOG.warn("A stream could not read on.", e);
+            LOG.warn("Failed to resume reading from a stream.", e);
         }
     }
 }

@@ -72,7 +72,7 @@ public final class Appender {
         refuse(
                 new Failure(
                         ErrorReason.ERROR_REASON_OVERLOADED,
-                        "The user is too far over its quota for this batch to wait; send it again later.",
+                        "The user's quota is exceeded by too much to delay this batch; send it again later.",
                         Map.of("quota", "produce")),
                 answer);
     }
@@ -80,8 +80,8 @@ public final class Appender {
     private Failure overloaded() {
         return Failure.of(
                 ErrorReason.ERROR_REASON_OVERLOADED,
-                "Unanswered batches of all producers take as much memory here as they may, "
-                        + parts.budget().mostBytes() + " bytes.");
+                "The memory limit of " + parts.budget().mostBytes()
+                        + " bytes for pending batches of all producers is reached.");
     }
 
     private void refuse(Failure failure, Consumer<Outcome> answer) {

@@ -78,7 +78,7 @@ final class BatchCopier {
         if (topic.internal()) {
             throw new RejectedException(Failure.of(
                     ErrorReason.ERROR_REASON_INTERNAL_TOPIC,
-                    "Topic " + topic.name() + " is written by the brokers themselves."));
+                    "Topic " + topic.name() + " is internal; only brokers can write to it."));
         }
         Throttle throttle = caller.throttle(Direction.PRODUCE);
         if (throttle.waitNanos() > 0) {
@@ -116,7 +116,7 @@ final class BatchCopier {
 
     private CopyBatchesResponse startLog(PartitionId partition, CopyBatchesRequest request) throws RejectedException {
         if (!request.getBatches().isEmpty() || request.getFillTo() != 0) {
-            throw new RejectedException(Failure.invalid("start_log goes without batches and fill_to."));
+            throw new RejectedException(Failure.invalid("start_log cannot be combined with batches or fill_to."));
         }
         PartitionPositions positions = ledPositions(partition);
         long offset = request.getExpectedLogEnd();

@@ -26,8 +26,8 @@ import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /**
- * Turns a request into an append, or says what is wrong with it: topic, partition, and every byte of the batch that can
- * be checked before the partition's loop sees it. Runs on the request's thread. Thread-safe.
+ * Validates a produce request and converts it to an append. Checks the topic, the partition, and every part of the
+ * batch that can be validated before it reaches the partition loop. Runs on the request thread. Thread-safe.
  */
 public final class BatchIntake {
 
@@ -64,7 +64,7 @@ public final class BatchIntake {
         if (topic.internal()) {
             throw new RejectedException(Failure.of(
                     ErrorReason.ERROR_REASON_INTERNAL_TOPIC,
-                    "Topic " + topic.name() + " is written by the brokers themselves."));
+                    "Topic " + topic.name() + " is internal; only brokers can write to it."));
         }
     }
 

@@ -44,7 +44,7 @@ final class CopyPlan {
 
     static CopyPlan of(PartitionId partition, CopyBatchesRequest request) throws RejectedException {
         if (request.getExpectedLogEnd() < 0 || request.getExpectedLogEnd() > Long.MAX_VALUE / 2) {
-            throw new RejectedException(Failure.invalid("expected_log_end is no offset."));
+            throw new RejectedException(Failure.invalid("expected_log_end is not a valid offset."));
         }
         if (request.getSourceTopicId().size() != 2 * Long.BYTES) {
             throw new RejectedException(Failure.invalid("source_topic_id must have 16 bytes."));
@@ -68,10 +68,10 @@ final class CopyPlan {
                 throw corrupt(problem);
             }
             if (original.baseOffset() < sourceEnd) {
-                throw new RejectedException(Failure.invalid("The batches are not in the order of their offsets."));
+                throw new RejectedException(Failure.invalid("The batches are not in offset order."));
             }
             if (original.nextOffset() <= fromOffset) {
-                throw new RejectedException(Failure.invalid("from_offset lies behind the first batch."));
+                throw new RejectedException(Failure.invalid("from_offset is beyond the first batch."));
             }
             sourceEnd = original.nextOffset();
             fillTo(Math.max(fromOffset, original.baseOffset()));

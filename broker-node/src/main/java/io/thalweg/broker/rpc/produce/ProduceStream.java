@@ -13,9 +13,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * One producer's stream. Reads on only while the batches that wait for their answer are few and small enough, its own
- * and those of all producers, while the client takes its answers, and as the user's quota allows; flow control then
- * tells the client. Requests arrive on one thread at a time, outcomes on any.
+ * One producer's stream. The stream reads the next request only while the number and size of unacknowledged batches are
+ * within the limits (for this stream and for all producers), the client is reading its responses, and the user's quota
+ * allows it. Otherwise, flow control applies backpressure to the client. Requests arrive on one thread at a time;
+ * results arrive on any thread.
  */
 final class ProduceStream implements StreamObserver<ProduceCall> {
 

@@ -33,8 +33,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Finds the lag of many groups in two rounds of calls: each coordinator tells its groups' offsets, then each leader
- * counts the records behind them. Thread-safe, never blocks.
+ * Computes the lag of many groups in two rounds of calls: each coordinator returns the committed offsets of its groups,
+ * then each leader counts the records after those offsets. Thread-safe, never blocks.
  */
 public final class LagCensus {
 

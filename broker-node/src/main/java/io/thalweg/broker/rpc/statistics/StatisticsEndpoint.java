@@ -66,7 +66,7 @@ public final class StatisticsEndpoint extends StatisticsServiceGrpc.StatisticsSe
 
     private static BrokerStatistics unavailable(Broker broker) {
         String why = broker.active()
-                ? "The broker does not answer, or is of an older release."
+                ? "The broker does not respond, or runs an older release."
                 : "The broker is not active.";
         return BrokerStatistics.newBuilder()
                 .setBrokerId(broker.id().value())

@@ -81,7 +81,7 @@ final class CleanedPartition implements Cleaning.Leader {
     public LogicalLog log() {
         LogicalLog log = partition.reader().log();
         if (!isWanted()) {
-            throw new CleaningAborted("it is not led here or not compacted any more");
+            throw new CleaningAborted("this broker no longer leads it, or it is no longer compacted");
         }
         return log;
     }
@@ -138,7 +138,7 @@ final class CleanedPartition implements Cleaning.Leader {
             pacer.pause();
             outcome = pacer.await(append.attempt().get());
         }
-        return outcome.orElseThrow(refusal -> new CleaningAborted("an append was refused: " + refusal));
+        return outcome.orElseThrow(refusal -> new CleaningAborted("an append was rejected: " + refusal));
     }
 
     private static boolean isOverloaded(Outcome<Long> outcome) {

@@ -160,7 +160,7 @@ public final class Cleaner {
             if (leader.isWanted()) {
                 backOff(state);
                 LOG.warn(
-                        "Partition {} was not compacted: {}. Nothing is lost, and it is tried again.",
+                        "Partition {} was not compacted: {}. No data is lost, and compaction will be retried.",
                         partition.name().text(),
                         aborted.getMessage());
             }
@@ -171,8 +171,8 @@ public final class Cleaner {
         if (batches > 0 && !state.toldOfUnreadable) {
             state.toldOfUnreadable = true;
             LOG.warn(
-                    "Partition {} has {} batches that cannot be unpacked. Compaction keeps them, and every tombstone"
-                            + " behind the first of them, until the log is trimmed past them.",
+                    "Partition {} has {} batches that cannot be decoded. Compaction keeps them, and every tombstone"
+                            + " after the first of them, until the log is trimmed past them.",
                     partition.name().text(),
                     batches);
         }
@@ -190,7 +190,7 @@ public final class Cleaner {
         } catch (RuntimeException bug) {
             backOff(state);
             LOG.error(
-                    "Compaction of partition {} failed; it is tried again.",
+                    "Compaction of partition {} failed and will be retried.",
                     partition.name().text(),
                     bug);
         }

@@ -75,6 +75,6 @@ final class Pacer {
     }
 
     static CleaningAborted stopping() {
-        return new CleaningAborted("the broker stops");
+        return new CleaningAborted("the broker is shutting down");
     }
 }

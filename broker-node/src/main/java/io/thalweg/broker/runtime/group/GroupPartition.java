@@ -294,7 +294,7 @@ final class GroupPartition implements CommittedApplier {
         try {
             answer = call.apply(serving);
         } catch (RuntimeException e) {
-            LOG.error("a group request failed in {}; its coordinator starts anew", partition, e);
+            LOG.error("a group request failed in {}; restarting its coordinator", partition, e);
             var fault = new Refusal.ByReplica(new Rejection.Faulted("a group request failed: " + e, true));
             failed.accept(new GroupRefusal.ByPartition(partition, fault));
             stopServing(new GroupRefusal.NotCoordinator(partition));

@@ -194,7 +194,7 @@ final class LoopHosting {
         List<StoredLog> stored = unclaimed.get(uid);
         if (free && stored != null && stored.get(0).seed().equals(HostedName.seedOf(partition.id()))) {
             LOG.info(
-                    "Partition {} has moved to brokers {} meanwhile.",
+                    "Partition {} has been reassigned to brokers {} in the meantime.",
                     image.nameOf(partition.id()),
                     partition.replicas());
             unclaimed.remove(uid);

@@ -8,11 +8,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * One thread that owns a share of the partitions. A turn: drain the mailbox, let the tasks decide, one write of the
- * store for all of them, then the actions that wait for the write. Nothing else blocks it.
+ * An event loop: one thread that owns a subset of the partitions. Each turn drains the mailbox, runs the tasks, makes
+ * one write to the store for all of them, and then executes the actions that depend on that write. The thread blocks on
+ * nothing else.
  *
- * <p>Tasks run in the order in which they came, and never inside one another. Those of the bulk lane have an order of
- * their own, and others may overtake them.
+ * <p>Tasks run in arrival order and are never nested. Tasks of the bulk lane are ordered separately, and other tasks
+ * may overtake them.
  */
 public final class PartitionLoop {
     private final LoopSettings settings;

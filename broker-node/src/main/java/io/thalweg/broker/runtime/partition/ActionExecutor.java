@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out a replica's actions: what changes the store goes into the turn's write, the rest is done on the spot. The
- * caller decides when: store actions before the write, all others after it.
+ * Executes a replica's actions. Store actions are added to the write of the current turn, and all other actions are
+ * executed immediately. The caller controls the order: store actions before the write, all others after it.
  */
 final class ActionExecutor implements ReplicaAction.Handler {
     private static final Logger LOG = LoggerFactory.getLogger(ActionExecutor.class);
@@ -88,7 +88,8 @@ final class ActionExecutor implements ReplicaAction.Handler {
     public void truncateCommitted(ReplicaAction.TruncateCommitted action) {
         long end = action.fromOffsetInclusive();
         LOG.warn(
-                "Partition {}: the log is cut at {}, below its high watermark, as its recovered leader has no more.",
+                "Partition {}: truncating the log at {}, below its high watermark, because the recovered leader has no"
+                        + " later records.",
                 partition.name().text(),
                 end);
         changes()
@@ -134,7 +135,7 @@ final class ActionExecutor implements ReplicaAction.Handler {
     @Override
     public void wipeLog(ReplicaAction.WipeLog action) {
         LOG.warn(
-                "Partition {}: the log is dropped and copied anew.",
+                "Partition {}: deleting the log and replicating it again.",
                 partition.name().text());
         changes().delete(log()).create(log(), partition.name().seed());
         resources.onReset(0);

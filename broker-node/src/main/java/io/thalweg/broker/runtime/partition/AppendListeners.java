@@ -65,7 +65,7 @@ final class AppendListeners {
         try {
             telling.run();
         } catch (RuntimeException e) {
-            LOG.error("The outcome of an append could not be told.", e);
+            LOG.error("Failed to report the outcome of an append.", e);
         }
     }
 

@@ -39,10 +39,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One replica in the running broker: gives its {@link PartitionReplica} the events and carries out its actions. Belongs
- * to one loop; every method is for that loop's thread unless it says otherwise.
+ * One replica in the running broker: passes events to its {@link PartitionReplica} and executes the resulting actions.
+ * Confined to the thread of one partition loop, unless a method says otherwise.
  *
- * <p>A bug in the replica stops this replica only; a failure of the storage goes up and stops the process.
+ * <p>A bug in the replica stops only this replica. A storage failure propagates and stops the process.
  */
 public final class HostedPartition implements TurnMember {
     private static final Logger LOG = LoggerFactory.getLogger(HostedPartition.class);
@@ -247,7 +247,7 @@ public final class HostedPartition implements TurnMember {
     public void onDamage(Turn turn, LogDamage damage) {
         String cause = String.valueOf(damage.getMessage());
         if (!gone && !resources.isStopped() && resources.isNewDamage(cause)) {
-            LOG.error("Partition {} has damaged bytes on this broker: {}.", name.text(), cause);
+            LOG.error("Partition {} is damaged on this broker: {}.", name.text(), cause);
             environment.listener().faulted(name.id(), cause);
         }
         // Damage in the previous log is met again if that log ever leads.
@@ -374,7 +374,7 @@ public final class HostedPartition implements TurnMember {
 
     /** A bug or damaged bytes: this replica stops, keeps its bytes and answers nothing but rejections. */
     void fail(Turn turn, RuntimeException cause) {
-        LOG.error("Partition {} stops on this broker: its replica failed.", name.text(), cause);
+        LOG.error("Partition {} is stopped on this broker: its replica failed.", name.text(), cause);
         stop(turn, String.valueOf(cause.getMessage()));
     }
 

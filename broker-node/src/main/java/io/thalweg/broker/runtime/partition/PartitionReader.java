@@ -22,9 +22,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a partition for consumers, from any thread: only what is committed, only while this broker leads. A leader
- * never removes anything below its high watermark but by the log start, so what was found below it in one epoch stays
- * true; after each read the epoch is looked at again, in case leadership went and came back meanwhile.
+ * Reads a partition for consumers, from any thread. Returns only committed records, and only while this broker is the
+ * leader. A leader removes records below its high watermark only by advancing the log start, so such a read stays valid
+ * within one leader epoch. The epoch is checked again after each read, in case leadership was lost and regained during
+ * the read.
  */
 public final class PartitionReader {
     private final HostedName name;

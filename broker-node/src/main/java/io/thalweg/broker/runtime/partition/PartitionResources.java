@@ -280,7 +280,7 @@ final class PartitionResources {
         applied.remove();
         environment.listener().notLeading(name.id());
         forgetTail();
-        published = published.stopped("no replica belongs here any more");
+        published = published.stopped("the replica is no longer assigned to this broker");
         pending.rejectAll(forWaiting);
         environment.watchers().wake(name.id());
     }

@@ -93,9 +93,10 @@ final class QuarantineCopy {
             abandon();
             listener.failed(
                     "records " + part.from() + " to " + (part.to() - 1)
-                            + ", which the new leader lacks, cannot be copied to quarantine, so nothing is cut: "
+                            + ", which the new leader lacks, cannot be copied to quarantine, so the log is not"
+                            + " truncated: "
                             + e.getMessage()
-                            + ". Mend that and restart this broker",
+                            + ". Fix the cause and restart this broker",
                     e instanceof LogDamage);
         }
     }
@@ -104,7 +105,7 @@ final class QuarantineCopy {
         try {
             reader.execute(step);
         } catch (RejectedExecutionException e) {
-            LOG.info("The copy of {} to quarantine ends with the broker; the next start begins it anew.", part);
+            LOG.info("Shutdown interrupted the copy of {} to quarantine; the copy restarts at the next startup.", part);
             abandon();
         }
     }

@@ -26,8 +26,8 @@ final class QuarantineOutcome implements QuarantineCopy.Listener {
     @Override
     public void copied(long bytes) {
         LOG.warn(
-                "Partition {}: records {} to {} are in quarantine: after the recovery of epoch {} the"
-                        + " leader does not have them, and they are cut from the log.",
+                "Partition {}: records {} to {} are in quarantine: after the recovery of epoch {} the leader does not"
+                        + " have them, and they are truncated from the log.",
                 partition.name().text(),
                 part.from(),
                 part.to() - 1,
@@ -45,7 +45,7 @@ final class QuarantineOutcome implements QuarantineCopy.Listener {
         LOG.error(
                 "Partition {}: the previous log cannot be copied to quarantine. {}",
                 partition.name().text(),
-                damaged ? "It is damaged, and is deleted." : "It is kept, and the copy is tried again.");
+                damaged ? "It is damaged, and is deleted." : "It is kept, and the copy will be retried.");
         partition.tell(replica -> replica.onPreviousQuarantined(damaged));
     }
 }

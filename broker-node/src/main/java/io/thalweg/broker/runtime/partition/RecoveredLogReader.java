@@ -29,7 +29,7 @@ public final class RecoveredLogReader {
         try {
             return read(store, log);
         } catch (LogDamage damage) {
-            LOG.error("What a replica must know of its log cannot be read: {}.", damage.getMessage());
+            LOG.error("The log state of a replica cannot be read: {}.", damage.getMessage());
             return RecoveredLog.unreadable();
         }
     }

@@ -61,7 +61,7 @@ public final class Watchers {
         try {
             watcher.wakeUp.run();
         } catch (RuntimeException e) {
-            LOG.warn("Somebody who waits for records could not be woken.", e);
+            LOG.warn("Failed to wake a reader that is waiting for records.", e);
         }
     }
 }

@@ -87,7 +87,7 @@ public final class RetentionPass {
             throw fault;
         } catch (RuntimeException bug) {
             LOG.error(
-                    "Retention of partition {} failed; it is tried again.",
+                    "Retention of partition {} failed and will be retried.",
                     partition.name().text(),
                     bug);
             return false;
@@ -125,14 +125,15 @@ public final class RetentionPass {
         listener.deletionByAge(now);
         if (now) {
             LOG.warn(
-                    "Deletion by age is held back: this broker's clock says {}, but by what it knew before it is {}."
-                            + " Set the clock right, and deletion goes on at once. If the clock is right, as after a long stop,"
-                            + " there is nothing to do: it is believed when it has gone on evenly for another {}",
+                    "Time-based retention is suspended: this broker's clock reads {}, but the expected time is {}."
+                            + " Correct the clock, and retention resumes immediately. If the clock is correct, for"
+                            + " example after a long downtime, no action is needed: retention resumes when the clock"
+                            + " has advanced steadily for another {}",
                     Instant.ofEpochMilli(time.latestMillis()),
                     Instant.ofEpochMilli(time.earliestMillis()),
                     Duration.ofMillis(time.doubtLeftMillis()));
         } else {
-            LOG.info("Deletion by age goes on");
+            LOG.info("Time-based retention resumed");
         }
     }
 }

@@ -7,9 +7,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds what this broker sends to the new replicas of throttled moves, on either lane. Reads are admitted in the order
- * in which they came. Each is charged as a full one until its size is known, so many partitions make no larger burst
- * than one. A {@link ThrottledCopy} has one read waiting at most. Thread-safe.
+ * Limits the rate at which this broker sends data to the new replicas of throttled reassignments, on both lanes. Reads
+ * are admitted in arrival order. Each read is charged the maximum size until its actual size is known, so many
+ * partitions cause no larger burst than one. A {@link ThrottledCopy} has at most one waiting read. Thread-safe.
  */
 public final class MoveThrottle {
     private static final double BURST_SECONDS = 0.1;

@@ -22,7 +22,7 @@ public final class AdminSecret {
      */
     public boolean replace(String secret) {
         if (!ALLOWED.matcher(secret).matches()) {
-            throw new IllegalArgumentException("A secret is one line of 32 to 1024 printable ASCII characters.");
+            throw new IllegalArgumentException("A secret must be one line of 32 to 1024 printable ASCII characters.");
         }
         SecretBytes before = hash;
         hash = SecretBytes.of(HashFunction.SHA_256.hash(secret));

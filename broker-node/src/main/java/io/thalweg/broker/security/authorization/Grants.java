@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What one user may do by the rules of one access index, whatever the mode is. A rule that denies wins; without one
- * that allows, the answer is no. Of several rules that agree, the user's own decides before one for everybody, and then
- * the one that names the resource most closely. Immutable.
+ * The permissions of one user under the ACLs at one access index, regardless of the access mode. A deny ACL takes
+ * precedence, and an operation without an allow ACL is denied. If several ACLs give the same result, the deciding one
+ * is the user's own rather than one for all users, and then the one with the most specific resource. Immutable.
  */
 public final class Grants {
     static final Grants ANONYMOUS = new Grants(Decision.NO_RULE, List.of());

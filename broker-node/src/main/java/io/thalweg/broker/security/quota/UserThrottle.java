@@ -87,7 +87,7 @@ final class UserThrottle implements Throttle {
         try {
             task.run();
         } catch (RuntimeException e) {
-            LOG.warn("A throttled call could not go on.", e);
+            LOG.warn("Failed to resume a throttled call.", e);
         }
     }
 

@@ -68,8 +68,9 @@ public final class DataFolder implements AutoCloseable {
             release(lockFile);
             throw new DataFolderException(
                     DataFolderException.Reason.NOT_WRITABLE,
-                    "cannot use the data folder " + folder + ": " + e
-                            + ". Check that it exists, belongs to this user and its disk is writable and not full.",
+                    "cannot use the data directory " + folder + ": " + e
+                            + ". Check that it exists and belongs to this user, and that its disk is writable and not"
+                            + " full.",
                     e);
         } catch (DataFolderException e) {
             release(lockFile);
@@ -134,7 +135,7 @@ public final class DataFolder implements AutoCloseable {
         try {
             DurableFiles.replace(folder.resolve("voters"), text);
         } catch (IOException e) {
-            throw new StorageFault("cannot note where the voters are: " + e.getMessage(), e);
+            throw new StorageFault("cannot store the voter addresses: " + e.getMessage(), e);
         }
     }
 
@@ -159,7 +160,7 @@ public final class DataFolder implements AutoCloseable {
         try {
             DurableFiles.delete(folder.resolve("io-error"));
         } catch (IOException e) {
-            throw new StorageFault("cannot remove the I/O error note: " + e.getMessage(), e);
+            throw new StorageFault("cannot remove the I/O error marker: " + e.getMessage(), e);
         }
     }
 
@@ -168,7 +169,7 @@ public final class DataFolder implements AutoCloseable {
         try {
             DurableFiles.replace(folder.resolve("io-error"), "an I/O error was met\n");
         } catch (IOException e) {
-            LOG.warn("the I/O error could not be noted in the data folder", e);
+            LOG.warn("the I/O error could not be recorded in the data directory", e);
         }
     }
 
@@ -207,7 +208,7 @@ public final class DataFolder implements AutoCloseable {
             channel.close();
             throw new DataFolderException(
                     DataFolderException.Reason.LOCKED,
-                    "the data folder " + folder + " is in use by another process."
+                    "the data directory " + folder + " is in use by another process."
                             + " Stop that broker, or give this one another data.dir.");
         }
         return channel;
@@ -246,9 +247,10 @@ public final class DataFolder implements AutoCloseable {
         if (Files.exists(folder.resolve("logs")) || Files.exists(folder.resolve("node.json"))) {
             throw new DataFolderException(
                     DataFolderException.Reason.IDENTITY_LOST,
-                    "the data folder " + folder + " holds data, but neither node.json nor node.copy.json can be read."
-                            + " Restore one of them from a backup, or move the folder away:"
-                            + " the broker then starts empty and copies its replicas from the others.");
+                    "the data directory " + folder
+                            + " contains data, but neither node.json nor node.copy.json can be read. Restore one of"
+                            + " them from a backup, or move the directory away: the broker then starts empty and copies"
+                            + " its replicas from the other brokers.");
         }
     }
 
@@ -256,19 +258,19 @@ public final class DataFolder implements AutoCloseable {
         if (found.format() > FolderIdentity.FORMAT) {
             throw new DataFolderException(
                     DataFolderException.Reason.NEWER_FORMAT,
-                    "the data folder " + folder + " has format " + found.format() + ", this version knows "
+                    "the data directory " + folder + " has format " + found.format() + ", but this version supports "
                             + FolderIdentity.FORMAT + ". Start the version that wrote it, or a newer one.");
         }
         if (!found.clusterId().equals(clusterId)) {
             throw new DataFolderException(
                     DataFolderException.Reason.OTHER_CLUSTER,
-                    "the data folder " + folder + " belongs to cluster " + found.clusterId() + ", this is cluster "
-                            + clusterId + ". Correct cluster.id or data.dir.");
+                    "the data directory " + folder + " belongs to cluster " + found.clusterId()
+                            + ", but this is cluster " + clusterId + ". Correct cluster.id or data.dir.");
         }
         if (found.brokerId() != brokerId) {
             throw new DataFolderException(
                     DataFolderException.Reason.OTHER_BROKER,
-                    "the data folder " + folder + " belongs to broker " + found.brokerId() + ", this is broker "
+                    "the data directory " + folder + " belongs to broker " + found.brokerId() + ", but this is broker "
                             + brokerId + ". Correct broker.id or data.dir.");
         }
     }
@@ -280,7 +282,7 @@ public final class DataFolder implements AutoCloseable {
         try {
             lockFile.close();
         } catch (IOException e) {
-            throw new StorageFault("cannot give back the folder's lock: " + e.getMessage(), e);
+            throw new StorageFault("cannot release the lock on the data directory: " + e.getMessage(), e);
         }
     }
 }

@@ -18,7 +18,7 @@ public final class FreeSpace {
         try {
             store = Files.getFileStore(folder);
         } catch (IOException e) {
-            throw new StorageFault("the file system of " + folder + " does not answer: " + e.getMessage(), e);
+            throw new StorageFault("cannot query the file system of " + folder + ": " + e.getMessage(), e);
         }
     }
 
@@ -31,7 +31,7 @@ public final class FreeSpace {
         try {
             return store.getUsableSpace();
         } catch (IOException e) {
-            throw new StorageFault("the file system of " + folder + " does not answer: " + e.getMessage(), e);
+            throw new StorageFault("cannot query the file system of " + folder + ": " + e.getMessage(), e);
         }
     }
 

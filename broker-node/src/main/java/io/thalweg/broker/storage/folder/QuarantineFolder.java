@@ -173,7 +173,7 @@ public final class QuarantineFolder implements LogQuarantine {
         public void add(ByteBuffer more) {
             if (usableBytes.getAsLong() - more.remaining() < KEPT_FREE_BYTES) {
                 throw new QuarantineFailure("only " + usableBytes.getAsLong() + " bytes are free in " + folder
-                        + ", of which " + KEPT_FREE_BYTES + " are kept for what else the broker writes");
+                        + ", of which " + KEPT_FREE_BYTES + " are reserved for the broker's other writes");
             }
             try {
                 ByteBuffer left = more.duplicate();

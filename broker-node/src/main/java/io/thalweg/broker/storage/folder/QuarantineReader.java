@@ -36,7 +36,7 @@ final class QuarantineReader {
                 boolean first = next == part.from();
                 boolean follows = batch != null && (first ? batch.baseOffset() <= next : batch.baseOffset() == next);
                 if (batch == null || !follows || !batch.crcMatches(part.seed())) {
-                    throw new QuarantineFailure(file + " is damaged or cut off at offset " + next);
+                    throw new QuarantineFailure(file + " is damaged or truncated at offset " + next);
                 }
                 visitor.accept(batch);
                 next = batch.nextOffset();

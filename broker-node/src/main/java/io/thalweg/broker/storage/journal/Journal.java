@@ -14,12 +14,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A journal that is being written: frames in files of bounded size, one open for appends, the others full. A full file
- * becomes a table of the database, which has its batches from then on; until then they are read here. {@link #append}
- * by one thread at a time; everything else from any thread, beside it. After the first failure of an append or a sync
- * both fail for good, since what the files hold is unknown from there on.
+ * The write side of the journal: frames in files of bounded size. One file is open for appends, and the others are
+ * full. A full file is ingested as a table of the database, which then serves its batches; until then they are read
+ * from the journal. Only one thread at a time may call {@link #append}; all other methods may be called concurrently
+ * from any thread. After the first failed append or sync, both operations fail permanently, because the content of the
+ * files is then unknown.
  *
- * <p>An interrupt of a thread inside {@link #append} or {@link #sync} closes the file and thereby is such a failure.
+ * <p>Interrupting a thread inside {@link #append} or {@link #sync} closes the file, and therefore counts as such a
+ * failure.
  */
 public final class Journal implements AutoCloseable {
     /** The next file is preallocated once 1/16 of the open one is full: an idle journal needs none. */
@@ -157,7 +159,7 @@ public final class Journal implements AutoCloseable {
     public long append(Frame frame) throws IOException {
         failIfFailed();
         if (appending) {
-            throw new IOException("the journal ends in a part of a frame");
+            throw new IOException("the journal ends with an incomplete frame");
         }
         if (frame.leavesOut(nextPosition)) {
             throw new IllegalArgumentException("the next batch has position " + nextPosition);
@@ -419,7 +421,7 @@ public final class Journal implements AutoCloseable {
 
     private void failIfFailed() throws IOException {
         if (failed) {
-            throw new IOException("the journal failed before");
+            throw new IOException("the journal is unusable after an earlier failure");
         }
     }
 

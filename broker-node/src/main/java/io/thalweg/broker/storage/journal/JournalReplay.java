@@ -117,7 +117,7 @@ public final class JournalReplay {
 
     private @Nullable String missing() {
         if (files.isEmpty()) {
-            return !hadJournal ? null : "no file of it is left, and the database ends with write " + applied;
+            return !hadJournal ? null : "no journal file is left, and the database ends with write " + applied;
         }
         return "it begins with " + files.get(0) + ", and the database ends with write " + applied;
     }
@@ -197,9 +197,7 @@ public final class JournalReplay {
         Evidence found = evidence(file, Math.max(place, SegmentFile.LEAST_HEADER_BYTES), next);
         boolean needed = next > whole || found.newest() > whole;
         boolean lost = found.durable() > reached() || lacksOnlyBatches() || !torn && needed;
-        return lost
-                ? "write " + next + " in " + files.get(file) + ", at byte " + place + ", is not what was written"
-                : "";
+        return lost ? "write " + next + " in " + files.get(file) + ", at byte " + place + ", is corrupt" : "";
     }
 
     /** From a place of a file on, and in the files after it. */

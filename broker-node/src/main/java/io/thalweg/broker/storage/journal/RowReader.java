@@ -61,6 +61,6 @@ public final class RowReader {
     }
 
     private static StorageFault noRow(int at) {
-        return new StorageFault("what a frame of the journal has at byte " + at + " is no row");
+        return new StorageFault("a journal frame has an invalid row at byte " + at);
     }
 }

@@ -99,7 +99,7 @@ final class SegmentBytes implements AutoCloseable {
             windowStart = place;
             while (window.hasRemaining()) {
                 if (channel.read(window, place + window.position()) < 0) {
-                    throw new IOException("the file has become shorter while it was read");
+                    throw new IOException("the file was truncated while it was read");
                 }
             }
             window.rewind();

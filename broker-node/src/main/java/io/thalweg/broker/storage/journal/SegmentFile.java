@@ -103,7 +103,7 @@ record SegmentFile(Path path, long first) {
             return new Header(LEAST_HEADER_BYTES, 0, 0);
         }
         if (version != VERSION) {
-            throw new IOException(path + " has format " + version + ", this build knows " + VERSION);
+            throw new IOException(path + " has format " + version + ", but this version supports " + VERSION);
         }
         return bytes.limit() - at < HEADER_BYTES || bytes.getInt(at + CRC_AT) != crc(bytes, at, at + CRC_AT)
                 ? null

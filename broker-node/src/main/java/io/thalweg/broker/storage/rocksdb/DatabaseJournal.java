@@ -106,7 +106,7 @@ final class DatabaseJournal implements AutoCloseable {
         } catch (IOException e) {
             throw Faults.of("cannot read the journal in " + folder, e);
         } catch (RocksDBException e) {
-            throw Faults.of("cannot store what the journal in " + folder + " holds", e);
+            throw Faults.of("cannot store the contents of the journal in " + folder, e);
         }
     }
 
@@ -129,7 +129,7 @@ final class DatabaseJournal implements AutoCloseable {
                 mark(last, unlogged);
             }
         } catch (IOException | RocksDBException e) {
-            throw faults.fail("cannot begin a journal in " + folder, e);
+            throw faults.fail("cannot create a journal in " + folder, e);
         }
     }
 
@@ -236,10 +236,10 @@ final class DatabaseJournal implements AutoCloseable {
                 makeSpare();
             }
         } catch (IOException | RocksDBException | RuntimeException e) {
-            faults.fail("sync or removal of what the journal no longer needs failed", e);
+            faults.fail("sync or removal of obsolete journal files failed", e);
         } catch (Error e) {
             // The executor would keep it to itself.
-            faults.fail("the journal cannot be kept in order", new IllegalStateException(e));
+            faults.fail("journal maintenance failed", new IllegalStateException(e));
             throw e;
         }
     }
@@ -250,7 +250,7 @@ final class DatabaseJournal implements AutoCloseable {
         try {
             begun().makeSpare();
         } catch (IOException | RuntimeException e) {
-            LOG.info("no journal file was made ahead in {}: {}", folder, e.getMessage());
+            LOG.info("could not preallocate a journal file in {}: {}", folder, e.getMessage());
             return;
         }
         if (begun().wantsSpare()) {

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads of batches and questions to the index. Thread-safe. */
+/** Reads batches and performs index lookups. Thread-safe. */
 final class LogReader {
 
     private final Database database;

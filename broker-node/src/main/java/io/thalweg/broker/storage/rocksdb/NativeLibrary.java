@@ -24,8 +24,9 @@ final class NativeLibrary {
                 loadAndRemove(Files.createTempDirectory("thalweg-rocksdb-"));
             } catch (IOException e) {
                 throw new UncheckedIOException(
-                        "RocksDB's native library can't be unpacked; make room in the temporary folder, or name another one "
-                                + "with -Djava.io.tmpdir or " + CHOSEN_FOLDER,
+                        "RocksDB's native library cannot be extracted; free space in the temporary directory, or"
+                                + " specify another one with -Djava.io.tmpdir or "
+                                + CHOSEN_FOLDER,
                         e);
             }
         }

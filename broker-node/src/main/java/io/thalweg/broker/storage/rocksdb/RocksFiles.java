@@ -105,7 +105,7 @@ record RocksFiles(RocksDB rocks, List<ColumnFamilyHandle> handles, List<AutoClos
         } catch (NoSuchFileException e) {
             return;
         } catch (IOException e) {
-            throw new StorageFault("cannot look into " + directory + ": " + e.getMessage(), e);
+            throw new StorageFault("cannot list " + directory + ": " + e.getMessage(), e);
         }
     }
 }

@@ -49,7 +49,7 @@ final class RowReplay implements JournalReplay.Visitor, RowReader.Handler<RocksD
                 wrote = true;
             }
         } catch (RocksDBException e) {
-            throw Faults.of("cannot write what the journal holds", e);
+            throw Faults.of("cannot replay the journal into the database", e);
         }
     }
 
@@ -85,7 +85,7 @@ final class RowReplay implements JournalReplay.Visitor, RowReader.Handler<RocksD
         try {
             return handles.get(Family.ofCode(family).code());
         } catch (IllegalArgumentException e) {
-            throw new StorageFault("a row of the journal is of an unknown family: " + e.getMessage(), e);
+            throw new StorageFault("a journal row has an unknown column family: " + e.getMessage(), e);
         }
     }
 

@@ -163,7 +163,7 @@ final class StateRows {
                 LogState state = new LogState(logStart, highWatermark, appliedOffset, watermarkEpoch);
                 return new LogRow(seed, state, base, flags);
             } catch (IllegalArgumentException e) {
-                throw new StorageFault("a stored log row is none: " + e.getMessage(), e);
+                throw new StorageFault("a stored log row is invalid: " + e.getMessage(), e);
             }
         }
     }

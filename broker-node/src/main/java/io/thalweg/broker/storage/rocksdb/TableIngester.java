@@ -48,7 +48,8 @@ final class TableIngester implements AutoCloseable {
         } catch (IOException | UnsupportedOperationException e) {
             copies = true;
             LOG.warn(
-                    "The file system of {} has no hard links, so every record is written twice. Another one is faster: {}",
+                    "The file system of {} does not support hard links, so every record is written twice. Use another"
+                            + " file system for better performance: {}",
                     table.getParent(),
                     e.toString());
             return false;

@@ -145,7 +145,7 @@ final class KafkaAdminIT {
         grow("grown", NewPartitions.increaseTo(2)).get();
 
         assertFails(grow("grown", NewPartitions.increaseTo(2)), Errors.INVALID_PARTITIONS, "already has 2");
-        assertFails(grow("grown", NewPartitions.increaseTo(1)), Errors.INVALID_PARTITIONS, "never removed");
+        assertFails(grow("grown", NewPartitions.increaseTo(1)), Errors.INVALID_PARTITIONS, "cannot be removed");
         assertFails(grow("missing", NewPartitions.increaseTo(2)), Errors.UNKNOWN_TOPIC_OR_PARTITION, "missing");
     }
 

@@ -357,7 +357,8 @@ class KafkaGroupsIT {
     @Test
     void shouldTellATransactionalProducerWhyItCannotStart() {
         try (var producer = cluster.producer("transactional.id", name)) {
-            assertThatThrownBy(producer::initTransactions).hasStackTraceContaining("Thalweg has no transactions");
+            assertThatThrownBy(producer::initTransactions)
+                    .hasStackTraceContaining("Thalweg does not support transactions");
         }
     }
 

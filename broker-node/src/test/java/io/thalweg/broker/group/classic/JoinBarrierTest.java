@@ -200,7 +200,7 @@ final class JoinBarrierTest {
         ann.type = "connect";
         assertThat(ann.sync().error()).isEqualTo(INCONSISTENT_GROUP_PROTOCOL);
         assertThat(bob.heartbeat()).isEqualTo(NONE);
-        assertThat(coordinator.notes).anyMatch(note -> note.contains("protocol type consumer, not connect"));
+        assertThat(coordinator.notes).anyMatch(note -> note.contains("protocol type is consumer, not connect"));
     }
 
     @Test

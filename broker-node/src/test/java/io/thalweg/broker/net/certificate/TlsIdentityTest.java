@@ -62,7 +62,7 @@ final class TlsIdentityTest {
         assertKept("not accepted by the trusted CAs");
 
         files.write(OURS.issue(CertificateRequest.of("b", List.of("renamed"), Usage.SERVER_AND_CLIENT)), OURS);
-        assertKept("other brokers would refuse");
+        assertKept("other brokers would reject");
 
         Files.delete(files.authorities());
         assertKept("does not exist");

@@ -121,7 +121,7 @@ final class ConsoleHostTest {
                 off,
                 AllowedHosts.of(settings));
 
-        assertThat(answer(send("/", ""))).contains("turned off");
+        assertThat(answer(send("/", ""))).contains("disabled");
         assertThat(answer(send("/console/api/ConsoleService/DescribeSession", "{}")))
                 .startsWith("HTTP/1.1 404");
         assertThat(answer(send("/health/live", ""))).startsWith("HTTP/1.1 200");

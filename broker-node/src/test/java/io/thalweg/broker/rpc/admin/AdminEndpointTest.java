@@ -71,7 +71,7 @@ final class AdminEndpointTest implements ReplicaAsker, TopicPlanning, VoterGatew
 
         assertThat(client.heard).singleElement().satisfies(answer -> {
             assertThat(answer.getBrokersAsked()).isTrue();
-            assertThat(answer.getProblemsList()).hasSize(2).allMatch(problem -> problem.contains("takes no records"));
+            assertThat(answer.getProblemsList()).hasSize(2).allMatch(problem -> problem.contains("rejects writes"));
         });
     }
 

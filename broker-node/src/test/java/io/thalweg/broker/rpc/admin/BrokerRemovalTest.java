@@ -154,8 +154,8 @@ final class BrokerRemovalTest implements VoterGateway {
         create(1);
         voter = 3;
 
-        assertRefused(three(), ErrorReason.ERROR_REASON_BROKER_IN_USE, "is a voter of the metadata");
-        assertRefused(three().setDryRun(true), ErrorReason.ERROR_REASON_BROKER_IN_USE, "is a voter of the metadata");
+        assertRefused(three(), ErrorReason.ERROR_REASON_BROKER_IN_USE, "is a metadata voter");
+        assertRefused(three().setDryRun(true), ErrorReason.ERROR_REASON_BROKER_IN_USE, "is a metadata voter");
         assertThat(metadata.proposed).allMatch(Command.Barrier.class::isInstance);
     }
 

@@ -68,7 +68,7 @@ final class ClusterCheckTest implements ReplicaAsker {
         assertThat(problems())
                 .singleElement()
                 .satisfies(problem -> assertThat(problem)
-                        .startsWith("broker 1 leads 1 partitions and does not serve them: orders-0;"));
+                        .startsWith("broker 1 leads 1 partitions but does not serve them: orders-0;"));
     }
 
     /** Writes go on, and whoever reads from the end waits for ever. */
@@ -101,9 +101,9 @@ final class ClusterCheckTest implements ReplicaAsker {
                 .hasSize(2)
                 .satisfies(problems -> assertThat(problems.get(0))
                         .isEqualTo(
-                                "broker 1 takes no records: its disk has 190 MiB of free space left for data.dir; free or"
+                                "broker 1 rejects writes: its disk has 190 MiB of free space left for data.dir; free or"
                                         + " add disk space, or shorten retention"))
-                .satisfies(problems -> assertThat(problems.get(1)).startsWith("broker 3 takes no records"));
+                .satisfies(problems -> assertThat(problems.get(1)).startsWith("broker 3 rejects writes"));
     }
 
     /** Its address is wrong, or a firewall stands between them; the metadata hears it and finds it well. */
@@ -114,8 +114,8 @@ final class ClusterCheckTest implements ReplicaAsker {
 
         assertThat(problems())
                 .hasSize(2)
-                .allSatisfy(
-                        problem -> assertThat(problem).contains("counts as alive, but broker 1 cannot reach it at b"));
+                .allSatisfy(problem ->
+                        assertThat(problem).contains("is registered as active, but broker 1 cannot reach it at b"));
     }
 
     @Test
@@ -140,10 +140,10 @@ final class ClusterCheckTest implements ReplicaAsker {
         assertThat(problems())
                 .hasSize(2)
                 .satisfies(problems -> assertThat(problems.get(0))
-                        .startsWith("1 partitions take no writes")
+                        .startsWith("1 partitions reject writes")
                         .contains("orders-0"))
                 .satisfies(problems -> assertThat(problems.get(1))
-                        .startsWith("the drain of broker 1 cannot end")
+                        .startsWith("the drain of broker 1 cannot complete")
                         .contains("orders-0"));
     }
 }

@@ -85,7 +85,7 @@ final class MoveBatchesTest {
     void shouldBeginNoneIfOneIsWrong() {
         assertRefused(offer("a").addMoves(move("b").addTo(9)), "no broker 9");
         assertRefused(offer("a", "nothing"), "nothing");
-        assertRefused(offer("a", "a"), "a-0 is named twice");
+        assertRefused(offer("a", "a"), "a-0 is specified twice");
         assertRefused(offer("a").setThrottle(-1), "at least 65536");
     }
 
@@ -136,6 +136,6 @@ final class MoveBatchesTest {
         metadata.elsewhere(new Command.FenceBrokers(List.of(
                 Objects.requireNonNull(metadata.image().broker(new BrokerId(4))).identity())));
 
-        assertThat(step(offer()).getWarnings(0)).startsWith("Moves wait for broker 4");
+        assertThat(step(offer()).getWarnings(0)).startsWith("Reassignments are waiting for broker 4");
     }
 }

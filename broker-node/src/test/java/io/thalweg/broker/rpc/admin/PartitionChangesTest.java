@@ -48,7 +48,7 @@ final class PartitionChangesTest {
 
         assertThat(linesAfterTheDeathOf(1))
                 .containsExactly(
-                        "2: Partition orders-0: led by this broker in place of broker 1; in sync 2, 3 of 1, 2, 3");
+                        "2: Partition orders-0: led by this broker instead of broker 1; in sync 2, 3 of 1, 2, 3");
     }
 
     @Test
@@ -56,7 +56,7 @@ final class PartitionChangesTest {
         metadata.elsewhere(metadata.creation("orders"));
 
         assertThat(linesAfterTheDeathOf(3))
-                .containsExactly("1: Partition orders-0: in sync 1, 2 of 1, 2, 3, before 1, 2, 3");
+                .containsExactly("1: Partition orders-0: in sync 1, 2 of 1, 2, 3, previously 1, 2, 3");
     }
 
     @Test
@@ -103,7 +103,7 @@ final class PartitionChangesTest {
         assertThat(linesAfterTheDeathOf(1))
                 .singleElement()
                 .satisfies(line -> assertThat(line)
-                        .startsWith("2: 500 partitions are led by this broker in place of another: t0-0, t1-0")
+                        .startsWith("2: 500 partitions changed their leader to this broker: t0-0, t1-0")
                         .endsWith("t9-0, ..."));
     }
 }

@@ -41,7 +41,7 @@ final class JournalReplayTest {
         assertThat(TestFrames.replay(folder, JournalReplay.NO_JOURNAL)).isEqualTo(sound(0));
         assertThat(TestFrames.replay(temp.resolve("none"), JournalReplay.NO_JOURNAL))
                 .isEqualTo(sound(0));
-        assertThat(TestFrames.replay(folder, 0).damage()).contains("no file of it is left");
+        assertThat(TestFrames.replay(folder, 0).damage()).contains("no journal file is left");
         Journal.begin(folder, 7, 7, ENDLESS, () -> {}).close();
         assertThat(TestFrames.replay(folder, 6)).isEqualTo(sound(6));
     }
@@ -259,7 +259,7 @@ final class JournalReplayTest {
         for (SegmentFile file : SegmentFile.in(copy)) {
             Files.delete(file.path());
         }
-        assertThat(TestFrames.replay(copy, 9).damage()).contains("no file of it is left");
+        assertThat(TestFrames.replay(copy, 9).damage()).contains("no journal file is left");
     }
 
     @Test

@@ -148,7 +148,7 @@ class RocksDbRecoveryTest {
 
         try (RocksDbLogStore store = open(image)) {
             assertThat(store.journalDamage())
-                    .hasValueSatisfying(what -> assertThat(what).contains("no file of it is left"));
+                    .hasValueSatisfying(what -> assertThat(what).contains("no journal file is left"));
             assertThat(store.recover().get(0).logEnd()).isEqualTo(RECORDS);
         }
     }

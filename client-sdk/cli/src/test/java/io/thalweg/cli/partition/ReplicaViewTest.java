@@ -56,12 +56,12 @@ final class ReplicaViewTest {
 
     @Test
     void shouldSayWhatARecoveryLoses() {
-        var outcome = new RecoveryOutcome(PARTITION, 2, List.of("What only broker 1 has will be lost."));
+        var outcome = new RecoveryOutcome(PARTITION, 2, List.of("Records that only broker 1 has will be lost."));
 
         assertThat(PartitionRecover.text("orders", outcome))
-                .endsWith("with broker 2 as leader:\n  What only broker 1 has will be lost.\n");
+                .endsWith("with broker 2 as leader:\n  Records that only broker 1 has will be lost.\n");
         assertThat(Json.text(PartitionRecover.json("orders", outcome, true)))
                 .startsWith("{\"topic\":\"orders\",\"partition\":0,\"recovered\":true,\"leader\":2,"
-                        + "\"losses\":[\"What only broker 1 has will be lost.\"],\"evidence\":[{\"broker\":2,");
+                        + "\"losses\":[\"Records that only broker 1 has will be lost.\"],\"evidence\":[{\"broker\":2,");
     }
 }

@@ -88,7 +88,7 @@ public final class AccessReader {
     public static AccessChange.AlterUser alterUser(AlterUserRequest message) {
         boolean setsPassword = message.getVerifiersCount() > 0;
         if (setsPassword && message.getRemovePassword()) {
-            throw new IllegalArgumentException("either set the password or remove it");
+            throw new IllegalArgumentException("either set the password or remove it, not both");
         }
         return new AccessChange.AlterUser(
                 message.getName(),

@@ -14,7 +14,7 @@ final class AccessChecks {
     static void printable(String text, String what) {
         if (!isPrintable(text)) {
             throw new IllegalArgumentException(
-                    what + " has at most " + AccessLimits.MOST_CHARS + " characters, and no control characters");
+                    what + " must have at most " + AccessLimits.MOST_CHARS + " characters, and no control characters");
         }
     }
 

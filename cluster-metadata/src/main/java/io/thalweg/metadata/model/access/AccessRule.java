@@ -30,12 +30,13 @@ public record AccessRule(
 
     public AccessRule {
         UserNames.checkOrEveryone(user);
-        AccessChecks.that(!resourceName.isEmpty(), "name the resource, or '*' for all");
+        AccessChecks.that(!resourceName.isEmpty(), "specify the resource name, or '*' for all");
         AccessChecks.printable(resourceName, "a resource's name");
         boolean any = resourceName.equals(ANY);
         AccessChecks.that(
-                !any || patternType == PatternType.LITERAL, "'*' is no prefix; as a literal name it matches all");
-        AccessChecks.that(any || resourceType != ResourceType.CLUSTER, "the cluster has no name; leave it out");
+                !any || patternType == PatternType.LITERAL,
+                "'*' is not a valid prefix; as a literal name it matches all resources");
+        AccessChecks.that(any || resourceType != ResourceType.CLUSTER, "the cluster resource has no name; omit it");
         if (!resourceType.has(operation)) {
             throw new IllegalArgumentException(resourceType + " has no operation " + operation + ", only "
                     + Stream.of(Operation.values()).filter(resourceType::has).toList());

@@ -19,14 +19,14 @@ public record ApiToken(
     public ApiToken {
         checkId(id);
         UserNames.check(user);
-        AccessChecks.that(hash.length() == 32, "a token's hash has 32 bytes");
+        AccessChecks.that(hash.length() == 32, "a token's hash must have 32 bytes");
         AccessChecks.printable(description, "a token's description");
-        AccessChecks.that(createdMillis >= 0 && expiresMillis >= 0, "a token's times are not negative");
+        AccessChecks.that(createdMillis >= 0 && expiresMillis >= 0, "a token's timestamps must not be negative");
     }
 
     /** Throws unless this is an id. Does not repeat the text, which may be a whole token. */
     public static void checkId(String id) {
-        AccessChecks.that(ID.matcher(id).matches(), "a token's id is the 16 lower-case hex digits after 'twt_'");
+        AccessChecks.that(ID.matcher(id).matches(), "a token's id must be the 16 lower-case hex digits after 'twt_'");
     }
 
     public boolean expiredAt(long nowMillis) {

@@ -13,7 +13,7 @@ public record Quota(String user, long produceBytesPerSecond, long fetchBytesPerS
         UserNames.checkOrEveryone(user);
         AccessChecks.that(
                 produceBytesPerSecond >= 0 && fetchBytesPerSecond >= 0 && connections >= 0,
-                "a quota's limits are positive, or 0 for none");
+                "a quota's limits must be positive, or 0 for no limit");
     }
 
     /** No limit at all; to set it removes the user's quota. */

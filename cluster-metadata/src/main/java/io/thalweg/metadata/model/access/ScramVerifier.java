@@ -14,19 +14,19 @@ public record ScramVerifier(
     public static final int USUAL_ITERATIONS = 16_384;
 
     public ScramVerifier {
-        AccessChecks.that(salt.length() >= 16 && salt.length() <= 64, "a verifier's salt has 16 to 64 bytes");
+        AccessChecks.that(salt.length() >= 16 && salt.length() <= 64, "a verifier's salt must have 16 to 64 bytes");
         AccessChecks.that(
-                iterations >= 4_096 && iterations <= USUAL_ITERATIONS, "a verifier has 4096 to 16384 iterations");
+                iterations >= 4_096 && iterations <= USUAL_ITERATIONS, "a verifier must have 4096 to 16384 iterations");
         AccessChecks.that(
                 storedKey.length() == mechanism.keyBytes() && serverKey.length() == mechanism.keyBytes(),
-                "a verifier's keys have 32 bytes for SHA-256 and 64 for SHA-512");
+                "a verifier's keys must have 32 bytes for SHA-256 and 64 for SHA-512");
     }
 
     /** The verifiers of one password in order of mechanism; throws if a mechanism has two. */
     public static List<ScramVerifier> ordered(List<ScramVerifier> verifiers) {
         AccessChecks.that(
                 verifiers.stream().map(ScramVerifier::mechanism).distinct().count() == verifiers.size(),
-                "a user has at most one verifier for each mechanism");
+                "a user can have at most one verifier for each mechanism");
         return verifiers.stream()
                 .sorted(Comparator.comparing(ScramVerifier::mechanism))
                 .toList();

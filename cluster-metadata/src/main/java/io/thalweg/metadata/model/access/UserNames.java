@@ -16,16 +16,17 @@ public final class UserNames {
     /** Why no entry, certificate or JWT may have this name; null if they may. Never repeats the name. */
     public static @Nullable String problem(String name) {
         if (name.isEmpty() || !AccessChecks.isPrintable(name) || name.startsWith(" ") || name.endsWith(" ")) {
-            return "a user's name has 1 to " + AccessLimits.MOST_CHARS
-                    + " characters, no control characters and no space at either end";
+            return "a user name must have 1 to " + AccessLimits.MOST_CHARS
+                    + " characters, no control characters and no leading or trailing space";
         }
         if (name.startsWith("User:")) {
-            return "write the user's name without 'User:'";
+            return "specify the user name without 'User:'";
         }
         if (name.equals(ADMIN)) {
-            return "'admin' belongs to the admin secret, and has no entry, token, rule or quota; name another user";
+            return "'admin' is reserved for the admin secret, and cannot have a user entry, token, ACL or quota;"
+                    + " specify another user";
         }
-        return name.equals(EVERYONE) ? "'*' stands for every user, and names none" : null;
+        return name.equals(EVERYONE) ? "'*' is the wildcard for all users, not a user name" : null;
     }
 
     /** Throws {@code IllegalArgumentException} with the {@link #problem}. */

@@ -125,7 +125,7 @@ public final class ConfigChanges {
             return new TreeSet<>();
         }
         if (!name.equals(TopicConfig.CLEANUP_POLICY)) {
-            throw invalid("topic setting '" + name + "' is no list, so it can only be set or deleted");
+            throw invalid("topic setting '" + name + "' is not a list, so it can only be set or deleted");
         }
         return words(before.getOrDefault(name, ""));
     }
@@ -139,7 +139,7 @@ public final class ConfigChanges {
 
     private void once(String name) throws RejectedException {
         if (!named.add(name)) {
-            throw new RejectedException(Failure.invalid("topic setting '" + name + "' is named twice"));
+            throw new RejectedException(Failure.invalid("topic setting '" + name + "' is specified twice"));
         }
     }
 

@@ -66,38 +66,36 @@ final class KafkaOnlyConfigs {
     private static void addChoices(Map<String, Rule> rules) {
         add(
                 rules,
-                only("producer", "brokers store batches as they come, so set the compression in the producer"),
+                only("producer", "brokers store batches unchanged, so set the compression in the producer"),
                 "compression.type");
-        add(rules, only("CreateTime", "records keep the time that their producer gave them"), "message.timestamp.type");
+        add(rules, only("CreateTime", "records keep the timestamp that the producer set"), "message.timestamp.type");
         add(
                 rules,
-                only(
-                        ENDLESS,
-                        "brokers do not check the times of records, and retention goes by the time of the append"),
+                only(ENDLESS, "brokers do not validate record timestamps, and retention uses the append time"),
                 "message.timestamp.before.max.ms",
                 "message.timestamp.after.max.ms",
                 "message.timestamp.difference.max.ms");
         add(
                 rules,
-                only("false", "a replica that lacks records leads only after `thalweg partition recover`"),
+                only("false", "an out-of-sync replica becomes the leader only through `thalweg partition recover`"),
                 "unclean.leader.election.enable");
-        add(rules, only("false", "there is no tiered storage"), "remote.storage.enable");
-        add(rules, only("false", "there are no share groups"), "errors.deadletterqueue.group.enable");
+        add(rules, only("false", "tiered storage is not supported"), "remote.storage.enable");
+        add(rules, only("false", "share groups are not supported"), "errors.deadletterqueue.group.enable");
         add(
                 rules,
-                new Rule(String::isEmpty, "throttle a move with `thalweg partition reassign --throttle`"),
+                new Rule(String::isEmpty, "throttle a reassignment with `thalweg partition reassign --throttle`"),
                 "leader.replication.throttled.replicas",
                 "follower.replication.throttled.replicas");
         add(
                 rules,
                 new Rule(
                         NO_SIZE_LIMIT.asMatchPredicate(),
-                        "brokers do not open compressed batches when they take them; max.message.bytes bounds a batch"),
+                        "brokers do not decompress batches on append; max.message.bytes limits the batch size"),
                 "max.decompressed.message.bytes");
     }
 
     private static Rule only(String taken, String why) {
-        return new Rule(taken::equalsIgnoreCase, "Thalweg takes only " + taken + ": " + why);
+        return new Rule(taken::equalsIgnoreCase, "Thalweg supports only " + taken + ": " + why);
     }
 
     private static void add(Map<String, Rule> rules, Rule rule, String... names) {

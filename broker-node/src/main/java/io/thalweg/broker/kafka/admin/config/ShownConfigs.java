@@ -19,65 +19,76 @@ public final class ShownConfigs {
 
     private static final List<ConfigKey> OURS = List.of(
             new ConfigKey(
-                    TopicConfig.CLEANUP_POLICY, "log.cleanup.policy", ValueType.LIST, "delete, compact, or both."),
+                    TopicConfig.CLEANUP_POLICY,
+                    "log.cleanup.policy",
+                    ValueType.LIST,
+                    "The cleanup policy: delete, compact, or both."),
             new ConfigKey(
                     CompactionConfig.DELETE_RETENTION_MS,
                     "log.cleaner.delete.retention.ms",
                     ValueType.LONG,
-                    "How long a tombstone stays in a compacted log."),
+                    "How long a tombstone is retained in a compacted log."),
             new ConfigKey(
                     TopicConfig.DURABILITY,
                     TopicConfig.DURABILITY,
                     ValueType.STRING,
-                    "fsync acknowledges when the disks have synced, os before that."),
+                    "fsync acknowledges a write after it is synced to disk; os acknowledges it before the sync."),
             new ConfigKey(
                     CompactionConfig.MAX_LAG_MS,
                     "log.cleaner.max.compaction.lag.ms",
                     ValueType.LONG,
-                    "Age of an uncompacted record at which a log is compacted whatever its dirty ratio."),
+                    "The age of an uncompacted record at which the log is compacted regardless of its dirty ratio."),
             new ConfigKey(
-                    TopicConfig.MAX_MESSAGE_BYTES, "message.max.bytes", ValueType.INT, "Largest batch; up to 8 MiB."),
+                    TopicConfig.MAX_MESSAGE_BYTES,
+                    "message.max.bytes",
+                    ValueType.INT,
+                    "The maximum batch size, up to 8 MiB."),
             new ConfigKey(
                     CompactionConfig.MIN_DIRTY_RATIO,
                     "log.cleaner.min.cleanable.ratio",
                     ValueType.DOUBLE,
-                    "Uncompacted share of a log above which it is compacted."),
+                    "The uncompacted fraction of a log above which the log is compacted."),
             new ConfigKey(
                     CompactionConfig.MIN_LAG_MS,
                     "log.cleaner.min.compaction.lag.ms",
                     ValueType.LONG,
-                    "Age below which a record is not compacted."),
+                    "The minimum age of a record before it can be compacted."),
             new ConfigKey(
                     TopicConfig.MIN_INSYNC_REPLICAS,
                     TopicConfig.MIN_INSYNC_REPLICAS,
                     ValueType.INT,
-                    "Fewest replicas in sync with which records are committed."),
+                    "The minimum number of in-sync replicas required to commit records."),
             new ConfigKey(
                     TopicConfig.RETENTION_BYTES,
                     "log.retention.bytes",
                     ValueType.LONG,
-                    "Size of a partition above which the oldest records go; -1 for none."),
+                    "The partition size above which the oldest records are deleted; -1 for no limit."),
             new ConfigKey(
                     TopicConfig.RETENTION_MS,
                     "log.retention.ms",
                     ValueType.LONG,
-                    "Age at which records go; -1 for never."));
+                    "The age at which records are deleted; -1 for no limit."));
 
     /** Choices in Kafka that are none here, and that tools look at. */
     private static final List<ShownConfig> FIXED = List.of(
-            fixed("compression.type", "", ValueType.STRING, "producer", "Batches are stored as they come."),
+            fixed(
+                    "compression.type",
+                    "",
+                    ValueType.STRING,
+                    "producer",
+                    "Batches are stored with the producer's compression."),
             fixed(
                     "message.timestamp.type",
                     "log.",
                     ValueType.STRING,
                     "CreateTime",
-                    "Records have the producer's time."),
+                    "Records keep the producer's timestamp."),
             fixed(
                     "unclean.leader.election.enable",
                     "",
                     ValueType.BOOLEAN,
                     "false",
-                    "A replica that lags never leads."));
+                    "An out-of-sync replica is never elected automatically."));
 
     private ShownConfigs() {}
 
@@ -107,25 +118,31 @@ public final class ShownConfigs {
         String id = broker.id().toString();
         shown.add(own("broker.id", ValueType.INT, id, "The broker's id."));
         shown.add(own("node.id", ValueType.INT, id, "The broker's id."));
-        shown.add(own("broker.rack", ValueType.STRING, broker.rack().isEmpty() ? null : broker.rack(), "Its rack."));
+        shown.add(own(
+                "broker.rack", ValueType.STRING, broker.rack().isEmpty() ? null : broker.rack(), "The broker's rack."));
         shown.add(own(
                 "default.replication.factor",
                 ValueType.INT,
                 Integer.toString(TopicPlanner.defaultReplicas(image)),
-                "Replicas of a new topic: 3, or as many as there are brokers to place them on."));
+                "The default replication factor: 3, or the number of available brokers if that is lower."));
         shown.add(fixed(
                 "num.partitions",
                 "",
                 ValueType.INT,
                 Integer.toString(TopicPlanner.DEFAULT_PARTITIONS),
-                "Partitions of a new topic."));
+                "The default number of partitions of a new topic."));
         shown.add(own(
                 "auto.create.topics.enable",
                 ValueType.BOOLEAN,
                 Boolean.toString(createsTopics),
-                "Whether a topic is created when a client asks for it."));
+                "Whether a missing topic is created when a client requests it."));
         shown.add(fixed("delete.topic.enable", "", ValueType.BOOLEAN, "true", "Topics can be deleted."));
-        shown.add(fixed("auto.leader.rebalance.enable", "", ValueType.BOOLEAN, "true", "Preferred leaders come back."));
+        shown.add(fixed(
+                "auto.leader.rebalance.enable",
+                "",
+                ValueType.BOOLEAN,
+                "true",
+                "Leadership returns to the preferred replicas automatically."));
         for (ShownConfig usual : ofTopic(Map.of())) {
             ConfigKey key = usual.key();
             ConfigKey renamed = new ConfigKey(key.brokerName(), key.brokerName(), key.type(), key.meaning());

@@ -385,7 +385,7 @@ final class KafkaSecurityIT {
 
         assertThatThrownBy(() ->
                         created.values().getOrDefault(byHost, created.all()).get())
-                .hasMessageContaining("no rules by host");
+                .hasMessageContaining("does not support host-based ACLs");
         assertThatThrownBy(() ->
                         created.values().getOrDefault(allowed, created.all()).get())
                 .hasMessageContaining("Not created");

@@ -39,10 +39,10 @@ final class ConfigChangesTest {
     @CsvSource({
         "segment.bytes, big, whole number",
         "message.timestamp.type, LogAppendTime, only CreateTime",
-        "message.timestamp.after.max.ms, 3600000, do not check",
+        "message.timestamp.after.max.ms, 3600000, do not validate",
         "compression.type, zstd, in the producer",
         "unclean.leader.election.enable, true, partition recover",
-        "remote.storage.enable, true, no tiered storage",
+        "remote.storage.enable, true, tiered storage is not supported",
         "follower.replication.throttled.replicas, 0:1, --throttle",
         "max.decompressed.message.bytes, 1000000, max.message.bytes"
     })
@@ -94,7 +94,7 @@ final class ConfigChangesTest {
 
         assertThatThrownBy(() -> changes.delete("retention.ms")).hasMessageContaining("twice");
         assertThatThrownBy(() -> changes.set("retention.bytes", null)).hasMessageContaining("no value");
-        assertThatThrownBy(() -> changes.append("durability", "os")).hasMessageContaining("no list");
+        assertThatThrownBy(() -> changes.append("durability", "os")).hasMessageContaining("not a list");
     }
 
     /** A new release of the library may bring settings that nobody has judged yet. */
