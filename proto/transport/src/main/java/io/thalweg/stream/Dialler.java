@@ -11,6 +11,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.thalweg.stream.tls.Encryption;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.nio.channels.ClosedChannelException;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -88,6 +89,11 @@ public final class Dialler {
         }
 
         void connect(int index) {
+            // The client or broker may have been closed during the lookup.
+            if (connections.config().group().isShuttingDown()) {
+                failed.accept(new ClosedChannelException());
+                return;
+            }
             ChannelHandler first = encryption == null
                     ? handler.get()
                     : new Handshake(encryption, handler.get(), cause -> tryNext(index, cause));

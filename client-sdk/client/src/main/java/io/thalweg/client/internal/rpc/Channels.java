@@ -44,6 +44,7 @@ final class Channels {
 
     private static final int PROCESSORS_PER_LOOP = 4;
     private static final long CLOSE_SECONDS = 2;
+    private static final long CLOSE_CHECK_MILLIS = 10;
     private static final Metadata.Key<String> CLIENT_ID =
             Metadata.Key.of("thalweg-client-id", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -57,6 +58,7 @@ final class Channels {
     private final EventLoopGroup loops;
     private final String clientId;
     private final ChannelSecurity security;
+    private volatile boolean closed;
 
     /** @param credentials go around the channel, so that direct streams have them too */
     private record Link(ManagedChannel grpc, List<ClientInterceptor> credentials) {}
@@ -86,16 +88,26 @@ final class Channels {
     }
 
     private Link link(BrokerAddress broker) {
-        return channels.computeIfAbsent(broker, address -> {
+        Link link = channels.computeIfAbsent(broker, address -> {
             ManagedChannel grpc = open(address);
             return new Link(grpc, security.interceptors(address, grpc));
         });
+        shutDownIfClosed(link.grpc);
+        return link;
+    }
+
+    /** Called once the channel is in its map, so either this or {@link #close} shuts it down. Its calls then fail. */
+    private void shutDownIfClosed(ManagedChannel channel) {
+        if (closed) {
+            channel.shutdownNow();
+        }
     }
 
     /** For the streams that carry records: each has a connection of its own if the broker takes such. */
     Channel forStreams(BrokerAddress broker) {
-        return ClientInterceptors.intercept(
-                streams.computeIfAbsent(broker, this::openDirect), link(broker).credentials);
+        ManagedChannel direct = streams.computeIfAbsent(broker, this::openDirect);
+        shutDownIfClosed(direct);
+        return ClientInterceptors.intercept(direct, link(broker).credentials);
     }
 
     private ManagedChannel openDirect(BrokerAddress broker) {
@@ -149,11 +161,26 @@ final class Channels {
     }
 
     void close() {
+        if (closed) {
+            return;
+        }
+        closed = true;
         streams.values().forEach(ManagedChannel::shutdownNow);
         channels.values().forEach(link -> link.grpc.shutdownNow());
-        channels.clear();
-        streams.clear();
         sockets.clear();
-        loops.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
+        stopLoops(TimeUnit.SECONDS.toMillis(CLOSE_SECONDS) / CLOSE_CHECK_MILLIS);
+    }
+
+    /**
+     * Stops the event loops once the channels have terminated. A channel shuts down asynchronously, and may still be
+     * opening a connection, for which it needs a loop. This polls because the caller may be one of the loops.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for the loops.
+    private void stopLoops(long checksLeft) {
+        if (checksLeft == 0 || channels.values().stream().allMatch(link -> link.grpc.isTerminated())) {
+            loops.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
+        } else {
+            loops.schedule(() -> stopLoops(checksLeft - 1), CLOSE_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+        }
     }
 }
