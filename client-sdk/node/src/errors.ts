@@ -17,11 +17,29 @@ const RETRIABLE = new Set([
   'STALE_LEADER_EPOCH',
   'STALE_VERSION',
   'TIMED_OUT',
+  // Another broker may have a valid certificate, and this one may get a new one.
+  'TLS_FAILED',
 ]);
 const INDEFINITE = new Set(['CONNECTION_LOST', 'INTERNAL', 'LEADERSHIP_LOST', 'TIMED_OUT', 'UNKNOWN']);
 const BROKEN_CONNECTION = new Set([status.UNAVAILABLE, status.CANCELLED, status.INTERNAL]);
 /** How gRPC reports that the `token` function threw, or returned an invalid token. */
 const TOKEN_FUNCTION_FAILED = 'Getting metadata from plugin failed';
+/** How gRPC reports that a call was never sent. It passes on only the text of the socket's error. */
+const NOT_CONNECTED = 'No connection established';
+const CLOSED_AT_ONCE = 'Last error: Failed to connect';
+/** The first match gives the `cause` of docs/errors.md, and the remedy. */
+const TLS_FAILURES: [RegExp, string, string][] = [
+  [/wrong version number|packet length too long/, 'tls_not_offered', 'the server does not use TLS on this port'],
+  [/alert.*(certificate|unknown ca)/, 'certificate_refused', "check tls.certificate against the broker's tls.ca"],
+  [/ERR_TLS_CERT_ALTNAME_INVALID/, 'wrong_name', "use a name that is in the broker's certificate"],
+  [/certificate (has expired|is not yet valid)/, 'expired', "renew the broker's certificate, or correct the clock"],
+  [
+    /unable to (verify|get).* certificate|self.signed certificate|certificate signature failure/,
+    'unknown_authority',
+    "set tls.ca to the cluster's CA",
+  ],
+  [/SSL routines|certificate purpose/, 'handshake', 'check that this is the client port of a broker, with TLS 1.3'],
+];
 
 export class ThalwegError extends Error {
   override readonly name = 'ThalwegError';
@@ -62,5 +80,16 @@ export function fromStatus(error: ServiceError, address: string): ThalwegError {
   const message = `${address}: ${error.details}`;
   if (error.code === status.DEADLINE_EXCEEDED) return new ThalwegError('TIMED_OUT', message);
   if (error.details.startsWith(TOKEN_FUNCTION_FAILED)) return new ThalwegError('UNAUTHENTICATED', message);
+  if (error.details.startsWith(NOT_CONNECTED)) return notConnected(message);
   return new ThalwegError(BROKEN_CONNECTION.has(error.code) ? 'CONNECTION_LOST' : 'UNKNOWN', message);
+}
+
+function notConnected(message: string): ThalwegError {
+  const text = message.replace(/\s*\.? Resolution note: $/, '');
+  for (const [pattern, cause, remedy] of TLS_FAILURES) {
+    if (pattern.test(text)) return new ThalwegError('TLS_FAILED', `${text}; ${remedy}`, { cause });
+  }
+  // A broker that requires TLS closes a plaintext connection, but so does one that is stopping.
+  const hint = '; the server accepted the connection and closed it. If the broker requires TLS, set the tls option';
+  return new ThalwegError('CONNECTION_LOST', text.includes(CLOSED_AT_ONCE) ? text + hint : text);
 }
