@@ -40,13 +40,13 @@ cleanup() {
   if [ -n "$cluster" ] && [ "$status" -ne 0 ]; then
     for log in "$cluster"/broker-*/server.log; do
       if [ -f "$log" ]; then
-        { say "--- the end of $log"; tail -n 20 "$log"; } >&2
+        { say "--- last lines of $log"; tail -n 20 "$log"; } >&2
       fi
     done
   fi
   if [ -n "$cluster" ] && [ -f "$cluster/cluster.properties" ] && { [ -z "$keep" ] || [ "$status" -ne 0 ]; }; then
     if ! "$thalweg" local down --dir "$cluster" >/dev/null; then
-      say "the files stay in $cluster" >&2
+      say "could not stop the cluster; its files remain in $cluster" >&2
       work=
     fi
   fi
@@ -66,7 +66,7 @@ if [ -n "$keep" ]; then
   noted=$home/.thalweg/quickstart
   if [ -f "$kept/cluster.properties" ]; then
     if ! grep '^cluster.id=' "$kept/cluster.properties" | cmp -s - "$noted"; then
-      say "there is a cluster in $kept already" "use it, or delete it and its data with deploy/bin/thalweg local down --delete" >&2
+      say "a cluster already exists in $kept" "use it, or delete it and its data with deploy/bin/thalweg local down --delete" >&2
       exit 1
     fi
     "$thalweg" local down --dir "$kept" --delete >/dev/null
@@ -91,7 +91,7 @@ say
 LC_ALL=C sort "$work/written.tsv" -o "$work/written.sorted"
 LC_ALL=C sort "$work/read.tsv" -o "$work/read.sorted"
 if ! cmp "$work/written.sorted" "$work/read.sorted"; then
-  say "what another process read is not what was written: $(wc -l <"$work/read.tsv") of $(wc -l <"$work/written.tsv") lines" >&2
+  say "the records read by another process differ from those written: $(wc -l <"$work/read.tsv") of $(wc -l <"$work/written.tsv") lines" >&2
   exit 1
 fi
 say "another process read $(wc -l <"$work/read.tsv") records: byte for byte what was written"
@@ -108,7 +108,7 @@ if [ -n "$keep" ]; then
   say "  deploy/bin/thalweg bench produce --topic $topic --records 200000"
   say "Stop it with deploy/bin/thalweg local down --delete."
 else
-  say "  deploy/quickstart.sh --keep                        # the same, and the cluster stays"
+  say "  deploy/quickstart.sh --keep                        # run again and keep the cluster running"
   say "  deploy/bin/thalweg local up                        # three brokers, with a console at http://127.0.0.1:7480/"
   say "  deploy/bin/thalweg topic create orders --partitions 6"
 fi

@@ -39,24 +39,21 @@ record CommandEntry(String name, String description, Function<Terminal, CommandL
     static final List<CommandEntry> ALL = List.of(
             new CommandEntry(
                     "server", "Run a broker: server --config FILE.", terminal -> new CommandLine(CommandSpec.create())),
-            new CommandEntry("local", "A cluster of real broker processes on this machine.", LocalCommands::assemble),
+            new CommandEntry("local", "Run a cluster of broker processes on this machine.", LocalCommands::assemble),
             new CommandEntry("topic", "Create, list, describe and delete topics.", TopicCommands::assemble),
-            new CommandEntry("produce", "Send a record per line of standard input.", RecordCommands::assembleProduce),
+            new CommandEntry("produce", "Send one record per line of standard input.", RecordCommands::assembleProduce),
             new CommandEntry("consume", "Print the records of a topic.", RecordCommands::assembleConsume),
             new CommandEntry("group", "List, describe, reset and delete consumer groups.", GroupCommands::assemble),
             new CommandEntry("dead-letter", DeadLetterCommands.DESCRIPTION, DeadLetterCommands::assemble),
-            new CommandEntry(
-                    "partition",
-                    "Show what replicas have; recover a partition that nobody may lead.",
-                    PartitionCommands::assemble),
+            new CommandEntry("partition", "Describe, reassign and recover partitions.", PartitionCommands::assemble),
             new CommandEntry("broker", "List, describe and drain brokers.", BrokerCommands::assembleBroker),
-            new CommandEntry("cluster", "Status and health of the cluster.", BrokerCommands::assembleCluster),
+            new CommandEntry("cluster", "Show the status and health of the cluster.", BrokerCommands::assembleCluster),
             new CommandEntry("backup", BackupCommands.DESCRIPTION, BackupCommands::assemble),
             new CommandEntry("mirror", MirrorCommand.DESCRIPTION, MirrorCommand::assemble),
             new CommandEntry("bench", "Measure throughput and latency.", BenchCommands::assemble),
             new CommandEntry(
                     "profile",
-                    "Keep the brokers, TLS files and credential of a cluster under a name.",
+                    "Manage connection profiles: brokers, TLS files and credentials.",
                     ProfileCommands::assemble),
             new CommandEntry(
                     "login",
@@ -64,16 +61,16 @@ record CommandEntry(String name, String description, Function<Terminal, CommandL
                     ProfileCommands::assembleLogin),
             new CommandEntry(
                     "logout", "Revoke and delete the token that login saved.", ProfileCommands::assembleLogout),
-            new CommandEntry("whoami", "Say whom the cluster takes you for.", ProfileCommands::assembleWhoAmI),
+            new CommandEntry("whoami", "Show the authenticated user.", ProfileCommands::assembleWhoAmI),
             new CommandEntry("user", "Create, list, change and delete users.", UserCommands::assembleUser),
             new CommandEntry("token", "Create, list and revoke API tokens.", UserCommands::assembleToken),
-            new CommandEntry("acl", "Say what users may do, and test it.", AclCommands::assemble),
-            new CommandEntry("quota", "Limit the bytes and connections of users.", QuotaCommands::assemble),
+            new CommandEntry("acl", "Manage and test access control lists (ACLs).", AclCommands::assemble),
+            new CommandEntry("quota", "Manage byte rate and connection quotas of users.", QuotaCommands::assemble),
             new CommandEntry(
-                    "access", "Show and switch the access mode: open, observe, enforce.", AccessCommands::assemble),
-            new CommandEntry("cert", "Make and check certificates.", CertCommands::assemble),
+                    "access", "Show or change the access mode: open, observe, enforce.", AccessCommands::assemble),
+            new CommandEntry("cert", "Create and check certificates.", CertCommands::assemble),
             new CommandEntry("node-zone", NodeZone.DESCRIPTION, NodeZone::assemble),
-            new CommandEntry(QUICKSTART, "The proof that quickstart.sh runs.", QuickstartCommand::assemble));
+            new CommandEntry(QUICKSTART, "Run the verification job of quickstart.sh.", QuickstartCommand::assemble));
 
     /** The whole command if the arguments name it, else one that only has a description. */
     CommandLine line(Terminal terminal, List<String> args) {

@@ -77,12 +77,12 @@ public final class Main {
         var root = new CommandLine(CommandSpec.wrapWithoutInspection(invocation).name("thalweg"));
         root.getCommandSpec()
                 .usageMessage()
-                .description("Runs and uses a Thalweg cluster.")
+                .description("Run and manage a Thalweg cluster.")
                 .footer(
                         "",
                         "Exit codes: 0 ok, 1 failed, 2 usage, 3 not found, 4 refused, 5 unhealthy, 6 unreachable or timed out.",
-                        "`thalweg archive-classes` makes an installation start faster.",
-                        "`thalweg COMMAND --help` says more about a command.");
+                        "Run `thalweg archive-classes` to reduce startup time.",
+                        "Run `thalweg COMMAND --help` for more information about a command.");
         for (CommandEntry entry : CommandEntry.ALL) {
             root.addSubcommand(entry.name(), entry.line(terminal, Arrays.asList(args)));
         }
@@ -108,8 +108,8 @@ public final class Main {
             var failure = new CommandFailure(
                     ExitCode.FAILED,
                     "OUT_OF_MEMORY",
-                    "the command has too little memory: " + e.getMessage(),
-                    "give it less at once, or more memory, as with THALWEG_COMMAND_JAVA_OPTS=-Xmx1g");
+                    "the command ran out of memory: " + e.getMessage(),
+                    "reduce the input, or increase the heap, for" + " example with THALWEG_COMMAND_JAVA_OPTS=-Xmx1g");
             return report(terminal, FailureReport.of(failure, HELP), json);
         }
     }
@@ -119,7 +119,7 @@ public final class Main {
                 ExitCode.FAILED,
                 "OUTPUT_FAILED",
                 "cannot write standard output: " + failure.getMessage(),
-                "see where it goes: is the disk full?");
+                "check the output destination and its free disk space");
     }
 
     /** A command that fails because nobody reads its output on has done its work. */
@@ -160,7 +160,7 @@ public final class Main {
             message = unmatched(unmatched);
         }
         return FailureReport.usage(
-                message == null ? "wrong command line" : message.replace("option option", "option"),
+                message == null ? "invalid command line" : message.replace("option option", "option"),
                 help(wrong.getCommandLine()));
     }
 
@@ -176,19 +176,19 @@ public final class Main {
         String command = "`" + wrong.getCommandLine().getCommandSpec().qualifiedName() + "`";
         Matcher secret = SECRET_OPTION.matcher(word);
         if (secret.matches()) {
-            return "there is no option '" + secret.group(1)
-                    + "', as every user of a machine sees arguments; secrets come from files, as"
-                    + " with --token-file, --password-file and --new-password-file";
+            return "option '" + secret.group(1)
+                    + "' is not supported, because command-line arguments are visible to other users;"
+                    + " pass secrets in files with --token-file, --password-file or --new-password-file";
         }
         if (word.startsWith("-")) {
             return command + " has no option '" + word + "'" + hint;
         }
         if (WITH_PASSWORD.contains(wrong.getCommandLine().getCommandSpec().qualifiedName())) {
-            return command + " has an argument too many; a password is asked for, or comes from a file";
+            return command + " has too many arguments; passwords are read from a prompt or a file";
         }
         return wrong.getCommandLine().getSubcommands().isEmpty()
                 ? wrong.getMessage()
-                : "there is no command '" + word + "' in " + command + hint;
+                : "unknown command '" + word + "' for " + command + hint;
     }
 
     private static String help(CommandLine line) {

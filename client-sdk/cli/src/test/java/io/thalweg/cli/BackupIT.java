@@ -181,7 +181,7 @@ final class BackupIT {
         assertThat(fresh.records("moved", 0)).hasSize(20).isEqualTo(moved);
         assertThat(fresh.committed("stayer", "moved").offset()).isEqualTo(7);
         assertThat(fresh.committed("mover", "moved").offset()).isEqualTo(9);
-        assertThat(secondMirror.err()).contains("group mover is further on").doesNotContain("stayer");
+        assertThat(secondMirror.err()).contains("group mover is ahead").doesNotContain("stayer");
     }
 
     @Test

@@ -221,7 +221,7 @@ final class LauncherIT {
             input.write("{}");
         }
 
-        assertThat(process.getInputStream()).asString(StandardCharsets.UTF_8).contains("has no list");
+        assertThat(process.getInputStream()).asString(StandardCharsets.UTF_8).contains("has no \"moves\" array");
     }
 
     private static ProcessBuilder launcher(String... arguments) {

@@ -204,7 +204,7 @@ final class MainTest {
     @Test
     void shouldNameTheCommandThatWasMeant() {
         assertThat(run("topic", "lits")).isEqualTo(2);
-        assertThat(err()).contains("there is no command 'lits' in `thalweg topic`; did you mean 'list'?");
+        assertThat(err()).contains("unknown command 'lits' for `thalweg topic`; did you mean 'list'?");
     }
 
     @ParameterizedTest

@@ -68,8 +68,8 @@ final class NodeZoneTest {
     @Test
     void shouldWriteNothingAndSayWhy() throws IOException {
         ask("bare").ended(3, "kubectl label node bare");
-        ask("gone").ended(3, "no node gone");
-        ask("a/b").ended(2, "no name of a node");
+        ask("gone").ended(3, "node gone does not exist");
+        ask("a/b").ended(2, "not a valid node name");
         Files.writeString(folder.resolve("token"), "wrong");
         ask("n1").ended(4, "ClusterRole");
         Files.writeString(

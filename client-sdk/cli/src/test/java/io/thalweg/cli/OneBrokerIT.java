@@ -51,7 +51,7 @@ final class OneBrokerIT extends ClusterCommands {
         // then
         assertThat(beyond.exitCode()).as(beyond.err()).isZero();
         assertThat(beyond.out()).isEmpty();
-        assertThat(beyond.err()).contains("offset 1000 lies beyond the end of partition 0");
+        assertThat(beyond.err()).contains("offset 1000 is beyond the end of partition 0");
         assertThat(future.exitCode()).as(future.err()).isZero();
         assertThat(future.out()).isEmpty();
     }
@@ -267,7 +267,7 @@ final class OneBrokerIT extends ClusterCommands {
         assertThat(run("consume", "orders", "--group", "placed", "--until-end").lines())
                 .isEmpty();
         assertFails(
-                run("group", "reset", "placed", "--new", "--topic", "orders", "--to", "latest"), 4, "exists already");
+                run("group", "reset", "placed", "--new", "--topic", "orders", "--to", "latest"), 4, "already exists");
     }
 
     @Test

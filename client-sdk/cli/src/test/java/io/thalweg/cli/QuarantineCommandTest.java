@@ -79,7 +79,7 @@ final class QuarantineCommandTest {
         CommandRun run = CommandRun.of("partition", "quarantine", folder.toString());
 
         assertThat(run.exitCode()).isEqualTo(3);
-        assertThat(run.err()).contains("is not the data folder of a broker").contains("data.dir");
+        assertThat(run.err()).contains("is not a broker data directory").contains("data.dir");
     }
 
     @Test
@@ -88,7 +88,7 @@ final class QuarantineCommandTest {
                 CommandRun.of("partition", "quarantine", folder.resolve("none").toString());
 
         assertThat(run.exitCode()).isEqualTo(3);
-        assertThat(run.err()).contains("is no folder").contains("data.dir");
+        assertThat(run.err()).contains("is not a directory").contains("data.dir");
     }
 
     private void keep(String topic, BatchSeed seed, long from, String... values) {

@@ -81,7 +81,7 @@ final class RebalanceIT {
                 shell.ok("cluster rebalance --dry-run -o json").out());
         shell.ok("partition reassign --file ~/plan.json --dry-run", "would move");
 
-        shell.run("cluster rebalance --parallel 3 --throttle 64KiB --wait 5s").ended(6, "have not begun");
+        shell.run("cluster rebalance --parallel 3 --throttle 64KiB --wait 5s").ended(6, "have not started");
         assertThat(shell.ok("partition reassignments -o json").json().size()).isLessThanOrEqualTo(3);
         shell.ok("local kill 1 --dir ~/cluster");
         await().atMost(LONGEST)

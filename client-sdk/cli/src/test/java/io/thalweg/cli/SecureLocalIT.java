@@ -103,7 +103,7 @@ final class SecureLocalIT {
     @Test
     void shouldKeepOneTokenForAPersonWhoLogsIn() throws IOException {
         shell.answering("user create ann --ask-password", "long enough", "long enuogh")
-                .ended(4, "differ");
+                .ended(4, "do not match");
         shell.answering("user create ann --ask-password", "long enough", "long enough")
                 .ended(0);
         shell.run("login --user ann").ended(4, "has another credential");
@@ -137,7 +137,7 @@ final class SecureLocalIT {
         String whoami = "whoami --tls-certificate ~/c/security/carl.crt --tls-key ~/c/security/carl.key";
         shell.ok(whoami, "carl");
 
-        shell.ok("user disable carl", "had no entry");
+        shell.ok("user disable carl", "was not registered");
 
         shell.run(whoami).ended(4, "UNAUTHENTICATED");
         shell.run("user enable karl").ended(3, "USER_NOT_FOUND");

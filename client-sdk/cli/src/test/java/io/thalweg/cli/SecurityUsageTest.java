@@ -20,32 +20,32 @@ final class SecurityUsageTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            acl allow a --operation read                     | name a resource
-            acl allow a --topic t                            | name what is done
-            acl allow a --group g --consumer                 | need --topic
-            acl allow a --topic t --group g --producer       | no operation is named for --group
-            acl deny a --topic pay* --operation read         | with --prefix
+            acl allow a --operation read                     | specify a resource
+            acl allow a --topic t                            | specify an operation
+            acl allow a --group g --consumer                 | require --topic
+            acl allow a --topic t --group g --producer       | no operation applies to --group
+            acl deny a --topic pay* --operation read         | use --prefix
             acl deny a --topic a,b --operation read          | repeat --topic
             acl deny a --topic a/ --prefix --operation read  | can match no topic
             acl deny a --topic .. --operation all --dry-run  | can match no topic
             acl deny a --group a,b --operation read          | one name, not a list
             acl deny a,b --topic t --operation read          | one user name, not a list
-            acl allow a --cluster --operation cluster-action | is none of
-            acl remove a --all --topic t                     | --all is every rule
+            acl allow a --cluster --operation cluster-action | is not one of
+            acl remove a --all --topic t                     | --all cannot be combined
             acl remove User: --all                           | must not be empty
             acl test a read orders                           | topic:NAME
-            quota set a                                      | name a limit
-            quota set a --produce 0                          | none lifts it
-            quota set a --consume 5Mb                        | not bytes per second
+            quota set a                                      | specify a limit
+            quota set a --produce 0                          | use none to remove it
+            quota set a --consume 5Mb                        | is not a rate
             quota set a --connections -1                     | not a number
             token create a --expires 90                      | such as 15m
             user alter a                                     | either --super
             profile create ../p -b a.invalid:1               | the name of a profile
-            profile create none -b a.invalid:1               | cannot be named
-            profile create p                                 | give --bootstrap
-            profile create p -b a.invalid:1 --token-file -   | holds paths
-            profile create p -b a.invalid:1 --tls-key k      | need each other
-            cert create broker b --dir ~ --host b1:7400      | without a port
+            profile create none -b a.invalid:1               | invalid profile name
+            profile create p                                 | specify --bootstrap
+            profile create p -b a.invalid:1 --token-file -   | stores paths
+            profile create p -b a.invalid:1 --tls-key k      | must be used together
+            cert create broker b --dir ~ --host b1:7400      | do not include a port
             cert create client admin --dir ~                 | another user
             """)
     void shouldSayWhatIsWrong(String line, String message) {

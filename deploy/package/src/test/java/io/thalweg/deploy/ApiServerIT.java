@@ -115,7 +115,7 @@ final class ApiServerIT {
                         .replace(init.getVolumeMounts().get(0).getMountPath(), ".")
                         .replace(init.getVolumeMounts().get(1).getMountPath(), ".")
                         .replaceAll("https://\\S+", "https://127.0.0.1:" + ports.get(0));
-        assertThat(shell(lookUp).err()).contains("may not read node n1");
+        assertThat(shell(lookUp).err()).contains("is not allowed to read node n1");
 
         for (String line : Files.readAllLines(Overlays.DEPLOY.resolveSibling("docs/operations/kubernetes.md"))) {
             if (line.startsWith("kubectl create clusterrole")) {

@@ -12,19 +12,19 @@ public final class AccessCommands {
     public static CommandLine assemble(Terminal terminal) {
         return CommandGroup.of(
                 "access",
-                "Show and switch the access mode: open, observe, enforce.",
+                "Show or change the access mode: open, observe, enforce.",
                 new AccessShow(terminal),
                 CommandGroup.verb(
                         "observe",
-                        "Check every call, refuse none, and note what would be refused.",
+                        "Check every request and record would-be denials, but deny nothing.",
                         new ModeChange(terminal, AccessMode.OBSERVE)),
                 CommandGroup.verb(
                         "enforce",
-                        "List who has access and who would lose it; then refuse what no rule allows.",
+                        "Review who has access and who would lose it, then deny requests that no ACL allows.",
                         new ModeChange(terminal, AccessMode.ENFORCE)),
                 CommandGroup.verb(
                         "open",
-                        "Check nothing but who changes users, tokens, rules, quotas and the mode.",
+                        "Disable access checks, except for changes to users, tokens, ACLs, quotas and the mode.",
                         new ModeChange(terminal, AccessMode.OPEN)),
                 new SecretCreate(terminal));
     }

@@ -11,7 +11,8 @@ import picocli.CommandLine.Mixin;
 /** {@code thalweg access status}. */
 @Command(
         name = "status",
-        description = "Show the mode, how each broker is secured, and what `enforce` would have refused.")
+        description = "Show the access mode, the security settings of each"
+                + " broker, and the requests that `enforce` would have denied.")
 final class AccessShow implements Callable<Integer> {
     private final Terminal terminal;
 

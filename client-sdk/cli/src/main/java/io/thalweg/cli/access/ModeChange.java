@@ -28,10 +28,10 @@ final class ModeChange implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Option(names = "--dry-run", description = "show what would happen, and change nothing")
+    @Option(names = "--dry-run", description = "show what would happen without changing anything")
     private boolean dryRun;
 
-    @Option(names = "--yes", description = "do not ask before enforcing begins or ends")
+    @Option(names = "--yes", description = "do not prompt before entering or leaving enforce mode")
     private boolean yes;
 
     ModeChange(Terminal terminal, AccessMode mode) {
@@ -83,11 +83,11 @@ final class ModeChange implements Callable<Integer> {
             if (output.json() && terminal.inIsTerminal()) {
                 terminal.err().print(review.text());
             }
-            terminal.confirm("Refuse every call that no rule allows?", "enforcing may lock clients out");
+            terminal.confirm("Deny every request that no ACL allows?", "enforcing ACLs may lock clients out");
         } else if (previous == AccessMode.ENFORCE) {
             terminal.confirm(
-                    "Let whoever reaches the cluster read, write and delete everything?",
-                    "this opens the cluster to whoever reaches it");
+                    "Allow anyone who can reach the cluster to read, write and delete all data?",
+                    "this opens the cluster to anyone who can reach it");
         }
     }
 }

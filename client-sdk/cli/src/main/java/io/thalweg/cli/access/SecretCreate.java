@@ -15,17 +15,18 @@ import picocli.CommandLine.Parameters;
 /** {@code thalweg access create-secret}. */
 @Command(
         name = "create-secret",
-        description = "Write a new admin secret, for admin.secret.file of all brokers. Needs no cluster.")
+        description = "Generate an admin secret for the admin.secret.file"
+                + " setting of all brokers. Does not need a cluster.")
 final class SecretCreate implements Callable<Integer> {
     private final Terminal terminal;
 
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Parameters(paramLabel = "FILE", description = "gets mode 0600")
+    @Parameters(paramLabel = "FILE", description = "the file to write, with mode 0600")
     private Path file = Path.of("");
 
-    @Option(names = "--replace", description = "replace the file")
+    @Option(names = "--replace", description = "overwrite an existing file")
     private boolean replace;
 
     SecretCreate(Terminal terminal) {
@@ -35,7 +36,7 @@ final class SecretCreate implements Callable<Integer> {
     @Override
     public Integer call() {
         if (!replace) {
-            FileFailure.requireAbsent(file, "name another file, or give --replace");
+            FileFailure.requireAbsent(file, "choose another file, or use --replace");
         }
         PrivateFiles.writeAdminSecret(file);
         output.print(

@@ -29,13 +29,13 @@ final class AclAdd implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Parameters(paramLabel = "USER", converter = UserConverter.class, description = "a user, or '*' for every user")
+    @Parameters(paramLabel = "USER", converter = UserConverter.class, description = "a user name, or '*' for all users")
     private String user = "";
 
     @Mixin
     private final RuleOptions options = new RuleOptions();
 
-    @Option(names = "--dry-run", description = "show the rules, and change nothing")
+    @Option(names = "--dry-run", description = "show the ACLs without changing anything")
     private boolean dryRun;
 
     AclAdd(Terminal terminal, Permission permission) {
@@ -64,7 +64,7 @@ final class AclAdd implements Callable<Integer> {
                             : RuleView.change(added, "added", dryRun));
         }
         if (permission == Permission.ALLOW && options.lacksGroup()) {
-            terminal.note("to read as a member of a group, the user needs --group as well");
+            terminal.note("to read as a member of a consumer group, the user also needs --group");
         }
         return 0;
     }

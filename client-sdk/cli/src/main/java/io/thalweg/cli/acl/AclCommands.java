@@ -12,11 +12,11 @@ public final class AclCommands {
     public static CommandLine assemble(Terminal terminal) {
         return CommandGroup.of(
                 "acl",
-                "Say what users may do, and test it.",
-                CommandGroup.verb("allow", "Add rules that allow.", new AclAdd(terminal, Permission.ALLOW)),
+                "Manage and test access control lists (ACLs).",
+                CommandGroup.verb("allow", "Add ACLs that allow operations.", new AclAdd(terminal, Permission.ALLOW)),
                 CommandGroup.verb(
                         "deny",
-                        "Add rules that deny; they win over all that allow.",
+                        "Add ACLs that deny operations; deny takes precedence over allow.",
                         new AclAdd(terminal, Permission.DENY)),
                 new AclRemove(terminal),
                 new AclList(terminal),

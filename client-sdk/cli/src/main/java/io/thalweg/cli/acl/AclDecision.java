@@ -21,7 +21,8 @@ import picocli.CommandLine.Parameters;
 /** {@code thalweg acl test}. */
 @Command(
         name = "test",
-        description = "Say what `enforce` answers, and by which rule: exit code 0 if allowed, 4 if not.")
+        description = "Test whether `enforce` allows an operation, and show the"
+                + " deciding ACL. Exits with 0 if allowed, 4 if denied.")
 final class AclDecision implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -31,14 +32,14 @@ final class AclDecision implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Parameters(index = "0", paramLabel = "USER", converter = UserConverter.class, description = "the user")
+    @Parameters(index = "0", paramLabel = "USER", converter = UserConverter.class, description = "the user name")
     private String user = "";
 
     @Parameters(
             index = "1",
             paramLabel = "OPERATION",
             converter = OperationConverter.class,
-            description = "such as read, write or describe")
+            description = "the operation, such as read, write or describe")
     private Operation operation = Operation.READ;
 
     @Parameters(
@@ -70,7 +71,8 @@ final class AclDecision implements Callable<Integer> {
                             Words.of(decision.mode())),
                     () -> verdict(decision) + "\n" + (rule == null ? "" : RuleView.table(List.of(rule))));
             if (!decision.allowed() && decision.mode() != AccessMode.ENFORCE) {
-                terminal.note("the mode is " + Words.of(decision.mode()) + ", so the cluster lets it through");
+                terminal.note("the access mode is " + Words.of(decision.mode())
+                        + ", so the cluster allows the request anyway");
             }
             return (decision.allowed() ? ExitCode.OK : ExitCode.REFUSED).number();
         }

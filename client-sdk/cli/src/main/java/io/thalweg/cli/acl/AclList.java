@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code thalweg acl list}. */
-@Command(name = "list", description = "List the rules in order of user and resource.")
+@Command(name = "list", description = "List ACLs, sorted by user and resource.")
 final class AclList implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -29,7 +29,7 @@ final class AclList implements Callable<Integer> {
             paramLabel = "USER",
             arity = "0..1",
             converter = UserConverter.class,
-            description = "only those that count for this user: its own, and those of '*'")
+            description = "list only the ACLs that apply to this user, including those for '*'")
     private @Nullable String user;
 
     AclList(Terminal terminal) {

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code thalweg acl remove}. */
-@Command(name = "remove", description = "Remove the rules that `acl allow` adds with the same options.")
+@Command(name = "remove", description = "Remove the ACLs that `acl allow` adds with the same options.")
 final class AclRemove implements Callable<Integer> {
     private static final int MOST_PER_CALL = 500;
 
@@ -31,19 +31,19 @@ final class AclRemove implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Parameters(paramLabel = "USER", converter = UserConverter.class, description = "a user, or '*' for every user")
+    @Parameters(paramLabel = "USER", converter = UserConverter.class, description = "a user name, or '*' for all users")
     private String user = "";
 
     @Mixin
     private final RuleOptions options = new RuleOptions();
 
-    @Option(names = "--dry-run", description = "show the rules, and change nothing")
+    @Option(names = "--dry-run", description = "show the ACLs without changing anything")
     private boolean dryRun;
 
-    @Option(names = "--deny", description = "those that `acl deny` adds")
+    @Option(names = "--deny", description = "remove deny ACLs instead of allow ACLs")
     private boolean deny;
 
-    @Option(names = "--all", description = "all rules of the user, those that deny too")
+    @Option(names = "--all", description = "remove all ACLs of the user, including deny ACLs")
     private boolean all;
 
     AclRemove(Terminal terminal) {
@@ -53,8 +53,7 @@ final class AclRemove implements Callable<Integer> {
     @Override
     public Integer call() {
         if (all && (deny || !options.isEmpty())) {
-            throw new IllegalArgumentException(
-                    "--all is every rule of the user, and takes no resources, operations or --deny");
+            throw new IllegalArgumentException("--all cannot be combined with resources, operations or --deny");
         }
         Set<AccessRule> named =
                 all ? Set.of() : Set.copyOf(options.rules(user, deny ? Permission.DENY : Permission.ALLOW));
@@ -68,8 +67,8 @@ final class AclRemove implements Callable<Integer> {
                 throw new CommandFailure(
                         ExitCode.NOT_FOUND,
                         "RULE_NOT_FOUND",
-                        user + " has no such rule; nothing was removed",
-                        "`thalweg acl list` shows the rules; --prefix and --deny must match, too");
+                        user + " has no matching ACL; nothing was removed",
+                        "run `thalweg acl list` to see the ACLs; --prefix and --deny must also match");
             }
             for (int from = 0; !dryRun && from < found.size(); from += MOST_PER_CALL) {
                 cluster.await(
@@ -80,7 +79,7 @@ final class AclRemove implements Callable<Integer> {
                     () -> Json.object("applied", !dryRun, "rules", RuleView.json(found)),
                     () -> RuleView.change(found, "removed", dryRun));
             if (found.size() < named.size()) {
-                terminal.note("only " + found.size() + " of the " + named.size() + " rules were there");
+                terminal.note("only " + found.size() + " of the " + named.size() + " ACLs existed");
             }
         }
         return 0;

@@ -16,7 +16,7 @@ final class OperationConverter implements ITypeConverter<Operation> {
                 return operation;
             }
         }
-        throw new TypeConversionException("'" + text + "' is none of "
+        throw new TypeConversionException("'" + text + "' is not one of "
                 + Arrays.stream(Operation.values()).map(Words::of).collect(Collectors.joining(", ")));
     }
 }

@@ -20,7 +20,7 @@ final class ResourceConverter implements ITypeConverter<Resource> {
                 return new Resource(type, PatternType.LITERAL, text.substring(start.length()));
             }
         }
-        throw new TypeConversionException(
-                "'" + text + "' is none of topic:NAME, group:NAME, transactional-id:NAME and cluster");
+        throw new TypeConversionException("'" + text + "' is not a valid resource; expected topic:NAME,"
+                + " group:NAME, transactional-id:NAME or cluster");
     }
 }

@@ -36,10 +36,10 @@ final class RuleOptions {
             description = "a transactional id, or '*' for all; repeatable")
     private List<String> transactionalIds = new ArrayList<>();
 
-    @Option(names = "--prefix", description = "the names stand for all that begin so")
+    @Option(names = "--prefix", description = "treat the names as prefixes")
     private boolean prefix;
 
-    @Option(names = "--cluster", description = "the cluster")
+    @Option(names = "--cluster", description = "the cluster resource")
     private boolean cluster;
 
     @Option(
@@ -71,13 +71,13 @@ final class RuleOptions {
     List<AccessRule> rules(String user, Permission permission) {
         List<Resource> resources = resources();
         if (resources.isEmpty()) {
-            throw new IllegalArgumentException("name a resource: --topic, --group, --transactional-id or --cluster");
+            throw new IllegalArgumentException("specify a resource: --topic, --group, --transactional-id or --cluster");
         }
         if (!hasOperations()) {
-            throw new IllegalArgumentException("name what is done: --operation, --producer or --consumer");
+            throw new IllegalArgumentException("specify an operation: --operation, --producer or --consumer");
         }
         if ((producer || consumer) && topics.isEmpty()) {
-            throw new IllegalArgumentException("--producer and --consumer need --topic");
+            throw new IllegalArgumentException("--producer and --consumer require --topic");
         }
         return resources.stream()
                 .flatMap(resource -> operations(resource.type()).stream()
@@ -90,8 +90,9 @@ final class RuleOptions {
     void refuseWildcards() {
         for (Resource resource : resources()) {
             if (resource.name().contains(Resource.ANY) && !resource.name().equals(Resource.ANY)) {
-                throw new IllegalArgumentException("'" + resource.name()
-                        + "' is no pattern: give the beginning of the names with --prefix, or '*' alone");
+                throw new IllegalArgumentException(
+                        "'" + resource.name() + "' contains an unsupported wildcard; use --prefix to"
+                                + " match a prefix, or '*' alone to match all names");
             }
         }
     }
@@ -130,8 +131,8 @@ final class RuleOptions {
             all.addAll(OF_CONSUMER.getOrDefault(type, Set.of()));
         }
         if (all.isEmpty()) {
-            throw new IllegalArgumentException("no operation is named for --" + Words.of(type)
-                    + "; give it a command of its own with --operation");
+            throw new IllegalArgumentException(
+                    "no operation applies to --" + Words.of(type) + "; use a separate command with --operation");
         }
         return all;
     }

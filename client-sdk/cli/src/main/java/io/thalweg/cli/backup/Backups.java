@@ -127,7 +127,7 @@ public final class Backups {
             for (Manifest.Log log : manifest.logs()) {
                 for (Manifest.Segment segment : log.segments()) {
                     if (!has(log, segment)) {
-                        throw damaged(log, segment, "is missing or has another size");
+                        throw damaged(log, segment, "is missing or has the wrong size");
                     }
                 }
             }
@@ -162,7 +162,7 @@ public final class Backups {
             throw new CommandFailure(
                     ExitCode.REFUSED,
                     "BACKUP_OVERTAKEN",
-                    "another backup into " + store + " was finished meanwhile, so this one is given up",
+                    "a concurrent backup to " + store + " finished first, so this backup was aborted",
                     "run one backup at a time for each store");
         }
         inventory().require(manifest);
@@ -175,7 +175,7 @@ public final class Backups {
                 ExitCode.NOT_FOUND,
                 "BACKUP_NOT_FOUND",
                 store + " has " + what,
-                "check the place; `thalweg backup list` shows what a store has");
+                "check the location; `thalweg backup list` lists the backups in a store");
     }
 
     private static CommandFailure damaged(Manifest.Log log, Manifest.Segment segment, String what) {
@@ -187,7 +187,7 @@ public final class Backups {
                 ExitCode.FAILED,
                 DAMAGED,
                 what,
-                "if the cluster lives, run `thalweg backup create --full`; else restore another backup with --id,"
-                        + " or the other topics with --exclude");
+                "if the cluster is available, run `thalweg backup create --full`;"
+                        + " otherwise restore another backup with --id, or skip the topic with --exclude");
     }
 }

@@ -71,7 +71,7 @@ public final class ClusterBackup {
                                 .map(log -> requireNonNull(logs.get(log)))
                                 .toList()));
             } else {
-                terminal.note("topic " + shape.name() + " was deleted meanwhile, and is left out");
+                terminal.note("topic " + shape.name() + " was deleted during the backup and is skipped");
             }
         }
         var manifest = new Manifest(id, clusterId, began, topics, groups, access);
@@ -114,7 +114,7 @@ public final class ClusterBackup {
         }
         if (access == null || access.encoded().isEmpty()) {
             throw nothingSelected(
-                    "the cluster has no topic that this user may see",
+                    "the cluster has no topics visible to this user",
                     "check the cluster's address and the user's permissions, or create a topic first");
         }
     }
@@ -137,8 +137,8 @@ public final class ClusterBackup {
             throw new CommandFailure(
                     ExitCode.REFUSED,
                     "WRONG_CLUSTER",
-                    backups.store() + " has the backups of cluster " + last.clusterId() + ", not of " + clusterId,
-                    "give each cluster a folder or prefix of its own");
+                    backups.store() + " contains backups of cluster " + last.clusterId() + ", not of " + clusterId,
+                    "use a separate directory or prefix for each cluster");
         }
     }
 
@@ -159,7 +159,7 @@ public final class ClusterBackup {
                     logs.put(log, backup.run(continued.get(log), inventory));
                 } catch (ThalwegException e) {
                     if (e instanceof RetriableException || !source.isDeleted(log)) {
-                        String message = "cannot read " + log + ", so there is no new backup: " + e.getMessage();
+                        String message = "cannot read " + log + ", so no backup was created: " + e.getMessage();
                         throw ThalwegException.of(e.reason(), message, e.details(), e);
                     }
                 }

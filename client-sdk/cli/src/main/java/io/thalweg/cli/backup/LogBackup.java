@@ -80,7 +80,7 @@ final class LogBackup {
                         ExitCode.FAILED,
                         "RECORDS_EXPIRED",
                         name + " deletes its records faster than the backup reads them",
-                        "raise its retention, or leave the topic out with --exclude");
+                        "increase its retention, or skip the topic with --exclude");
             }
         }
     }
@@ -136,7 +136,7 @@ final class LogBackup {
         boolean repeats = batch.offset() < next && next != start && !batch.control();
         if (repeats || batch.nextOffset() <= next) {
             throw ThalwegException.of(
-                    ErrorReason.CORRUPT_BATCH, name + " gave a batch at " + batch.offset() + " for offset " + next);
+                    ErrorReason.CORRUPT_BATCH, name + " returned a batch at " + batch.offset() + " for offset " + next);
         }
         if (openBytes + batch.length() > SEGMENT_BYTES) {
             closeSegment();

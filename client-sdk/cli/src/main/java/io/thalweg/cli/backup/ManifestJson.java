@@ -140,7 +140,7 @@ final class ManifestJson {
     /** The first line alone. */
     static Manifest parse(byte[] content) {
         var json = new Node(Json.parse(content));
-        require(json.number("format") == FORMAT, "it has the format of a later version of thalweg");
+        require(json.number("format") == FORMAT, "it was written by a newer version of thalweg");
         Map<String, Map<TopicPartition, CommittedOffset>> groups = new TreeMap<>();
         json.at("groups").members().forEach((group, positions) -> groups.put(group, positions(positions)));
         Node access = json.at("access");
@@ -192,12 +192,12 @@ final class ManifestJson {
                     each.number("to"),
                     each.number("bytes"),
                     each.text("sha256"));
-            require(Backups.ID.matcher(segment.backup()).matches(), "a segment names no backup");
+            require(Backups.ID.matcher(segment.backup()).matches(), "a segment does not reference a backup");
             require(segments.isEmpty() ? segment.from() <= reached : segment.from() == reached, "a log has a gap");
             reached = segment.to();
             segments.add(segment);
         }
-        require(reached == json.number("end"), "a log lacks its end");
+        require(reached == json.number("end"), "a log has no end offset");
         return new Manifest.Log(name, json.number("start"), reached, json.number("lastEpoch"), segments);
     }
 
@@ -211,7 +211,7 @@ final class ManifestJson {
     private record Node(@Nullable Object value) {
 
         <T> T as(Class<T> type) {
-            require(type.isInstance(value), "a member is missing or of another kind");
+            require(type.isInstance(value), "a field is missing or has the wrong type");
             return requireNonNull(type.cast(value));
         }
 

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 /** {@code thalweg bench consume}. */
 @Command(
         name = "consume",
-        description = "Read a topic from its start as fast as possible; the latency is that of a poll.")
+        description = "Read a topic from the beginning as fast as possible. Latency is measured per poll.")
 final class BenchConsume implements Callable<Integer> {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int RECORDS_PER_POLL = 10_000;
@@ -43,14 +43,14 @@ final class BenchConsume implements Callable<Integer> {
     @Option(
             names = "--records",
             paramLabel = "N",
-            description = "wait for this many (default: what is there when the command starts)")
+            description = "number of records to read (default: all that exist when the command starts)")
     private @Nullable Long records;
 
     @Option(
             names = "--record-size",
             paramLabel = "B",
             hidden = true,
-            description = "taken and ignored: sizes are measured")
+            description = "ignored; record sizes are measured")
     private int recordSize;
 
     BenchConsume(Terminal terminal) {
@@ -96,7 +96,7 @@ final class BenchConsume implements Callable<Integer> {
                         ExitCode.UNREACHABLE,
                         "TIMED_OUT",
                         "no record for " + cluster.requestTimeout().toSeconds() + " s after " + meter.records(),
-                        "ask for fewer --records, or produce some meanwhile");
+                        "reduce --records, or produce more records");
             }
         }
     }

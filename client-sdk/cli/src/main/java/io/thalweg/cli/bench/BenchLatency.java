@@ -28,8 +28,8 @@ import picocli.CommandLine.Mixin;
 /** {@code thalweg bench latency}. */
 @Command(
         name = "latency",
-        description =
-                "Send records at a rate and read them at the same time: from when a record was due to when it was read.")
+        description = "Produce at a fixed rate and consume concurrently. Latency"
+                + " is measured from the scheduled send time to receipt.")
 final class BenchLatency implements Callable<Integer> {
     private static final long DEFAULT_RECORDS = 10_000;
     private static final double DEFAULT_RATE = 1_000;
@@ -78,7 +78,7 @@ final class BenchLatency implements Callable<Integer> {
                             "RECORDS_MISSING",
                             result.errors() + " records were not read within "
                                     + cluster.requestTimeout().toSeconds() + " s",
-                            "see `thalweg cluster health`, or allow more with --timeout");
+                            "run `thalweg cluster health`, or increase --timeout");
                 }
             }
         }

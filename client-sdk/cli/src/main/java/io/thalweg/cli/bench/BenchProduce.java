@@ -44,7 +44,7 @@ final class BenchProduce implements Callable<Integer> {
             names = "--producers",
             paramLabel = "N",
             defaultValue = "1",
-            description = "that share the records and the rate, a thread each (default: 1)")
+            description = "number of producers, one thread each, that share the records and the rate (default: 1)")
     private int producers = 1;
 
     BenchProduce(Terminal terminal) {
@@ -81,7 +81,7 @@ final class BenchProduce implements Callable<Integer> {
             throw new CommandFailure(
                     ExitCode.ofRecords(reason.reason()),
                     reason.reason().name(),
-                    "records failed; the first: " + reason.getMessage(),
+                    "records failed; first error: " + reason.getMessage(),
                     reason.remedy());
         }
         return 0;

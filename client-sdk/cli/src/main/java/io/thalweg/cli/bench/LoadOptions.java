@@ -17,7 +17,7 @@ final class LoadOptions {
     @Option(names = "--topic", required = true, paramLabel = "T", description = "an existing topic")
     private String topic = "";
 
-    @Option(names = "--records", paramLabel = "N", description = "how many (default: 1000000, latency: 10000)")
+    @Option(names = "--records", paramLabel = "N", description = "number of records (default: 1000000, latency: 10000)")
     private @Nullable Long records;
 
     @Option(
@@ -30,14 +30,17 @@ final class LoadOptions {
     @Option(
             names = "--rate",
             paramLabel = "R",
-            description =
-                    "records per second; latencies count from when a record was due (default: as fast as possible, latency: 1000)")
+            description = "records per second; latency is measured from the"
+                    + " scheduled send time (default: unlimited, latency: 1000)")
     private @Nullable Double rate;
 
-    @Option(names = "--batch-size", paramLabel = "B", description = "bytes of a full batch")
+    @Option(names = "--batch-size", paramLabel = "B", description = "maximum batch size in bytes")
     private @Nullable Integer batchSize;
 
-    @Option(names = "--linger", paramLabel = "MS", description = "how long a batch waits for more")
+    @Option(
+            names = "--linger",
+            paramLabel = "MS",
+            description = "how long to wait for more records before sending a batch")
     private @Nullable Long lingerMillis;
 
     @Option(names = "--acks", paramLabel = "A", defaultValue = "all", description = "all (default), leader or none")
@@ -53,7 +56,7 @@ final class LoadOptions {
     @Option(
             names = "--buffer-memory",
             paramLabel = "B",
-            description = "bytes that may wait or be on their way, per producer")
+            description = "maximum bytes buffered or in flight, per producer")
     private @Nullable Long bufferMemory;
 
     String topic() {

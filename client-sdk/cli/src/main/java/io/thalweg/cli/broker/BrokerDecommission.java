@@ -34,8 +34,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "decommission",
         description = {
-            "Take a broker out of the cluster for good: move all its replicas to other brokers, then remove it.",
-            "Run it again to go on after it was interrupted. A voter has to lose its vote first."
+            "Permanently remove a broker from the cluster" + " after moving all its replicas to other brokers.",
+            "Run it again to resume after an interruption. A" + " metadata voter must be removed from the voters first."
         })
 final class BrokerDecommission implements Callable<Integer> {
     private static final Duration PAUSE = Duration.ofMillis(200);
@@ -52,10 +52,10 @@ final class BrokerDecommission implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Parameters(paramLabel = "ID", description = "the broker's id")
+    @Parameters(paramLabel = "ID", description = "the broker ID")
     private int id;
 
-    @Option(names = "--dry-run", description = "show what would move and do nothing")
+    @Option(names = "--dry-run", description = "show the planned moves without starting them")
     private boolean dryRun;
 
     @Mixin
@@ -65,7 +65,7 @@ final class BrokerDecommission implements Callable<Integer> {
             names = "--wait",
             paramLabel = "DURATION",
             converter = DurationConverter.class,
-            description = "how long to wait until the broker is removed (default: as long as it takes)")
+            description = "how long to wait for the broker to be removed (default: no limit)")
     private @Nullable Duration wait;
 
     BrokerDecommission(Terminal terminal) {
@@ -153,8 +153,8 @@ final class BrokerDecommission implements Callable<Integer> {
                 ExitCode.UNREACHABLE,
                 "TIMED_OUT",
                 "broker " + id + " still has " + step.replicasLeft() + " replicas after " + longest.toMillis() + " ms",
-                "it keeps draining and what moves goes on: run this again to go on; `thalweg partition reassignments`"
-                        + " shows what is waited for",
+                "the broker keeps draining and started moves continue; run this command"
+                        + " again to resume, or `thalweg partition reassignments` to see progress",
                 Map.of(
                         "broker", Integer.toString(id),
                         "replicas", Integer.toString(step.replicasLeft()),

@@ -28,7 +28,7 @@ final class BrokerDescribe implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Parameters(paramLabel = "ID", description = "the broker's id")
+    @Parameters(paramLabel = "ID", description = "the broker ID")
     private int id;
 
     BrokerDescribe(Terminal terminal) {

@@ -21,7 +21,8 @@ import picocli.CommandLine.Parameters;
 /** {@code thalweg broker drain}. */
 @Command(
         name = "drain",
-        description = "Move every leader away from a broker and give it no new ones; returns when it leads nothing.")
+        description = "Move all partition leadership off a broker and assign"
+                + " it no more. Returns when it leads no partitions.")
 final class BrokerDrain implements Callable<Integer> {
     private static final Duration PAUSE = Duration.ofMillis(200);
 
@@ -33,10 +34,10 @@ final class BrokerDrain implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Parameters(paramLabel = "ID", description = "the broker's id")
+    @Parameters(paramLabel = "ID", description = "the broker ID")
     private int id;
 
-    @Option(names = "--undo", description = "let the broker lead again")
+    @Option(names = "--undo", description = "allow the broker to lead partitions again")
     private boolean undo;
 
     BrokerDrain(Terminal terminal) {
@@ -69,8 +70,8 @@ final class BrokerDrain implements Callable<Integer> {
                             ExitCode.UNREACHABLE,
                             "TIMED_OUT",
                             "broker " + id + " still leads " + left + " partitions after " + cluster.requestTimeout(),
-                            "it keeps draining: look with `thalweg broker list`; a partition without another in-sync"
-                                    + " replica cannot move",
+                            "the broker keeps draining; check `thalweg broker list`."
+                                    + " Leadership cannot move without another in-sync replica",
                             Map.of("broker", Integer.toString(id), "leaders", Integer.toString(left)));
                 }
                 LockSupport.parkNanos(PAUSE.toNanos());

@@ -53,7 +53,7 @@ final class BrokerView {
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.NOT_FOUND,
                         "BROKER_NOT_FOUND",
-                        "there is no broker " + id,
+                        "broker " + id + " does not exist",
                         "the brokers are " + ids(cluster),
                         Map.of("broker", Integer.toString(id))));
     }

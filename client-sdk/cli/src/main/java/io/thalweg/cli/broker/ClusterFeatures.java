@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 /** {@code thalweg cluster features}. */
 @Command(
         name = "features",
-        description = "Show the feature level that the cluster uses; finalise a higher one after a rolling upgrade.")
+        description = "Show the feature level of the cluster, or" + " finalise a higher level after a rolling upgrade.")
 final class ClusterFeatures implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -28,7 +28,7 @@ final class ClusterFeatures implements Callable<Integer> {
     @Option(
             names = "--finalise",
             paramLabel = "LEVEL",
-            description = "use this level from now on; brokers of older software are refused then, for good")
+            description = "switch to this level permanently; brokers that do not support it can no longer join")
     private @Nullable Integer level;
 
     ClusterFeatures(Terminal terminal) {

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code thalweg cluster voters}. */
-@Command(name = "voters", description = "Show the voters of the metadata; add, remove or replace one.")
+@Command(name = "voters", description = "List, add, remove or replace the voters of the metadata quorum.")
 final class ClusterVoters implements Callable<Integer> {
     private final Terminal terminal;
 

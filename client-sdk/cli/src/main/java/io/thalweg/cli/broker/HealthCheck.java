@@ -24,7 +24,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code thalweg cluster health}. */
-@Command(name = "health", description = "Say whether all is well: exit code 0, or 5 with what is wrong.")
+@Command(
+        name = "health",
+        description = "Check the health of the cluster. Exits with 0 if"
+                + " healthy, or lists the problems and exits with 5.")
 public final class HealthCheck implements Callable<Integer> {
     private static final int VOTERS_SECONDS = 10;
 
@@ -36,7 +39,9 @@ public final class HealthCheck implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Option(names = "--strict", description = "end with 5 for warnings too: no security, certificates that expire soon")
+    @Option(
+            names = "--strict",
+            description = "also exit with 5 on warnings, such as disabled security or expiring certificates")
     private boolean strict;
 
     HealthCheck(Terminal terminal) {

@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code thalweg cluster voters add}. */
-@Command(name = "add", description = "Let a broker vote; returns when it does.")
+@Command(name = "add", description = "Add a broker to the voters. Returns when it is a voter.")
 final class VoterAdd implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -20,7 +20,7 @@ final class VoterAdd implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Parameters(paramLabel = "BROKER", description = "id of a broker that does not vote")
+    @Parameters(paramLabel = "BROKER", description = "ID of a broker that is not a voter")
     private int broker;
 
     VoterAdd(Terminal terminal) {

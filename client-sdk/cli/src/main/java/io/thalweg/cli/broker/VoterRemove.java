@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code thalweg cluster voters remove}. */
-@Command(name = "remove", description = "End the vote of a broker; it goes on serving.")
+@Command(name = "remove", description = "Remove a broker from the voters. The broker continues to serve clients.")
 final class VoterRemove implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -20,7 +20,7 @@ final class VoterRemove implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Parameters(paramLabel = "BROKER", description = "id of a broker that votes")
+    @Parameters(paramLabel = "BROKER", description = "ID of a voter")
     private int broker;
 
     VoterRemove(Terminal terminal) {

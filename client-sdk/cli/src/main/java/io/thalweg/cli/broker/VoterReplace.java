@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "replace",
         description =
-                "Give the vote of a broker to another one, or to its own new Raft folder after the old one was lost.")
+                "Replace a voter with another broker, or with the" + " same broker after it lost its Raft directory.")
 final class VoterReplace implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -24,13 +24,10 @@ final class VoterReplace implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Parameters(paramLabel = "BROKER", description = "id of the broker whose vote ends")
+    @Parameters(paramLabel = "BROKER", description = "ID of the voter to replace")
     private int broker;
 
-    @Option(
-            names = "--with",
-            paramLabel = "BROKER",
-            description = "id of the broker that votes instead (default: the same)")
+    @Option(names = "--with", paramLabel = "BROKER", description = "ID of the new voter (default: the same broker)")
     private int successor;
 
     VoterReplace(Terminal terminal) {

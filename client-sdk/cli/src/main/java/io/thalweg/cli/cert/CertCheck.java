@@ -30,23 +30,26 @@ import picocli.CommandLine.Parameters;
 /** {@code thalweg cert check}. */
 @Command(
         name = "check",
-        description = "Check a certificate as a broker does at its start: exit code 0, or 1 with what is wrong.")
+        description = "Validate a certificate as a broker does at startup. Exits"
+                + " with 0 if valid, or lists the problems and exits with 1.")
 final class CertCheck implements Callable<Integer> {
     private final Terminal terminal;
 
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Parameters(paramLabel = "FILE", description = "the certificate, followed by intermediate ones, as PEM")
+    @Parameters(
+            paramLabel = "FILE",
+            description = "a PEM file with the certificate, followed by any intermediate certificates")
     private Path file = Path.of("");
 
-    @Option(names = "--key", paramLabel = "FILE", description = "must be its key")
+    @Option(names = "--key", paramLabel = "FILE", description = "check that this private key matches the certificate")
     private @Nullable Path key;
 
     @Option(
             names = {"--ca", "--authorities"},
             paramLabel = "FILE",
-            description = "a CA in this PEM file must have signed it")
+            description = "check that a CA in this PEM file signed the certificate")
     private @Nullable Path authorities;
 
     @Option(
@@ -54,26 +57,29 @@ final class CertCheck implements Callable<Integer> {
             paramLabel = "HOST",
             split = ",",
             converter = HostConverter.class,
-            description = "it must cover these")
+            description = "check that the certificate is valid for these hosts")
     private List<String> hosts = new ArrayList<>();
 
     @Option(
             names = "--peer",
             paramLabel = "FILE",
-            description = "the certificate of another broker; each must take the other for a broker")
+            description = "the certificate of another broker; check that both accept each other as brokers")
     private @Nullable Path peer;
 
-    @Option(names = "--client", description = "it is a user's certificate")
+    @Option(names = "--client", description = "check it as a client certificate")
     private boolean client;
 
-    @Option(names = "--server", description = "a broker shows it to clients only, and has peer.tls.* for brokers")
+    @Option(
+            names = "--server",
+            description = "check it as a server certificate for clients only;"
+                    + " the broker uses peer.tls.* for other brokers")
     private boolean server;
 
     @Option(
             names = "--min-validity",
             paramLabel = "TIME",
             converter = LifetimeConverter.class,
-            description = "it must last this much longer, as 30d")
+            description = "minimum remaining validity, such as 30d")
     private @Nullable Duration minValidity;
 
     CertCheck(Terminal terminal) {
@@ -83,7 +89,7 @@ final class CertCheck implements Callable<Integer> {
     @Override
     public Integer call() {
         if ((client && server) || ((client || server) && peer != null)) {
-            throw new IllegalArgumentException("give only one of --client, --server and --peer");
+            throw new IllegalArgumentException("specify only one of --client, --server and --peer");
         }
         List<X509Certificate> chain = List.of();
         List<Problem> problems = new ArrayList<>();

@@ -9,10 +9,10 @@ public final class CertCommands {
     private CertCommands() {}
 
     public static CommandLine assemble(Terminal terminal) {
-        return CommandGroup.of("cert", "Make and check certificates.", new CertCheck(terminal))
+        return CommandGroup.of("cert", "Create and check certificates.", new CertCheck(terminal))
                 .addSubcommand(CommandGroup.of(
                         "create",
-                        "Make a CA, and certificates that it signs.",
+                        "Create a CA, or a certificate signed by it.",
                         new CreateAuthority(terminal),
                         new CreateBroker(terminal),
                         new CreateClient(terminal)));

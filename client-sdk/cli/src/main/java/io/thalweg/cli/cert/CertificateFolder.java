@@ -33,7 +33,7 @@ public record CertificateFolder(Path path) {
 
     /** Never replaces one: all that it signed would become worthless. */
     public X509Certificate createAuthority(String commonName, Duration lifetime) {
-        requireAbsent(AUTHORITY, "use that CA, or give another --dir");
+        requireAbsent(AUTHORITY, "use the existing CA, or choose another --dir");
         var request = CertificateRequest.of(commonName, List.of(), CertificateRequest.Usage.AUTHORITY);
         return write(
                 AUTHORITY, LocalAuthority.create(request.validFor(lifetime)).own());
@@ -42,11 +42,11 @@ public record CertificateFolder(Path path) {
     /** Makes a key and its certificate, which ends no later than the authority. */
     public X509Certificate issue(String name, CertificateRequest request, boolean replace) {
         if (name.equalsIgnoreCase(AUTHORITY) || !name.matches("\\w[\\w.@-]*")) {
-            throw new IllegalArgumentException("the files cannot be named '" + name
-                    + "': a name has letters, digits, dots and dashes, and ca is the CA's");
+            throw new IllegalArgumentException("invalid file name '" + name
+                    + "': use only letters, digits, dots and dashes; the name ca is reserved");
         }
         if (!replace) {
-            requireAbsent(name, "choose another name, or give --replace to renew it");
+            requireAbsent(name, "choose another name, or use --replace to renew the certificate");
         }
         LocalAuthority authority = authority();
         Instant last = authority.own().certificate().getNotAfter().toInstant();
@@ -55,7 +55,7 @@ public record CertificateFolder(Path path) {
                     ExitCode.REFUSED,
                     "INVALID_CONFIG",
                     "the CA in " + path + " expired at " + last,
-                    "make a new one in another --dir");
+                    "create a new CA in another --dir");
         }
         return write(
                 name,
@@ -67,8 +67,8 @@ public record CertificateFolder(Path path) {
             throw new CommandFailure(
                     ExitCode.NOT_FOUND,
                     "AUTHORITY_NOT_FOUND",
-                    "there is no " + certificate(AUTHORITY),
-                    "`thalweg cert create ca` makes one, --dir names another folder");
+                    certificate(AUTHORITY) + " does not exist",
+                    "run `thalweg cert create ca`, or choose another directory with --dir");
         }
         try {
             return new LocalAuthority(IssuedCertificate.read(certificate(AUTHORITY), key(AUTHORITY)));

@@ -9,21 +9,21 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code thalweg cert create ca}. */
-@Command(name = "ca", description = "Make a certificate authority: ca.crt and ca.key.")
+@Command(name = "ca", description = "Create a certificate authority (CA): ca.crt and ca.key.")
 final class CreateAuthority implements Callable<Integer> {
     private final Terminal terminal;
 
     @Mixin
     private final CreateOptions options = new CreateOptions();
 
-    @Option(names = "--name", paramLabel = "TEXT", description = "its common name (default: Thalweg CA)")
+    @Option(names = "--name", paramLabel = "TEXT", description = "the common name (default: Thalweg CA)")
     private String name = "Thalweg CA";
 
     @Option(
             names = "--expires",
             paramLabel = "TIME",
             converter = LifetimeConverter.class,
-            description = "how long it lasts (default: 3650d)")
+            description = "validity period (default: 3650d)")
     private Duration lifetime = Duration.ofDays(3650);
 
     CreateAuthority(Terminal terminal) {
@@ -36,7 +36,8 @@ final class CreateAuthority implements Callable<Integer> {
             throw new IllegalArgumentException("--name is empty");
         }
         options.print(terminal, CertificateFolder.AUTHORITY, options.folder().createAuthority(name, lifetime));
-        terminal.note("whoever has ca.key can pose as any broker or user; brokers and clients need only ca.crt");
+        terminal.note(
+                "anyone with ca.key can impersonate any broker or" + " user; brokers and clients need only ca.crt");
         return 0;
     }
 }

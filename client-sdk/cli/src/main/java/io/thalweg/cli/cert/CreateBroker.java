@@ -14,14 +14,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code thalweg cert create broker}. */
-@Command(name = "broker", description = "Make the certificate of a broker: NAME.crt and NAME.key.")
+@Command(name = "broker", description = "Create a broker certificate: NAME.crt and NAME.key.")
 final class CreateBroker implements Callable<Integer> {
     private final Terminal terminal;
 
     @Mixin
     private final CreateOptions options = new CreateOptions();
 
-    @Parameters(paramLabel = "NAME", description = "names the files, as broker-1")
+    @Parameters(paramLabel = "NAME", description = "base name of the files, such as broker-1")
     private String name = "";
 
     @Option(
@@ -30,24 +30,25 @@ final class CreateBroker implements Callable<Integer> {
             required = true,
             split = ",",
             converter = HostConverter.class,
-            description = "each DNS name and IP address by which clients and brokers reach it")
+            description = "every DNS name and IP address that clients and brokers use to reach the broker")
     private List<String> hosts = new ArrayList<>();
 
     @Option(
             names = "--shared-name",
             paramLabel = "NAME",
             converter = HostConverter.class,
-            description = "the DNS name by which the brokers of a cluster know each other (default: ${DEFAULT-VALUE})")
+            description = "the DNS name that identifies the brokers of a"
+                    + " cluster to each other (default: ${DEFAULT-VALUE})")
     private String sharedName = CertificateRequest.BROKER_NAME;
 
     @Option(
             names = "--expires",
             paramLabel = "TIME",
             converter = LifetimeConverter.class,
-            description = "how long it lasts (default: 365d)")
+            description = "validity period (default: 365d)")
     private Duration lifetime = Duration.ofDays(365);
 
-    @Option(names = "--replace", description = "renew it: replace its files")
+    @Option(names = "--replace", description = "renew the certificate, overwriting its files")
     private boolean replace;
 
     CreateBroker(Terminal terminal) {

@@ -13,24 +13,27 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code thalweg cert create client}. */
-@Command(name = "client", description = "Make the certificate of a user: USER.crt and USER.key.")
+@Command(name = "client", description = "Create a client certificate: USER.crt and USER.key.")
 final class CreateClient implements Callable<Integer> {
     private final Terminal terminal;
 
     @Mixin
     private final CreateOptions options = new CreateOptions();
 
-    @Parameters(paramLabel = "USER", converter = UserConverter.class, description = "becomes its common name")
+    @Parameters(
+            paramLabel = "USER",
+            converter = UserConverter.class,
+            description = "the user name, used as the common name")
     private String user = "";
 
     @Option(
             names = "--expires",
             paramLabel = "TIME",
             converter = LifetimeConverter.class,
-            description = "how long it lasts (default: 365d)")
+            description = "validity period (default: 365d)")
     private Duration lifetime = Duration.ofDays(365);
 
-    @Option(names = "--replace", description = "renew it: replace its files")
+    @Option(names = "--replace", description = "renew the certificate, overwriting its files")
     private boolean replace;
 
     CreateClient(Terminal terminal) {
@@ -40,8 +43,8 @@ final class CreateClient implements Callable<Integer> {
     @Override
     public Integer call() {
         if (user.equals("admin") || user.equals(AccessRule.ANY_USER)) {
-            throw new IllegalArgumentException("brokers take no certificate for '" + user
-                    + "'; name another user, whom `thalweg user create --super` can make a super user");
+            throw new IllegalArgumentException("brokers do not accept certificates for '" + user
+                    + "'; choose another user, and make it a super user with `thalweg user create --super`");
         }
         String name = user.replaceAll("^\\W|[^\\w.@-]", "_");
         options.print(

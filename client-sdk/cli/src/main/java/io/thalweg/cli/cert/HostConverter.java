@@ -13,7 +13,7 @@ final class HostConverter implements ITypeConverter<String> {
     public String convert(String text) {
         String host = text.strip().replaceFirst("^\\[(.*)]$", "$1");
         if (!NAME.matcher(host).matches() && !IP_V6.matcher(host).matches()) {
-            throw new TypeConversionException("'" + text + "' is no DNS name or IP address; write it without a port");
+            throw new TypeConversionException("'" + text + "' is not a DNS name or IP address; do not include a port");
         }
         return host;
     }

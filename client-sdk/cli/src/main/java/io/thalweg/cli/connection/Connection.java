@@ -83,14 +83,14 @@ public record Connection(
     /** Itself, if its values fit together; the errors name options. */
     Connection checked() {
         values.forEach((key, value) -> require(!value.isBlank(), optionOf(key) + " is empty"));
-        require(has(Profile.BOOTSTRAP), "no broker address: give --bootstrap, or a --profile that has one");
+        require(has(Profile.BOOTSTRAP), "no broker address: specify --bootstrap, or a --profile that contains one");
         require(
                 KINDS.stream().filter(this::has).count() <= 1,
-                "give only one of --token-file, --user and --tls-certificate");
+                "specify only one of --token-file, --user and --tls-certificate");
         require(
                 has(Profile.TLS_CERTIFICATE) == has(Profile.TLS_KEY),
-                "--tls-certificate and --tls-key need each other");
-        require(has(Profile.USER) || !has(Profile.PASSWORD_FILE), "--password-file needs --user");
+                "--tls-certificate and --tls-key must be used together");
+        require(has(Profile.USER) || !has(Profile.PASSWORD_FILE), "--password-file requires --user");
         return this;
     }
 
@@ -123,7 +123,7 @@ public record Connection(
         if (user != null) {
             String file = values.get(Profile.PASSWORD_FILE);
             String password = file == null
-                    ? invocation.askPassword("Password of " + user + " at " + bootstrap() + ": ", "--password-file")
+                    ? invocation.askPassword("Password for " + user + " at " + bootstrap() + ": ", "--password-file")
                     : SecretText.read(file, in);
             builder.credentials(Credentials.password(user, password));
         }

@@ -13,37 +13,37 @@ public final class ConnectionOptions {
     @Option(
             names = {"-b", "--bootstrap"},
             paramLabel = "HOST:PORT[,…]",
-            description = "brokers to begin with; one that answers is enough (default:"
-                    + " THALWEG_BOOTSTRAP, those of the profile, or 127.0.0.1:7400)")
+            description = "bootstrap brokers; one reachable broker is enough (default:"
+                    + " THALWEG_BOOTSTRAP, the profile's brokers, or 127.0.0.1:7400)")
     private @Nullable String bootstrap;
 
     @Option(
             names = "--profile",
             paramLabel = "NAME|FILE",
-            description =
-                    "brokers, TLS and credential; none for no profile (default: THALWEG_PROFILE, or the current one)")
+            description = "connection profile with brokers, TLS settings and credential; none"
+                    + " for no profile (default: THALWEG_PROFILE, or the current profile)")
     private @Nullable String profile;
 
-    @Option(names = "--tls", description = "TLS, trusting the CAs that Java trusts")
+    @Option(names = "--tls", description = "use TLS with the default Java trust store")
     private boolean tls;
 
     @Option(
             names = {"--tls-ca", "--tls-authorities"},
             paramLabel = "FILE",
-            description = "TLS, trusting only the CAs in this PEM file (default: THALWEG_CA_FILE)")
+            description = "use TLS and trust only the CAs in this PEM file (default: THALWEG_CA_FILE)")
     private @Nullable String authorities;
 
-    @Option(names = "--tls-certificate", paramLabel = "FILE", description = "a client certificate, as PEM")
+    @Option(names = "--tls-certificate", paramLabel = "FILE", description = "client certificate file (PEM)")
     private @Nullable String certificate;
 
-    @Option(names = "--tls-key", paramLabel = "FILE", description = "the key of that certificate, as PEM")
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "private key file of the client certificate (PEM)")
     private @Nullable String key;
 
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description = "an API token, a JWT or the admin secret; - is a line of standard input"
-                    + " (default: THALWEG_TOKEN_FILE)")
+            description = "file with an API token, a JWT or the admin secret; - reads a"
+                    + " line from standard input (default: THALWEG_TOKEN_FILE)")
     private @Nullable String tokenFile;
 
     @Option(names = "--user", paramLabel = "NAME", description = "log in as this user, with a password")
@@ -52,7 +52,7 @@ public final class ConnectionOptions {
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
-            description = "the password of --user; - is a line of standard input (default: ask)")
+            description = "file with the password for --user; - reads a line from standard input (default: prompt)")
     private @Nullable String passwordFile;
 
     /** Options over variables over the profile; a profile that an option names puts the variables out of force. */
@@ -64,8 +64,7 @@ public final class ConnectionOptions {
         Map<String, String> variables = variables(invocation);
         String addresses = bootstrap == null ? variables.get(Profile.BOOTSTRAP) : bootstrap;
         if (addresses != null && addresses.isBlank()) {
-            throw new IllegalArgumentException(
-                    "no broker address: --bootstrap, or THALWEG_BOOTSTRAP in its place, is empty");
+            throw new IllegalArgumentException("no broker address: --bootstrap or THALWEG_BOOTSTRAP is empty");
         }
         String name = profile == null ? invocation.variable("THALWEG_PROFILE") : profile;
         Connection saved =
@@ -74,8 +73,8 @@ public final class ConnectionOptions {
         if (source != null && addresses != null && !saved.lists(addresses)) {
             invocation
                     .terminal()
-                    .note("profile " + source.name() + " is not used, as it does not list " + addresses
-                            + "; give --profile with --bootstrap to use it there, or --profile none");
+                    .note("profile " + source.name() + " is not used, because it does not list " + addresses
+                            + "; specify both --profile and --bootstrap to use it, or --profile none");
             saved = Connection.of(null);
         }
         if (saved.source() == null) {

@@ -50,8 +50,8 @@ public record Invocation(Terminal terminal, Map<String, String> environment, Pas
             throw new CommandFailure(
                     ExitCode.USAGE,
                     "USAGE",
-                    "a password is needed, and there is no terminal to ask at",
-                    "give " + option + " FILE, or - for standard input");
+                    "a password is required, but there is no terminal to prompt on",
+                    "use " + option + " FILE, or - for standard input");
         }
         return answer;
     }

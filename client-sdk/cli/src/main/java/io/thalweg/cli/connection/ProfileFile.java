@@ -30,8 +30,8 @@ public record ProfileFile(String name, Path path) {
             throw new CommandFailure(
                     ExitCode.NOT_FOUND,
                     "PROFILE_NOT_FOUND",
-                    "there is no profile " + name,
-                    "`thalweg profile list` shows the profiles; check THALWEG_PROFILE, or give --profile none",
+                    "profile " + name + " does not exist",
+                    "run `thalweg profile list` to see the profiles;" + " check THALWEG_PROFILE, or use --profile none",
                     Map.of("file", path.toString()));
         }
     }

@@ -27,7 +27,7 @@ public final class ProfileStore {
     /** The profile of that name, whether it exists or not. */
     public ProfileFile named(String name) {
         if (name.equals(NONE) || name.contains(ProfileFile.SUFFIX)) {
-            throw new IllegalArgumentException("a profile cannot be named '" + name + "'");
+            throw new IllegalArgumentException("invalid profile name '" + name + "'");
         }
         return new ProfileFile(name, Profile.fileOf(folder(), name));
     }
@@ -94,7 +94,7 @@ public final class ProfileStore {
 
     private Path folder() {
         if (folder == null) {
-            throw new IllegalArgumentException("there is no folder for profiles: set THALWEG_PROFILE_DIR or HOME");
+            throw new IllegalArgumentException("cannot locate the profile directory: set THALWEG_PROFILE_DIR or HOME");
         }
         return folder;
     }

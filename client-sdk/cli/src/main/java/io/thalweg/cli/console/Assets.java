@@ -25,7 +25,7 @@ final class Assets {
         }
         try (InputStream file = Assets.class.getResourceAsStream(name)) {
             return file == null
-                    ? Answer.text(404, "this build lacks " + name + "; build it with Maven\n")
+                    ? Answer.text(404, "this build does not include " + name + "; build it with Maven\n")
                     : new Answer(200, type, ByteBuffer.wrap(file.readAllBytes()), Map.of());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -172,7 +172,7 @@ final class CallTable {
                         (client, asked) -> ClientWork.setPassword(client, (UserCredential) asked));
             default ->
                 throw new CommandFailure(
-                        ExitCode.NOT_FOUND, "UNKNOWN_CALL", "the console has no call " + name, "load the page again");
+                        ExitCode.NOT_FOUND, "UNKNOWN_CALL", "unknown console API call " + name, "reload the page");
         };
     }
 

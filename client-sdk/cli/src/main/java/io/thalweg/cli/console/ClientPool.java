@@ -64,7 +64,7 @@ final class ClientPool {
 
     private synchronized Pooled hold(@Nullable Credentials credentials) {
         if (closed) {
-            throw ThalwegException.of(ErrorReason.BROKER_NOT_READY, "this broker stops");
+            throw ThalwegException.of(ErrorReason.BROKER_NOT_READY, "this broker is shutting down");
         }
         dropIf(pooled -> pooled.calls >= MOST_CALLS || pooled.client.isCompletedExceptionally());
         Pooled pooled = clients.computeIfAbsent(credentials, absent -> new Pooled());

@@ -136,7 +136,8 @@ final class ClientWork {
                 .putLong(plan.topicId().getLeastSignificantBits());
         if (!given.getTopicId().asReadOnlyByteBuffer().equals(id.flip())) {
             throw ThalwegException.of(
-                    ErrorReason.TOPIC_NOT_FOUND, "topic " + plan.topic() + " was deleted and created anew meanwhile");
+                    ErrorReason.TOPIC_NOT_FOUND,
+                    "topic " + plan.topic() + " was deleted and recreated in the meantime");
         }
         client.admin().applyTrim(plan).join();
         return Nothing.getDefaultInstance();
@@ -214,7 +215,7 @@ final class ClientWork {
     /** A client keeps the names that it was asked about. */
     private static String topic(String name) {
         if (name.length() > LONGEST_NAME) {
-            throw ThalwegException.of(ErrorReason.INVALID_NAME, "no topic has so long a name");
+            throw ThalwegException.of(ErrorReason.INVALID_NAME, "the topic name is too long");
         }
         return name;
     }

@@ -88,7 +88,7 @@ final class ConsoleServer implements WebConsole {
         Credentials credentials = sessions.use(key(request));
         if (credentials == null
                 && (site.enforcing().getAsBoolean() || !key(request).isEmpty())) {
-            throw ThalwegException.of(ErrorReason.UNAUTHENTICATED, "nobody is logged in");
+            throw ThalwegException.of(ErrorReason.UNAUTHENTICATED, "not logged in");
         }
         CallTable.Call call = calls.find(name);
         CommandFailure refusal = guard.refusalOfChanges(request);
@@ -122,7 +122,7 @@ final class ConsoleServer implements WebConsole {
     private SessionKey logIn(Request request) {
         guard.requireConfidential(request);
         if (request.body().remaining() > MOST_LOGIN_BYTES) {
-            throw new IllegalArgumentException("no password or token is so long");
+            throw new IllegalArgumentException("the password or token is too long");
         }
         var given = (UserCredential) read(request, UserCredential.getDefaultInstance());
         Credentials credentials = given.getUser().isEmpty()

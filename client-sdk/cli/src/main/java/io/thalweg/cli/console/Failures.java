@@ -9,11 +9,11 @@ final class Failures {
     static FailureReport report(RuntimeException thrown) {
         FailureReport report = FailureReport.of(thrown, "");
         String remedy = switch (report.reason()) {
-            case "USAGE" -> "correct what you entered";
+            case "USAGE" -> "correct the input";
             case "UNAUTHENTICATED" -> "check the password or token, and log in again";
             case "TLS_FAILED" ->
-                "the console calls the brokers as a client does; the setting"
-                        + " `console.tls.ca` must name the CA that signed their certificates";
+                "the console connects to the brokers as a client; set"
+                        + " `console.tls.ca` to the CA that signed their certificates";
             default -> report.remedy();
         };
         return new FailureReport(report.exitCode(), report.reason(), report.message(), remedy, report.details());

@@ -70,7 +70,7 @@ final class MessageJson {
                 throw new CommandFailure(
                         ExitCode.REFUSED,
                         "TOO_LARGE",
-                        "the answer is too large for the console",
+                        "the response is too large for the console",
                         "use the command line");
             }
             text.append(more);

@@ -41,16 +41,16 @@ final class RequestGuard {
             throw refusal(
                     "UNKNOWN_HOST",
                     "Host " + host + " is not allowed",
-                    "call it by its address, or add the name to its setting `console.hosts`");
+                    "use the broker's IP address, or add the host name to the setting `console.hosts`");
         }
         if (!isFromOwnPage(request)) {
             throw refusal(
                     "CROSS_SITE",
-                    "the console takes calls from its own pages only",
-                    "if a proxy stands before the broker, let it pass on the header `Host` as it is");
+                    "the console does not accept cross-origin requests",
+                    "if the broker is behind a proxy, configure the" + " proxy to forward the `Host` header unchanged");
         }
         if (settings.listeners().client().bind().isLoopback() && !request.peer().isLoopbackAddress()) {
-            throw refusal("LOOPBACK_ONLY", "this broker serves clients on its own machine only", TUNNEL);
+            throw refusal("LOOPBACK_ONLY", "this broker accepts only local clients", TUNNEL);
         }
         if (settings.security().requiresTls()
                 || !request.header("authorization").isEmpty()) {
@@ -83,14 +83,14 @@ final class RequestGuard {
             case NONE ->
                 refusal(
                         "READ_ONLY",
-                        "this console changes nothing",
+                        "this console is read-only",
                         "use the command line, or change the setting `console.changes`");
             case LOOPBACK ->
                 enforcing.getAsBoolean() || isLocal(request)
                         ? null
                         : refusal(
                                 "READ_ONLY",
-                                "without security, changes are taken from the broker's own machine only",
+                                "without security, changes are accepted only from the broker's own machine",
                                 TUNNEL + ", or set `console.changes = anywhere`");
         };
     }

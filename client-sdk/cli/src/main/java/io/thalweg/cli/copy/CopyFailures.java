@@ -9,8 +9,7 @@ import java.util.List;
 /** Why a copy cannot go on. None of these removes anything. */
 public final class CopyFailures {
 
-    private static final String AGAIN =
-            "delete the topic in the target to copy it anew, or leave it out with --exclude";
+    private static final String AGAIN = "delete the topic in the target to copy it again, or skip it with --exclude";
 
     private CopyFailures() {}
 
@@ -19,7 +18,7 @@ public final class CopyFailures {
                 ExitCode.REFUSED,
                 "TARGET_HAS_RECORDS",
                 log + " of the target has a record at offset " + offset + " that this copy did not write",
-                "keep producers away from the target until the copy is done; " + AGAIN);
+                "do not produce to the target until the copy is complete; " + AGAIN);
     }
 
     static CommandFailure otherTopic(String topic, String why) {
@@ -47,15 +46,16 @@ public final class CopyFailures {
         return new CommandFailure(
                 ExitCode.FAILED,
                 "OFFSET_TAKEN",
-                log + " has changed its leader, and the new one has used offset " + offset + ", which a record needs",
-                "delete the topic and restore again for exact offsets, or go on with --allow-shift");
+                log + " changed leader, and the new leader used offset " + offset + ", which a copied record needs",
+                "delete the topic and restore again to keep exact offsets, or continue with --allow-shift");
     }
 
     public static CommandFailure groupsInUse(List<String> groups) {
         return new CommandFailure(
                 ExitCode.REFUSED,
                 "GROUP_NOT_EMPTY",
-                "all records are copied, but these groups have members in the target and were not placed: "
+                "all records were copied, but the offsets of these groups"
+                        + " were not, because they have members in the target: "
                         + Words.printable(String.join(", ", groups)),
                 "stop their consumers and run the command again, or add --without-groups");
     }

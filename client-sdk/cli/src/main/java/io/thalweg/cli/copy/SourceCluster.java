@@ -46,7 +46,7 @@ public final class SourceCluster {
     /** The chosen topics; fails if one that was named is not there. */
     public List<TopicShape> topics(TopicChoice choice) {
         List<String> names = logs().topics().stream().map(TopicSummary::name).toList();
-        choice.requireIn(names, "the cluster");
+        choice.requireIn(names, "the cluster resource");
         return describe(names.stream().filter(choice::has).toList());
     }
 
@@ -93,7 +93,8 @@ public final class SourceCluster {
         int fruitless = 0;
         while (ends.highWatermark() < Math.min(written, ends.logEnd())) {
             if (fruitless == MOST_WAITS) {
-                throw ThalwegException.of(ErrorReason.NOT_ENOUGH_REPLICAS, log + " does not commit its last records");
+                throw ThalwegException.of(
+                        ErrorReason.NOT_ENOUGH_REPLICAS, log + " has not committed its latest records");
             }
             long before = ends.highWatermark();
             logs.awaitCommit(log, before, WAIT);
@@ -113,7 +114,7 @@ public final class SourceCluster {
                     ExitCode.FAILED,
                     "RECORDS_EXPIRED",
                     log + " is compacted faster than it is copied",
-                    "raise its min.compaction.lag.ms, or leave the topic out with --exclude");
+                    "increase its min.compaction.lag.ms, or skip the topic with --exclude");
         }
     }
 
@@ -128,8 +129,9 @@ public final class SourceCluster {
             throw new CommandFailure(
                     ExitCode.REFUSED,
                     e.reason().name(),
-                    "users and rules cannot be read: " + e.getMessage(),
-                    "come as a super user with a password or certificate, or with the admin secret; or " + otherwise);
+                    "cannot read users and ACLs: " + e.getMessage(),
+                    "authenticate as a super user with a password or" + " certificate, or with the admin secret; or "
+                            + otherwise);
         }
     }
 }

@@ -29,22 +29,23 @@ public final class TargetAccess {
             throw new CommandFailure(
                     ExitCode.REFUSED,
                     "TARGET_NOT_SECURED",
-                    "the source enforces its rules and the target does not: anybody could read the records there",
+                    "the source enforces ACLs and the target does" + " not, so anyone could read the copied records",
                     "secure the target first (docs/operations/security.md), or " + otherwise);
         }
         if (!caller.superUser() || caller.credential() == Identity.CredentialKind.API_TOKEN) {
             throw new CommandFailure(
                     ExitCode.REFUSED,
                     "FORBIDDEN",
-                    "only a super user without an API token may bring users and rules into the target",
-                    "come with the admin secret of the target, or " + otherwise);
+                    "copying users and ACLs to the target requires a super"
+                            + " user who is not authenticated with an API token",
+                    "authenticate with the admin secret of the target, or " + otherwise);
         }
     }
 
     public static void copy(ThalwegClient target, ExportedAccess access, Terminal terminal) {
         for (String user : target.copying().importAccess(access)) {
-            terminal.note(
-                    "user " + user + " exists in the target: it gets the rules, but keeps its password and tokens");
+            terminal.note("user " + user
+                    + " already exists in the target: its ACLs are copied, but it keeps its password and tokens");
         }
         for (AccessRule rule : target.copying().skippedRules(access)) {
             terminal.note("not copied: " + RuleView.withoutEffect(rule));

@@ -109,7 +109,7 @@ public final class TargetCluster {
             throw new CommandFailure(
                     ExitCode.REFUSED,
                     "FEATURE_LEVEL_UNSUPPORTED",
-                    "the target needs feature level " + FEATURE_LEVEL + " to take copies",
+                    "the target requires feature level " + FEATURE_LEVEL + " to accept copies",
                     "upgrade its brokers, then run `thalweg cluster features --finalise " + FEATURE_LEVEL + "` there");
         }
     }
@@ -124,8 +124,8 @@ public final class TargetCluster {
             throw new CommandFailure(
                     ExitCode.REFUSED,
                     "TOPIC_EXISTS",
-                    "topic " + found.name() + " of the target is the original itself",
-                    "name another cluster as the target; a restore can also put a copy beside it, with --prefix");
+                    "topic " + found.name() + " in the target is the source topic itself",
+                    "choose another target cluster, or restore under another topic name with --prefix");
         }
         if (found.partitions() > source.partitions()) {
             throw CopyFailures.otherTopic(found.name(), "has more partitions");
@@ -135,7 +135,7 @@ public final class TargetCluster {
             if (checkpoint == null) {
                 requireEmpty(log);
             } else if (!checkpoint.source().equals(source.id().toString())) {
-                throw CopyFailures.otherTopic(found.name(), "is the copy of another topic of that name");
+                throw CopyFailures.otherTopic(found.name(), "is a copy of a different topic with the same name");
             } else if (differs(source, found)) {
                 // Fails if producers have moved here: the retention of the source must not delete their records.
                 open(source, log, checkpoint).catchUp();

@@ -75,7 +75,7 @@ public final class TargetGroups {
                 wanted.put(key.log().partition(), new CommittedOffset(next.target(), -1, metadataOf(next.source())));
             } else if (now.offset() > next.target() && next.done() == Long.MAX_VALUE && ahead.add(group)) {
                 notes.accept("group " + Words.printable(group)
-                        + " is further on in the target, and is not taken back; `thalweg group reset` moves it");
+                        + " is ahead in the target and is not rewound; use `thalweg group reset` to move it");
             }
         });
         target.place(group, wanted, ids);

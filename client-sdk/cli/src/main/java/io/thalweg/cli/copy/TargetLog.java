@@ -200,7 +200,7 @@ public final class TargetLog {
     /** What an earlier attempt has stored can be read only when it is committed. */
     private void awaitLeader(int fruitless) {
         if (fruitless > MOST_WAITS) {
-            throw ThalwegException.of(ErrorReason.TIMED_OUT, name + " of the target does not commit what it has");
+            throw ThalwegException.of(ErrorReason.TIMED_OUT, name + " of the target has not committed its records");
         }
         if (fruitless > 0) {
             logs.awaitCommit(name, state.targetEnd(), FIRST_WAIT.multipliedBy(fruitless));

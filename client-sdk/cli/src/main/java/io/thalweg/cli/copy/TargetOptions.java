@@ -9,16 +9,16 @@ public final class TargetOptions {
 
     private static final String MIN_IN_SYNC = "min.insync.replicas";
 
-    @Option(names = "--replicas", paramLabel = "N", description = "replicas of new topics (default: as in the source)")
+    @Option(
+            names = "--replicas",
+            paramLabel = "N",
+            description = "replication factor of new topics (default: same as the source)")
     private int replicas;
 
-    @Option(
-            names = "--config",
-            paramLabel = "KEY=VALUE",
-            description = "a setting for all copied topics, in place of their own")
+    @Option(names = "--config", paramLabel = "KEY=VALUE", description = "override a setting in all copied topics")
     private Map<String, String> config = new HashMap<>();
 
-    @Option(names = "--without-groups", description = "leave the positions of groups out")
+    @Option(names = "--without-groups", description = "do not copy consumer group offsets")
     private boolean withoutGroups;
 
     public boolean withGroups() {

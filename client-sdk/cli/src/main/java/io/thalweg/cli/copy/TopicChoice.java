@@ -15,10 +15,14 @@ public final class TopicChoice {
             names = "--topic",
             paramLabel = "NAME",
             split = ",",
-            description = "only these topics; * stands for any text (default: all)")
+            description = "include only these topics; * is a wildcard (default: all)")
     private List<String> included = new ArrayList<>();
 
-    @Option(names = "--exclude", paramLabel = "NAME", split = ",", description = "not these; * stands for any text")
+    @Option(
+            names = "--exclude",
+            paramLabel = "NAME",
+            split = ",",
+            description = "exclude these topics; * is a wildcard")
     private List<String> excluded = new ArrayList<>();
 
     public boolean has(String topic) {
@@ -39,7 +43,7 @@ public final class TopicChoice {
                         ExitCode.NOT_FOUND,
                         "TOPIC_NOT_FOUND",
                         where + " has no topic " + pattern,
-                        "check the name, and that this user may see the topic");
+                        "check the name, and that the topic is visible to this user");
             }
         }
     }

@@ -6,7 +6,8 @@ import picocli.CommandLine;
 
 /** Assembles {@code thalweg dead-letter}. */
 public final class DeadLetterCommands {
-    public static final String DESCRIPTION = "List, show, send back and discard the records that listeners gave up.";
+    public static final String DESCRIPTION =
+            "List, show, redeliver and discard records that listeners failed to process.";
 
     private DeadLetterCommands() {}
 

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code thalweg dead-letter list}. */
-@Command(name = "list", description = "List the dead letters that wait, the oldest of each partition first.")
+@Command(name = "list", description = "List pending dead letters, oldest first in each partition.")
 final class DeadLetterList implements Callable<Integer> {
     private final Terminal terminal;
     private final List<Object> json = new ArrayList<>();
@@ -39,10 +39,10 @@ final class DeadLetterList implements Callable<Integer> {
     @Parameters(paramLabel = "TOPIC", description = "the dead-letter topic")
     private String topic = "";
 
-    @Option(names = "--all", description = "also those that were sent back or discarded")
+    @Option(names = "--all", description = "include redelivered and discarded dead letters")
     private boolean all;
 
-    @Option(names = "--limit", paramLabel = "N", description = "list at most so many (default: 100)")
+    @Option(names = "--limit", paramLabel = "N", description = "maximum number to list (default: 100)")
     private int limit = 100;
 
     DeadLetterList(Terminal terminal) {
@@ -52,7 +52,7 @@ final class DeadLetterList implements Callable<Integer> {
     @Override
     public Integer call() {
         if (limit < 1) {
-            throw new CommandFailure(ExitCode.USAGE, "USAGE", "--limit is " + limit, "name 1 or more");
+            throw new CommandFailure(ExitCode.USAGE, "USAGE", "--limit is " + limit, "specify 1 or more");
         }
         try (var client = cluster.connect("dead-letter-list");
                 var log = new LetterLog(client, cluster, topic)) {

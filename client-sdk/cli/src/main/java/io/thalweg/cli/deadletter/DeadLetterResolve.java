@@ -54,20 +54,22 @@ abstract class DeadLetterResolve implements Callable<Integer> {
             index = "1..*",
             paramLabel = "ID",
             converter = LetterId.Converter.class,
-            description = "as list shows them (default: all that wait)")
+            description = "dead letter IDs, as shown by list (default: all pending)")
     private Set<LetterId> ids = new HashSet<>();
 
-    @Option(names = "--yes", description = "do it; without, nothing changes")
+    @Option(names = "--yes", description = "apply the change; without this option, only show the plan")
     private boolean yes;
 
     @Command(
             name = "redeliver",
-            description = "Show which dead letters would go back to their topics; with --yes, send them.")
+            description =
+                    "Show which dead letters would be redelivered to" + " their topics; with --yes, redeliver them.")
     static final class Redeliver extends DeadLetterResolve {
         @Option(
                 names = "--to",
                 paramLabel = "TOPIC",
-                description = "only the letters of this topic, without comparing them with their originals")
+                description = "select only dead letters from this topic, and do"
+                        + " not compare them with the original records")
         private @Nullable String to;
 
         Redeliver(Terminal terminal) {
@@ -81,7 +83,9 @@ abstract class DeadLetterResolve implements Callable<Integer> {
         }
     }
 
-    @Command(name = "discard", description = "Show which dead letters would no longer wait; with --yes, mark them so.")
+    @Command(
+            name = "discard",
+            description = "Show which dead letters would be discarded; with --yes, mark them as resolved.")
     static final class Discard extends DeadLetterResolve {
         Discard(Terminal terminal) {
             super(terminal, false);
@@ -147,9 +151,8 @@ abstract class DeadLetterResolve implements Callable<Integer> {
                         throw new CommandFailure(
                                 ExitCode.REFUSED,
                                 "TOO_MANY_GAPS",
-                                "resolved and waiting letters would alternate in " + partition
-                                        + " too often to be remembered",
-                                "resolve the oldest letters first, or leave out the filter");
+                                "too many gaps between resolved and pending dead letters in " + partition + " to store",
+                                "resolve the oldest dead letters first, or remove the filter");
                     }
                     return true;
                 }));

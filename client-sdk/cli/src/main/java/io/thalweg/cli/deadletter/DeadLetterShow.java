@@ -23,7 +23,11 @@ final class DeadLetterShow implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "TOPIC", description = "the dead-letter topic")
     private String topic = "";
 
-    @Parameters(index = "1", paramLabel = "ID", converter = LetterId.Converter.class, description = "as list shows it")
+    @Parameters(
+            index = "1",
+            paramLabel = "ID",
+            converter = LetterId.Converter.class,
+            description = "the dead letter ID, as shown by list")
     private LetterId id = new LetterId(0, 0);
 
     DeadLetterShow(Terminal terminal) {

@@ -6,10 +6,13 @@ import picocli.CommandLine.Option;
 
 /** Options that narrow the dead letters of a command. */
 final class LetterFilter {
-    @Option(names = "--group", paramLabel = "GROUP", description = "only those that this group gave up")
+    @Option(names = "--group", paramLabel = "GROUP", description = "select only dead letters from this group")
     private @Nullable String group;
 
-    @Option(names = "--error", paramLabel = "TEXT", description = "only those whose exception or cause has this text")
+    @Option(
+            names = "--error",
+            paramLabel = "TEXT",
+            description = "select only dead letters whose exception or cause contains this text")
     private String error = "";
 
     boolean accepts(DeadLetter letter) {

@@ -18,7 +18,7 @@ record LetterId(int partition, long offset) {
                 ExitCode.NOT_FOUND,
                 "DEAD_LETTER_NOT_FOUND",
                 "there is no " + what + " " + this + " in " + topic,
-                "`thalweg dead-letter list " + topic + " --all` shows what there is");
+                "run `thalweg dead-letter list " + topic + " --all` to see all dead letters");
     }
 
     @Override
@@ -34,7 +34,7 @@ record LetterId(int partition, long offset) {
             Matcher id = ID.matcher(text);
             if (!id.matches()) {
                 throw new CommandLine.TypeConversionException(
-                        "'" + text + "' is no id of a dead letter; write PARTITION:OFFSET, as 0:17");
+                        "'" + text + "' is not a dead letter ID; expected PARTITION:OFFSET, such as 0:17");
             }
             return new LetterId(Integer.parseInt(id.group(1)), Long.parseLong(id.group(2)));
         }

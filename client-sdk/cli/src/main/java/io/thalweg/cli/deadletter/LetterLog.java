@@ -84,7 +84,8 @@ final class LetterLog implements AutoCloseable {
                 heard = System.nanoTime();
             } else if (Duration.ofNanos(System.nanoTime() - heard).compareTo(patience) > 0) {
                 throw ThalwegException.of(
-                        ErrorReason.TIMED_OUT, "nothing came from " + partition + " for " + Amount.duration(patience));
+                        ErrorReason.TIMED_OUT,
+                        "no records received from " + partition + " for " + Amount.duration(patience));
             }
         }
     }

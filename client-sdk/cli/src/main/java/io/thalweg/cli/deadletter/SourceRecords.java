@@ -66,7 +66,7 @@ final class SourceRecords implements AutoCloseable {
             if (Duration.ofNanos(System.nanoTime() - began).compareTo(cluster.requestTimeout()) > 0) {
                 throw ThalwegException.of(
                         ErrorReason.TIMED_OUT,
-                        "nothing came from " + partition + " for " + Amount.duration(cluster.requestTimeout()));
+                        "no records received from " + partition + " for " + Amount.duration(cluster.requestTimeout()));
             }
             lastPolls.put(partition, reader.poll(POLL).records(partition));
         }

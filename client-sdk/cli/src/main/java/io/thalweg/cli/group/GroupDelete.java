@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code thalweg group delete}. */
-@Command(name = "delete", description = "Forget a group and its committed offsets; it must have no members.")
+@Command(name = "delete", description = "Delete a group and its committed offsets. The group must have no members.")
 final class GroupDelete implements Callable<Integer> {
     private final Terminal terminal;
 

@@ -28,8 +28,8 @@ import picocli.CommandLine.Spec;
 /** {@code thalweg group reset}. */
 @Command(
         name = "reset",
-        description =
-                "Show where a group's offsets would go; with --yes, move them. The group must have no members then.")
+        description = "Show the new offsets of a group; with --yes, commit"
+                + " them, which requires that the group has no members.")
 final class GroupReset implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -56,13 +56,10 @@ final class GroupReset implements Callable<Integer> {
             description = "a topic to reset; may be repeated (default: all that the group has committed offsets for)")
     private List<String> topics = new ArrayList<>();
 
-    @Option(
-            names = "--new",
-            description =
-                    "place a group before its first start: it must not exist yet, and --topic says what it will read")
+    @Option(names = "--new", description = "set the offsets of a group that does not exist yet; requires --topic")
     private boolean begins;
 
-    @Option(names = "--yes", description = "do it; without, nothing changes")
+    @Option(names = "--yes", description = "apply the change; without this option, only show the plan")
     private boolean yes;
 
     @Spec
@@ -76,7 +73,7 @@ final class GroupReset implements Callable<Integer> {
     public Integer call() {
         if (begins && topics.isEmpty()) {
             throw new CommandLine.ParameterException(
-                    spec.commandLine(), "--new needs --topic: a group that does not exist yet has no topics.");
+                    spec.commandLine(), "--new requires --topic, because a new group has no topics.");
         }
         try (var client = cluster.connect("group-reset")) {
             OffsetPlan plan =
@@ -102,8 +99,8 @@ final class GroupReset implements Callable<Integer> {
             throw new CommandFailure(
                     ExitCode.NOT_FOUND,
                     e.reason().name(),
-                    "there is no group " + name,
-                    "check the name of the group; --new and --topic place one before its first start",
+                    "group " + name + " does not exist",
+                    "check the group name; to set offsets for a new group, use --new and --topic",
                     e.details());
         }
     }

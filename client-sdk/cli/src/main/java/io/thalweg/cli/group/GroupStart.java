@@ -30,8 +30,8 @@ final class GroupStart {
             throw new CommandFailure(
                     ExitCode.REFUSED,
                     ErrorReason.INVALID_REQUEST.name(),
-                    "group " + group + " exists already",
-                    "leave --new out to move its positions, or choose another name",
+                    "group " + group + " already exists",
+                    "omit --new to reset its offsets, or choose another name",
                     Map.of("group", group));
         }
         Map<TopicPartition, Position> questions = new HashMap<>();

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 /** {@code thalweg node-zone}. It tries once: Kubernetes repeats an init container that fails. */
 @Command(name = "node-zone", description = NodeZone.DESCRIPTION)
 public final class NodeZone implements Callable<Integer> {
-    public static final String DESCRIPTION = "Write the zone of a Kubernetes node into a file, for broker.rack.file.";
+    public static final String DESCRIPTION = "Write the zone of a Kubernetes node to a file, for broker.rack.file.";
 
     private static final String LABEL = "topology.kubernetes.io/zone";
     private static final int TIMEOUT_MILLIS = 30_000;
@@ -33,20 +33,24 @@ public final class NodeZone implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Parameters(index = "0", paramLabel = "NODE", description = "its name")
+    @Parameters(index = "0", paramLabel = "NODE", description = "the node name")
     private String node = "";
 
-    @Parameters(index = "1", paramLabel = "FILE", description = "gets the zone")
+    @Parameters(index = "1", paramLabel = "FILE", description = "the file to write the zone to")
     private Path file = Path.of("");
 
-    @Option(names = "--api-server", paramLabel = "URL", required = true, description = "as https://HOST[:PORT]")
+    @Option(
+            names = "--api-server",
+            paramLabel = "URL",
+            required = true,
+            description = "the API server URL: https://HOST[:PORT]")
     private URI server = URI.create("");
 
     @Option(
             names = "--account",
             paramLabel = "DIR",
             required = true,
-            description = "has token and ca.crt of a service account")
+            description = "directory with the token and ca.crt of a service account")
     private Path account = Path.of("");
 
     private NodeZone(Terminal terminal) {
@@ -63,7 +67,7 @@ public final class NodeZone implements Callable<Integer> {
             throw new IllegalArgumentException("--api-server must be https://HOST[:PORT]");
         }
         if (!node.matches("[a-z0-9][a-z0-9.-]*")) {
-            throw new IllegalArgumentException("'" + node + "' is no name of a node");
+            throw new IllegalArgumentException("'" + node + "' is not a valid node name");
         }
         if (Json.parse(answer(request())) instanceof Map<?, ?> object
                 && object.get("metadata") instanceof Map<?, ?> metadata
@@ -84,7 +88,7 @@ public final class NodeZone implements Callable<Integer> {
     private HttpsURLConnection request() throws IOException, GeneralSecurityException {
         String token = Files.readString(account.resolve("token")).strip();
         if (!token.matches("[!-~]+")) {
-            throw new IllegalArgumentException(account.resolve("token") + " must hold one token and nothing else");
+            throw new IllegalArgumentException(account.resolve("token") + " must contain exactly one token");
         }
         var request = (HttpsURLConnection)
                 server.resolve("/api/v1/nodes/" + node).toURL().openConnection();
@@ -117,12 +121,12 @@ public final class NodeZone implements Callable<Integer> {
                 case HttpsURLConnection.HTTP_OK -> request.getInputStream().readNBytes(MOST_BYTES);
                 case HttpsURLConnection.HTTP_NOT_FOUND ->
                     throw new CommandFailure(
-                            ExitCode.NOT_FOUND, "NO_ZONE", "there is no node " + node, "kubectl get nodes");
+                            ExitCode.NOT_FOUND, "NO_ZONE", "node " + node + " does not exist", "kubectl get nodes");
                 case HttpsURLConnection.HTTP_UNAUTHORIZED, HttpsURLConnection.HTTP_FORBIDDEN ->
                     throw new CommandFailure(
                             ExitCode.REFUSED,
                             "NO_ZONE",
-                            "the service account may not read node " + node + " (HTTP status " + status + ")",
+                            "the service account is not allowed to read node " + node + " (HTTP status " + status + ")",
                             "bind it to a ClusterRole that may get nodes: docs/operations/kubernetes.md#zones");
                 default -> throw new IOException("HTTP status " + status);
             };
@@ -130,7 +134,7 @@ public final class NodeZone implements Callable<Integer> {
             throw new CommandFailure(
                     ExitCode.UNREACHABLE,
                     "NO_ZONE",
-                    "cannot ask " + server + ": " + e.getMessage(),
+                    "request to " + server + " failed: " + e.getMessage(),
                     "check that network policies let this pod reach the API server, and that ca.crt is its CA");
         } finally {
             request.disconnect();

@@ -28,8 +28,9 @@ public record LocalBroker(
         if (process == null) {
             throw LocalFailure.refused(
                     "STILL_RUNNING",
-                    "a process that is not known here uses " + data,
-                    "end it by hand: `fuser " + data.resolve("lock") + "` names it to whoever may know");
+                    "an unknown process is using " + data,
+                    "stop the process manually; find it with `fuser " + data.resolve("lock")
+                            + "`, which may require root");
         }
         return process;
     }

@@ -23,7 +23,8 @@ public final class LocalCluster {
     /** Client port of the first broker of a cluster that is made without one. */
     public static final int DEFAULT_BASE_PORT = 7400;
 
-    private static final String ELSEWHERE = "make another cluster, with another --dir: this one keeps its ports";
+    private static final String ELSEWHERE =
+            "create another cluster with a different --dir;" + " the ports of an existing cluster cannot change";
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
     private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
 
@@ -87,7 +88,7 @@ public final class LocalCluster {
         if (layout.exists()) {
             throw LocalFailure.refused(
                     "OTHER_CLUSTER",
-                    "a cluster without security is already in this folder",
+                    "this directory already contains an unsecured cluster",
                     "use another --dir, or delete it and its data with `thalweg local down --delete`");
         }
         FileFailure.requireAbsent(layout.securityFolder(), "move it away, or use another --dir");
@@ -151,9 +152,10 @@ public final class LocalCluster {
         if (otherCount || otherPorts) {
             throw LocalFailure.refused(
                     "OTHER_CLUSTER",
-                    "a cluster of " + existing.brokerCount() + " brokers from port " + existing.basePort()
-                            + " is already in this folder",
-                    "use the same numbers or none, another --dir, or delete the folder after `thalweg local down`");
+                    "this directory already contains a cluster of " + existing.brokerCount()
+                            + " brokers with base port " + existing.basePort(),
+                    "use the same values or omit them, use another --dir,"
+                            + " or delete the directory after `thalweg local down`");
         }
         return existing;
     }
@@ -200,8 +202,8 @@ public final class LocalCluster {
         ProcessHandle process = broker.requireProcess();
         throw LocalFailure.refused(
                 "STILL_RUNNING",
-                "broker " + broker.id() + " still runs, as process " + process.pid(),
-                "end it, then try again");
+                "broker " + broker.id() + " is still running as process " + process.pid(),
+                "stop the process, then try again");
     }
 
     /** Kills one broker with SIGKILL, as a crash would, and returns when the process is gone. */
@@ -218,7 +220,7 @@ public final class LocalCluster {
         broker.requireProcess().destroy();
         if (!BrokerLauncher.awaitExit(broker.requireProcess(), STOP_LIMIT)) {
             throw LocalFailure.failed(
-                    "broker " + id + " still runs after " + STOP_LIMIT.toSeconds() + " s",
+                    "broker " + id + " is still running after " + STOP_LIMIT.toSeconds() + " s",
                     "see " + layout.logFile(id) + ", or `thalweg local kill " + id + "`");
         }
         return broker(id);
@@ -252,7 +254,9 @@ public final class LocalCluster {
         LocalBroker broker = broker(id);
         if (!broker.running()) {
             throw LocalFailure.refused(
-                    "NOT_RUNNING", "broker " + id + " is not running", "`thalweg local status` shows who is");
+                    "NOT_RUNNING",
+                    "broker " + id + " is not running",
+                    "run `thalweg local status` to see which brokers are running");
         }
         return broker;
     }
@@ -265,7 +269,7 @@ public final class LocalCluster {
                     IntStream.rangeClosed(1, topology.brokerCount())
                             .mapToObj(Integer::toString)
                             .toList());
-            throw LocalFailure.notFound("there is no broker " + id, "the brokers are " + known);
+            throw LocalFailure.notFound("broker " + id + " does not exist", "the brokers are " + known);
         }
         return topology.brokers(layout).get(id - 1);
     }

@@ -26,8 +26,8 @@ final class LocalDeletion {
                 if (lock == null) {
                     throw LocalFailure.refused(
                             "STILL_RUNNING",
-                            "a process uses the data of broker " + broker.id() + "; nothing was deleted",
-                            "`thalweg local down` first");
+                            "a process is using the data of broker " + broker.id() + "; nothing was deleted",
+                            "run `thalweg local down` first");
                 }
                 locks.add(lock);
             }
@@ -60,7 +60,7 @@ final class LocalDeletion {
         try {
             lock.close();
         } catch (IOException e) {
-            throw LocalFailure.failed("could not give back the lock of a data folder: " + e, "run it again");
+            throw LocalFailure.failed("could not release the lock on a data directory: " + e, "run it again");
         }
     }
 }

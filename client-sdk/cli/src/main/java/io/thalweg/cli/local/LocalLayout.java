@@ -59,7 +59,8 @@ final class LocalLayout {
     LocalTopology readExisting() {
         if (!exists()) {
             throw LocalFailure.notFound(
-                    "there is no local cluster in " + root, "`thalweg local up` makes one, --dir names another folder");
+                    "there is no local cluster in " + root,
+                    "run `thalweg local up` to create one, or choose another directory with --dir");
         }
         return read();
     }

@@ -26,7 +26,7 @@ final class PortCheck {
                 return base;
             }
         }
-        throw LocalFailure.refused("PORT_IN_USE", "found no range of free ports", "choose a --base-port");
+        throw LocalFailure.refused("PORT_IN_USE", "no free port range found", "choose a --base-port");
     }
 
     /** @param remedy what the user can do but stop what has the port */
@@ -39,7 +39,7 @@ final class PortCheck {
             throw LocalFailure.refused(
                     "PORT_IN_USE",
                     "port " + port + " of broker " + broker.id() + " is in use",
-                    "stop what listens there, or " + remedy);
+                    "stop the process that listens on it, or " + remedy);
         }
     }
 

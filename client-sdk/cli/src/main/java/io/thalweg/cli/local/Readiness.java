@@ -23,14 +23,14 @@ final class Readiness {
             // Waiting for the exit is the pause between two questions, and notices a death at once.
             if (BrokerLauncher.awaitExit(process, Duration.ofMillis(POLL_MILLIS))) {
                 throw LocalFailure.failed(
-                        "broker " + broker.id() + " stopped while it started:\n" + tail(layout.logFile(broker.id())),
-                        "the whole log is " + layout.logFile(broker.id()));
+                        "broker " + broker.id() + " exited during startup:\n" + tail(layout.logFile(broker.id())),
+                        "see the full log in " + layout.logFile(broker.id()));
             }
             if (System.nanoTime() > deadline) {
                 throw LocalFailure.failed(
                         "broker " + broker.id() + " was not ready within " + limit.toSeconds() + " s:\n"
                                 + tail(layout.logFile(broker.id())),
-                        "the whole log is " + layout.logFile(broker.id()));
+                        "see the full log in " + layout.logFile(broker.id()));
             }
         }
     }

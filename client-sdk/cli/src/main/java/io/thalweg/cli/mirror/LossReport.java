@@ -14,7 +14,7 @@ record LossReport(boolean skipLost, Consumer<String> notes) implements MirroredL
                 "RECORDS_EXPIRED",
                 "the source has deleted offsets " + from + " to " + (to - 1) + " of " + log
                         + " before they were copied",
-                "raise the retention of the source, and add --skip-lost to go on without them");
+                "increase the retention of the source, and add" + " --skip-lost to continue without these records");
     }
 
     @Override

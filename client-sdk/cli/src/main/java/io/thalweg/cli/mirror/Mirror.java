@@ -105,7 +105,8 @@ final class Mirror {
         ScheduledExecutorService pool = Executors.newScheduledThreadPool(THREADS);
         try {
             adopt(source.topics(choice)).forEach(log -> schedule(pool, log, 0));
-            terminal.note("mirroring " + topics.size() + " topics; stop it at any time, it goes on where it was");
+            terminal.note(
+                    "mirroring " + topics.size() + " topics; if stopped, the next run resumes from the same position");
             for (long round = 1; ; round++) {
                 Workers.rethrow(firstFailure.poll(ROUND.toMillis(), TimeUnit.MILLISECONDS));
                 boolean thorough = round % THOROUGH_EVERY == 0;
@@ -124,7 +125,7 @@ final class Mirror {
     private void report(boolean thorough) {
         String problem = trouble.getAndSet(null);
         if (problem != null) {
-            terminal.note("trying again: " + problem);
+            terminal.note("retrying: " + problem);
         }
         long count = thorough ? records.getAndSet(0) : 0;
         if (count > 0) {
@@ -171,7 +172,7 @@ final class Mirror {
                 topics.remove(topic.id());
                 logsByTopic.remove(topic.id());
                 target.forget(topic);
-                terminal.note("topic " + topic.name() + " was deleted in the source; its copy stays");
+                terminal.note("topic " + topic.name() + " was deleted in the source; its copy is kept");
             }
         }
         return source.describe(names).stream()
@@ -191,7 +192,7 @@ final class Mirror {
         List<String> inUse = place(positions());
         for (String group : inUse) {
             if (!groupsInUse.contains(group)) {
-                terminal.note("group " + Words.printable(group) + " has members in the target and is left alone");
+                terminal.note("group " + Words.printable(group) + " has members in the target and is skipped");
             }
         }
         groupsInUse = inUse;

@@ -32,9 +32,9 @@ import picocli.CommandLine.Spec;
 @Command(name = "mirror", description = MirrorCommand.DESCRIPTION)
 public final class MirrorCommand implements Callable<Integer> {
 
-    public static final String DESCRIPTION = "Copy topics and group positions to another cluster, and keep copying.";
+    public static final String DESCRIPTION = "Continuously copy topics and consumer group offsets to another cluster.";
 
-    private static final String WITHOUT_ACCESS = "leave out --with-access";
+    private static final String WITHOUT_ACCESS = "omit --with-access";
 
     private final Terminal terminal;
 
@@ -45,21 +45,25 @@ public final class MirrorCommand implements Callable<Integer> {
             names = "--from",
             required = true,
             paramLabel = "CLUSTER",
-            description = "the source: HOST:PORT[,…], or a profile by name or file")
+            description = "the source cluster: HOST:PORT[,…], or a profile name or file")
     private String from = "";
 
-    @Option(names = "--to", required = true, paramLabel = "CLUSTER", description = "the target, in the same way")
+    @Option(
+            names = "--to",
+            required = true,
+            paramLabel = "CLUSTER",
+            description = "the target cluster, in the same format")
     private String to = "";
 
-    @Option(names = "--until-end", description = "end when all is copied that the source has now")
+    @Option(names = "--until-end", description = "exit after copying the records that the source has now")
     private boolean untilEnd;
 
-    @Option(names = "--with-access", description = "first copy users, tokens, rules and quotas")
+    @Option(names = "--with-access", description = "first copy users, tokens, ACLs and quotas")
     private boolean withAccess;
 
     @Option(
             names = "--skip-lost",
-            description = "go on if the source has deleted records or tombstones before they were copied")
+            description = "continue if the source deleted records or tombstones before they were copied")
     private boolean skipLost;
 
     @Option(names = "--no-compaction", description = "do not compact the target, which can shift its offsets")
@@ -121,7 +125,7 @@ public final class MirrorCommand implements Callable<Integer> {
                 ? new Connection(Map.of(Profile.BOOTSTRAP, cluster), null)
                 : Connection.of(invocation.profiles().find(cluster));
         if (connection.bootstrap().isEmpty()) {
-            throw new IllegalArgumentException("'" + cluster + "' names no brokers");
+            throw new IllegalArgumentException("'" + cluster + "' specifies no brokers");
         }
         ThalwegClientBuilder builder = connection.builder(invocation).clientId("thalweg-cli-mirror");
         if (timeout != null) {

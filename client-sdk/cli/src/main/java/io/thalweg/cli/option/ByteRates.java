@@ -15,7 +15,7 @@ public final class ByteRates {
         Matcher matcher = RATE.matcher(text);
         if (!matcher.matches()) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is not bytes per second, such as 500KiB or 5MiB, nor none");
+                    "'" + text + "' is not a rate; expected bytes per second, such as 500KiB or 5MiB, or none");
         }
         String unit = matcher.group(2);
         int power = unit == null ? 0 : "KMG".indexOf(unit.toUpperCase(Locale.ROOT)) + 1;

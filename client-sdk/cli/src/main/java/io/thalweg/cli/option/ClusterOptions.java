@@ -34,8 +34,8 @@ public final class ClusterOptions {
             names = "--timeout",
             paramLabel = "DURATION",
             converter = DurationConverter.class,
-            description =
-                    "how long to wait for the cluster, as 5s or 500ms (default: 10s to connect, 30s per request, 2m to deliver a record)")
+            description = "how long to wait for the cluster, such as 5s or 500ms (default:"
+                    + " 10s to connect, 30s per request, 2m to deliver a record)")
     private @Nullable Duration timeout;
 
     private @Nullable Connection connection;
@@ -87,10 +87,10 @@ public final class ClusterOptions {
         } catch (ExecutionException e) {
             throw ThalwegException.from(e);
         } catch (TimeoutException e) {
-            throw ThalwegException.of(ErrorReason.TIMED_OUT, "no answer within " + Amount.duration(requestTimeout()));
+            throw ThalwegException.of(ErrorReason.TIMED_OUT, "no response within " + Amount.duration(requestTimeout()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw ThalwegException.of(ErrorReason.TIMED_OUT, "interrupted while waiting for an answer");
+            throw ThalwegException.of(ErrorReason.TIMED_OUT, "interrupted while waiting for a response");
         }
     }
 }

@@ -32,7 +32,7 @@ public final class DurationConverter implements ITypeConverter<Duration> {
             default -> Duration.ofSeconds(number);
         };
         if (duration.isZero()) {
-            throw new TypeConversionException("a duration must be more than zero");
+            throw new TypeConversionException("the duration must be greater than zero");
         }
         return duration.compareTo(LONGEST) > 0 ? LONGEST : duration;
     }

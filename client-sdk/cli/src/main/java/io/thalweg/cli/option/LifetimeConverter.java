@@ -15,7 +15,7 @@ public final class LifetimeConverter implements ITypeConverter<Duration> {
     public Duration convert(String text) {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {
-            throw new TypeConversionException("'" + text + "' is not a time such as 15m, 12h or 90d");
+            throw new TypeConversionException("'" + text + "' is not a duration such as 15m, 12h or 90d");
         }
         long number = Long.parseLong(matcher.group(1));
         Duration lifetime = switch (matcher.group(2)) {
@@ -25,7 +25,7 @@ public final class LifetimeConverter implements ITypeConverter<Duration> {
             default -> Duration.ofDays(number);
         };
         if (lifetime.isZero() || lifetime.compareTo(LONGEST) > 0) {
-            throw new TypeConversionException("the time must be from 1s to " + LONGEST.toDays() + "d");
+            throw new TypeConversionException("the duration must be between 1s and " + LONGEST.toDays() + "d");
         }
         return lifetime;
     }

@@ -10,7 +10,7 @@ public final class OutputOptions {
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
             defaultValue = "table",
-            description = "table (default) for people, json for programs")
+            description = "output format: table (default) or json")
     private OutputFormat format = OutputFormat.TABLE;
 
     public boolean json() {

@@ -14,7 +14,7 @@ public final class PartitionConverter implements ITypeConverter<Integer> {
         try {
             return Integer.valueOf(text);
         } catch (NumberFormatException e) {
-            throw new TypeConversionException("'" + text + "' is not the number of a partition, nor any");
+            throw new TypeConversionException("'" + text + "' is not a partition number or 'any'");
         }
     }
 }

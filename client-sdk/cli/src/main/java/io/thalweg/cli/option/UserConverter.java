@@ -10,7 +10,7 @@ public final class UserConverter implements ITypeConverter<String> {
         String name = text.replaceFirst("^User:", "");
         // To the cluster an empty name may mean all users, or the caller; here it is a variable that was not set.
         if (name.isBlank()) {
-            throw new TypeConversionException("the name of a user must not be empty");
+            throw new TypeConversionException("the user name must not be empty");
         }
         return name;
     }

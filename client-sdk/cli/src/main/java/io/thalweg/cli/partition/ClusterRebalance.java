@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
         name = "rebalance",
         description = {
             "Spread replicas and leaders evenly over all brokers and racks, a few partitions at a time.",
-            "Returns when they are spread. Run it again to go on after it was interrupted."
+            "Returns when the cluster is balanced. Run it again to resume after an interruption."
         })
 public final class ClusterRebalance implements Callable<Integer> {
     private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -52,14 +52,14 @@ public final class ClusterRebalance implements Callable<Integer> {
     @Mixin
     private final PaceOptions pace = new PaceOptions();
 
-    @Option(names = "--dry-run", description = "show what would move and do nothing")
+    @Option(names = "--dry-run", description = "show the planned moves without starting them")
     private boolean dryRun;
 
     @Option(
             names = "--wait",
             paramLabel = "DURATION",
             converter = DurationConverter.class,
-            description = "begin no more moves after this time, and end with 6 (default: as long as it takes)")
+            description = "start no more moves after this time, and exit with 6 (default: no limit)")
     private @Nullable Duration wait;
 
     public ClusterRebalance(Terminal terminal) {
@@ -105,14 +105,14 @@ public final class ClusterRebalance implements Callable<Integer> {
         int idle = 0;
         while (plan.handingOver() > 0) {
             int before = plan.handingOver();
-            String state = "all replicas are in place, but " + before + " leaders have not handed over";
+            String state = "all replicas are in place, but " + before + " leadership transfers have not completed";
             run.checkTime(state);
             if (idle == IDLE_PAUSES) {
                 throw new CommandFailure(
                         ExitCode.UNHEALTHY,
                         "TIMED_OUT",
                         state,
-                        "`thalweg cluster health` says what holds them, such as a full disk");
+                        "run `thalweg cluster health` to find the cause, such as a full disk");
             }
             LockSupport.parkNanos(PAUSE.toNanos());
             plan = cluster.await(admin.planRebalance());

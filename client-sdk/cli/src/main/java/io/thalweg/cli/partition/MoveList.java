@@ -29,7 +29,7 @@ final class MoveList {
             long last = first < 0 || range.group(2) == null ? first : Long.parseLong(range.group(2));
             if (first < 0 || last < first || last > Integer.MAX_VALUE) {
                 throw new IllegalArgumentException("'" + partitions
-                        + "' names no partitions, as 3 or 0,3,8-11 do; PARTITION must not be negative");
+                        + "' is not a partition list such as 3 or 0,3,8-11; PARTITION must not be negative");
             }
             for (long index = first; index <= last; index++) {
                 moves.add(new PartitionMove(new TopicPartition(topic, (int) index), List.of(), replicas));
@@ -42,13 +42,14 @@ final class MoveList {
     static List<PartitionMove> parse(String source, byte[] document) {
         try {
             if (!(Json.parse(document) instanceof Map<?, ?> plan && plan.get("moves") instanceof List<?> entries)) {
-                throw new IllegalArgumentException("it has no list \"moves\"");
+                throw new IllegalArgumentException("it has no \"moves\" array");
             }
             List<PartitionMove> moves = new ArrayList<>();
             entries.forEach(entry -> moves.add(move(entry, "move " + (moves.size() + 1))));
             return distinct(moves);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(source + " is no plan like " + EXAMPLE + ": " + e.getMessage(), e);
+            throw new IllegalArgumentException(
+                    source + " is not a valid plan such as " + EXAMPLE + ": " + e.getMessage(), e);
         }
     }
 
@@ -69,14 +70,14 @@ final class MoveList {
 
     private static List<Integer> brokers(@Nullable Object value, String what) {
         if (!(value instanceof List<?> ids)) {
-            throw new IllegalArgumentException(what + " is no list of broker ids");
+            throw new IllegalArgumentException(what + " is not a list of broker IDs");
         }
         return ids.stream().map(id -> number(id, "a broker in " + what)).toList();
     }
 
     private static int number(@Nullable Object value, String what) {
         if (!(value instanceof Long number) || number < 0 || number > Integer.MAX_VALUE) {
-            throw new IllegalArgumentException(what + " is no whole number from 0 on");
+            throw new IllegalArgumentException(what + " is not a non-negative integer");
         }
         return number.intValue();
     }
@@ -85,7 +86,7 @@ final class MoveList {
         Set<TopicPartition> seen = new HashSet<>();
         for (PartitionMove move : moves) {
             if (!seen.add(move.partition())) {
-                throw new IllegalArgumentException(move.partition() + " is named twice");
+                throw new IllegalArgumentException(move.partition() + " is listed twice");
             }
         }
         return moves;

@@ -68,9 +68,9 @@ final class MoveRun {
             throw new CommandFailure(
                     ExitCode.REFUSED,
                     "STALE_VERSION",
-                    first.partition() + " is gone, is being moved, or has other replicas than "
+                    first.partition() + " no longer exists, is being moved, or has replicas other than "
                             + MoveView.brokers(first.from()),
-                    "make the plan anew, or leave \"from\" out of it");
+                    "generate the plan again, or remove \"from\" from it");
         }
     }
 
@@ -95,7 +95,7 @@ final class MoveRun {
             outdated.addAll(outcome.outdated());
             progress.accept(Math.max(0, moves.size() - left.size() - outcome.moving()));
             if (!left.isEmpty()) {
-                checkTime(outcome.moving() + " partitions are moving and " + left.size() + " have not begun");
+                checkTime(outcome.moving() + " partitions are moving and " + left.size() + " have not started");
             }
         }
         return outdated;
@@ -138,7 +138,8 @@ final class MoveRun {
                     ExitCode.UNREACHABLE,
                     "TIMED_OUT",
                     state + " after " + Amount.duration(longest),
-                    "what has begun goes on: run this again for the rest; `thalweg partition reassignments` shows what is waited for");
+                    "started moves continue; run this command again for the"
+                            + " rest, or `thalweg partition reassignments` to see progress");
         }
     }
 

@@ -16,14 +16,14 @@ public final class PaceOptions {
             names = "--parallel",
             paramLabel = "N",
             defaultValue = "10",
-            description = "partitions that may be moving at a time (default: 10)")
+            description = "maximum number of concurrent partition moves (default: 10)")
     private int parallel;
 
     @Option(
             names = "--throttle",
             paramLabel = "RATE",
-            description =
-                    "bytes per second that each broker sends to new replicas, as 20MB, or none; also for moves under way")
+            description = "bytes per second that each broker sends to new replicas,"
+                    + " such as 20MB, or none; also applies to moves in progress")
     private @Nullable String throttle;
 
     /** Refuses wrong values before anything connects. */

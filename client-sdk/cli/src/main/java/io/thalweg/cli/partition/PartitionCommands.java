@@ -11,7 +11,8 @@ public final class PartitionCommands {
     public static CommandLine assemble(Terminal terminal) {
         return CommandGroup.of(
                 "partition",
-                "Show what the replicas of partitions have, move them, and recover a partition that nobody may lead.",
+                "Describe the replicas of partitions, reassign them, and"
+                        + " recover partitions that have no eligible leader.",
                 new PartitionDescribe(terminal),
                 new PartitionReassign(terminal),
                 new PartitionReassignments(terminal),

@@ -16,7 +16,8 @@ import picocli.CommandLine.Parameters;
 /** {@code thalweg partition describe}. */
 @Command(
         name = "describe",
-        description = "Show what every replica of a partition has, or of all partitions of a topic, leader or not.")
+        description =
+                "Show the state of every replica of one or all" + " partitions of a topic, even without a leader.")
 final class PartitionDescribe implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -29,7 +30,11 @@ final class PartitionDescribe implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "TOPIC", description = "the topic")
     private String topic = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "PARTITION", description = "its index (default: all)")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "PARTITION",
+            description = "the partition number (default: all)")
     private @Nullable Integer partition;
 
     PartitionDescribe(Terminal terminal) {

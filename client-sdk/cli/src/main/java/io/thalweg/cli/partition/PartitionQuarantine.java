@@ -35,9 +35,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "quarantine",
         description = {
-            "Show what a broker keeps of records that it had to give up after a recovery, from its data folder; the broker"
-                    + " may run or not.",
-            "With --records print the records themselves, as `thalweg consume` does."
+            "List the records that a broker quarantined after a recovery."
+                    + " Reads the data directory; the broker need not be running.",
+            "With --records, print the records as `thalweg consume` does."
         })
 final class PartitionQuarantine implements Callable<Integer> {
     /** A broker makes it first of all. */
@@ -63,7 +63,7 @@ final class PartitionQuarantine implements Callable<Integer> {
     @Option(
             names = "--format",
             paramLabel = "TEMPLATE",
-            description = "of the records, as for `thalweg consume` (default: %%v%%n)")
+            description = "record format, as for `thalweg consume` (default: %%v%%n)")
     private @Nullable String format;
 
     PartitionQuarantine(Terminal terminal) {
@@ -73,14 +73,14 @@ final class PartitionQuarantine implements Callable<Integer> {
     @Override
     public Integer call() {
         if (!Files.isDirectory(folder)) {
-            throw noDataFolder("is no folder");
+            throw noDataFolder("is not a directory");
         }
         RecordPrinter printer = RecordPrinter.of(output.json(), format);
         Quarantine kept = new Quarantine(folder);
         try {
             List<QuarantineFile> all = kept.all();
             if (all.isEmpty() && !Files.exists(folder.resolve(LOCK))) {
-                throw noDataFolder("is not the data folder of a broker");
+                throw noDataFolder("is not a broker data directory");
             }
             List<QuarantineFile> wanted = all.stream().filter(this::isWanted).toList();
             if (records) {
@@ -93,7 +93,7 @@ final class PartitionQuarantine implements Callable<Integer> {
                     ExitCode.FAILED,
                     "UNREADABLE",
                     String.valueOf(e.getMessage()),
-                    "the printed records are intact; read a copy of the folder if there is one");
+                    "the printed records are intact; read a copy of the directory if one exists");
         }
         return 0;
     }
@@ -120,7 +120,7 @@ final class PartitionQuarantine implements Callable<Integer> {
                 ExitCode.NOT_FOUND,
                 "NO_DATA_FOLDER",
                 folder + " " + what,
-                "give the data.dir of a broker, on the machine of that broker");
+                "run the command on the broker's machine and specify its data.dir");
     }
 
     private boolean isWanted(QuarantineFile part) {

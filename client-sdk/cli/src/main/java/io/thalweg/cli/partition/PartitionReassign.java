@@ -35,8 +35,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "reassign",
         description = {
-            "Move partitions to other brokers while they are in use, or turn such moves back.",
-            "Returns when all have begun, unless --wait; `thalweg partition reassignments` shows how far they are."
+            "Move partitions to other brokers while they are in use, or cancel such moves.",
+            "Returns when all moves have started, unless --wait is set."
+                    + " `thalweg partition reassignments` shows their progress."
         })
 final class PartitionReassign implements Callable<Integer> {
     private static final Duration PAUSE = Duration.ofMillis(200);
@@ -58,34 +59,38 @@ final class PartitionReassign implements Callable<Integer> {
     @Parameters(index = "0", arity = "0..1", paramLabel = "TOPIC", description = "the topic")
     private String topic = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "PARTITION", description = "its index, or many: 0,3,8-11")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "PARTITION",
+            description = "a partition number, or a list such as 0,3,8-11")
     private String partitions = "";
 
     @Option(
             names = "--file",
             paramLabel = "FILE",
-            description =
-                    "the moves as JSON, as `cluster rebalance --dry-run -o json` prints them; - for standard input")
+            description = "a JSON file of moves, as printed by `cluster"
+                    + " rebalance --dry-run -o json`; - for standard input")
     private @Nullable Path file;
 
     @Option(
             names = "--replicas",
             paramLabel = "ID",
             split = ",",
-            description = "brokers that shall have it, in order of preference: the first one leads when it can")
+            description = "the new replicas in order of preference; the first is the preferred leader")
     private List<Integer> replicas = List.of();
 
-    @Option(names = "--cancel", description = "turn the move back: the partition keeps the replicas from before it")
+    @Option(names = "--cancel", description = "cancel the move and keep the original replicas")
     private boolean cancel;
 
-    @Option(names = "--dry-run", description = "check everything and change nothing")
+    @Option(names = "--dry-run", description = "validate the request without changing anything")
     private boolean dryRun;
 
     @Option(
             names = "--wait",
             paramLabel = "DURATION",
             converter = DurationConverter.class,
-            description = "return when the move has ended, and wait at most this long for it")
+            description = "wait up to this long for the move to complete")
     private @Nullable Duration wait;
 
     PartitionReassign(Terminal terminal) {
@@ -113,8 +118,8 @@ final class PartitionReassign implements Callable<Integer> {
         if (!named || cancel && (dryRun || pace.throttle() != null)) {
             throw new CommandLine.ParameterException(
                     spec.commandLine(),
-                    "Give TOPIC and PARTITION with either --replicas or --cancel, or give --file;"
-                            + " --cancel goes without --dry-run and --throttle.");
+                    "Specify TOPIC and PARTITION with either --replicas or --cancel, or"
+                            + " specify --file; --cancel cannot be combined with --dry-run or --throttle.");
         }
         if (file == null) {
             return MoveList.of(topic, partitions, replicas);
@@ -201,8 +206,8 @@ final class PartitionReassign implements Callable<Integer> {
                         ExitCode.UNREACHABLE,
                         "TIMED_OUT",
                         moved + " is still being moved after " + longest.toMillis() + " ms",
-                        "the move goes on: `thalweg partition reassignments` shows what it waits for; --cancel turns"
-                                + " it back",
+                        "the move continues; run `thalweg partition"
+                                + " reassignments` to see its progress, or use --cancel to revert it",
                         Map.of("topic", topic, "partition", Integer.toString(moved.partition())));
             }
             LockSupport.parkNanos(PAUSE.toNanos());

@@ -10,9 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code thalweg partition reassignments}. */
-@Command(
-        name = "reassignments",
-        description = "List the partitions that are being moved, and what each move waits for.")
+@Command(name = "reassignments", description = "List the partition moves in progress, and what each is waiting for.")
 final class PartitionReassignments implements Callable<Integer> {
     private final Terminal terminal;
 

@@ -17,9 +17,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "recover",
         description = {
-            "Make a leader of a partition that nobody may lead. Acknowledged records may be lost: the command shows what"
-                    + " every replica has and what would be lost, and asks before it does anything.",
-            "The replica with the longest log of the newest epoch leads, unless --broker names another one."
+            "Force a leader for a partition that has no eligible leader."
+                    + " Acknowledged records may be lost: the command shows the state of each"
+                    + " replica and the possible loss, and prompts before making changes.",
+            "The replica with the longest log in the newest epoch"
+                    + " becomes the leader, unless --broker selects another."
         })
 final class PartitionRecover implements Callable<Integer> {
     private final Terminal terminal;
@@ -36,30 +38,30 @@ final class PartitionRecover implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "TOPIC", description = "the topic")
     private String topic = "";
 
-    @Parameters(index = "1", paramLabel = "PARTITION", description = "its index")
+    @Parameters(index = "1", paramLabel = "PARTITION", description = "the partition number")
     private int partition;
 
     @Option(
             names = "--broker",
             paramLabel = "ID",
             defaultValue = "0",
-            description = "whose replica shall lead (default: the one that has most)")
+            description = "the broker to make leader (default: the one with the most complete log)")
     private int broker;
 
     @Option(
             names = "--reason",
             paramLabel = "TEXT",
             required = true,
-            description = "why; recorded with the partition for good")
+            description = "the reason, recorded permanently with the partition")
     private String reason = "";
 
-    @Option(names = "--force", description = "go without replicas that do not tell what they have")
+    @Option(names = "--force", description = "continue without replicas that do not report their state")
     private boolean force;
 
-    @Option(names = "--dry-run", description = "show what would happen and do nothing")
+    @Option(names = "--dry-run", description = "show what would happen without changing anything")
     private boolean dryRun;
 
-    @Option(names = "--yes", description = "do not ask")
+    @Option(names = "--yes", description = "do not prompt for confirmation")
     private boolean yes;
 
     PartitionRecover(Terminal terminal) {

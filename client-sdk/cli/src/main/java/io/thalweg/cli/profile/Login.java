@@ -38,14 +38,14 @@ final class Login implements Callable<Integer> {
     @Option(
             names = "--save-as",
             paramLabel = "PROFILE",
-            description = "the profile to save it in, which may be new (default: the one in use)")
+            description = "the profile to save the token in, created if necessary (default: the profile in use)")
     private @Nullable String saveAs;
 
     @Option(
             names = "--expires",
             paramLabel = "TIME",
             converter = LifetimeConverter.class,
-            description = "how long the token lasts (default: 12h)")
+            description = "token lifetime (default: 12h)")
     private Duration lifetime = Duration.ofHours(12);
 
     Login(Terminal terminal) {
@@ -57,13 +57,14 @@ final class Login implements Callable<Integer> {
         Connection connection = cluster.connection();
         String user = connection.values().get(Profile.USER);
         if (user == null) {
-            throw new IllegalArgumentException("say who logs in, with --user NAME");
+            throw new IllegalArgumentException("specify the user with --user NAME");
         }
         ProfileFile target = saveAs == null
                 ? connection.source()
                 : cluster.invocation().profiles().named(saveAs);
         if (target == null) {
-            throw new IllegalArgumentException("no profile is in use: name one for the token, with --save-as PROFILE");
+            throw new IllegalArgumentException(
+                    "no profile is in use: specify one for the token with --save-as PROFILE");
         }
         Connection saved = target.exists() ? keeping(target, connection) : connection;
         String earlier = earlierToken(target);
@@ -101,7 +102,7 @@ final class Login implements Callable<Integer> {
             terminal.note(
                     "use it with --profile " + target.name() + ", or `thalweg profile use " + target.name() + "`");
         } else if (cluster.invocation().variable("THALWEG_TOKEN_FILE") != null) {
-            terminal.note("THALWEG_TOKEN_FILE is set, and wins over this token unless --profile is given");
+            terminal.note("THALWEG_TOKEN_FILE is set and overrides this token unless --profile is specified");
         }
         return 0;
     }
@@ -123,7 +124,7 @@ final class Login implements Callable<Integer> {
                 ExitCode.REFUSED,
                 "PROFILE_IN_USE",
                 "profile " + target.name() + " " + why,
-                "name a new one with --save-as PROFILE");
+                "create a new profile with --save-as PROFILE");
     }
 
     private static @Nullable String earlierToken(ProfileFile target) {

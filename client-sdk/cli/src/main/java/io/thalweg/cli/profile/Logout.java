@@ -39,8 +39,8 @@ final class Logout implements Callable<Integer> {
             throw new CommandFailure(
                     ExitCode.NOT_FOUND,
                     "NOT_LOGGED_IN",
-                    "the credential in use is no token of `thalweg login`",
-                    "name the profile with --profile; `thalweg token revoke` ends other tokens");
+                    "the credential in use is not a token from `thalweg login`",
+                    "select the profile with --profile, or revoke other tokens with `thalweg token revoke`");
         }
         String id = TokenText.id(SecretText.read(profile.loginToken()));
         if (id != null) {
@@ -62,7 +62,7 @@ final class Logout implements Callable<Integer> {
             if (e.reason() != ErrorReason.UNAUTHENTICATED) {
                 throw e;
             }
-            terminal.note("token " + id + " was not revoked: it has ended already, or its user is disabled");
+            terminal.note("token " + id + " was not revoked: it is no longer valid, or its user is disabled");
         }
     }
 }

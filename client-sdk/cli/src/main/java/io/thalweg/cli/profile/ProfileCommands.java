@@ -11,7 +11,7 @@ public final class ProfileCommands {
     public static CommandLine assemble(Terminal terminal) {
         return CommandGroup.of(
                 "profile",
-                "Keep the brokers, TLS files and credential of a cluster under a name.",
+                "Manage connection profiles: brokers, TLS files and credentials.",
                 new ProfileCreate(terminal),
                 new ProfileList(terminal),
                 new ProfileUse(terminal),

@@ -25,7 +25,8 @@ import picocli.CommandLine.Spec;
 /** {@code thalweg profile create}. */
 @Command(
         name = "create",
-        description = "Save the connection options that are given; with --profile, on top of a copy of that one.")
+        description = "Save the specified connection options as a profile."
+                + " With --profile, start from a copy of that profile.")
 final class ProfileCreate implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -41,10 +42,10 @@ final class ProfileCreate implements Callable<Integer> {
     @Parameters(paramLabel = "NAME", description = "letters, digits, dots, underscores and dashes")
     private String name = "";
 
-    @Option(names = "--use", description = "make it the current one")
+    @Option(names = "--use", description = "make it the current profile")
     private boolean use;
 
-    @Option(names = "--replace", description = "replace a profile of this name")
+    @Option(names = "--replace", description = "overwrite an existing profile with this name")
     private boolean replace;
 
     ProfileCreate(Terminal terminal) {
@@ -64,12 +65,12 @@ final class ProfileCreate implements Callable<Integer> {
                 Profile.PASSWORD_FILE)) {
             String path = connection.values().get(key);
             if (path != null && (path.equals(SecretText.STANDARD_INPUT) || !Files.isRegularFile(Path.of(path)))) {
-                throw new IllegalArgumentException(
-                        Connection.optionOf(key) + " names no file that exists; a profile holds paths, no secrets");
+                throw new IllegalArgumentException(Connection.optionOf(key)
+                        + " does not refer to an existing file; a profile stores paths, not secrets");
             }
         }
         if (!replace) {
-            FileFailure.requireAbsent(file.path(), "choose another name, or give --replace");
+            FileFailure.requireAbsent(file.path(), "choose another name, or use --replace");
         }
         file.write(connection.profile());
         if (use) {

@@ -23,7 +23,7 @@ final class ProfileDelete implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec command;
 
-    @Parameters(paramLabel = "NAME", description = "a profile")
+    @Parameters(paramLabel = "NAME", description = "the profile name")
     private String name = "";
 
     ProfileDelete(Terminal terminal) {

@@ -20,7 +20,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** {@code thalweg profile list}. */
-@Command(name = "list", description = "List the profiles in order of their names.")
+@Command(name = "list", description = "List profiles, sorted by name.")
 final class ProfileList implements Callable<Integer> {
     private final Terminal terminal;
 

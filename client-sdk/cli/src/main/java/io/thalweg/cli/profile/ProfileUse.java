@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code thalweg profile use}. */
-@Command(name = "use", description = "Make a profile the current one.")
+@Command(name = "use", description = "Set the current profile.")
 final class ProfileUse implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -25,7 +25,7 @@ final class ProfileUse implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec command;
 
-    @Parameters(paramLabel = "NAME", description = "a profile, or none")
+    @Parameters(paramLabel = "NAME", description = "the profile name, or none")
     private String name = "";
 
     ProfileUse(Terminal terminal) {
@@ -53,7 +53,7 @@ final class ProfileUse implements Callable<Integer> {
         for (String variable :
                 List.of("THALWEG_PROFILE", "THALWEG_BOOTSTRAP", "THALWEG_TOKEN_FILE", "THALWEG_CA_FILE")) {
             if (invocation.variable(variable) != null) {
-                invocation.terminal().note(variable + " is set, and wins over the current profile");
+                invocation.terminal().note(variable + " is set and overrides the current profile");
             }
         }
     }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code thalweg whoami}. */
-@Command(name = "whoami", description = "Say whom the cluster takes you for.")
+@Command(name = "whoami", description = "Show the authenticated user.")
 final class WhoAmI implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -63,7 +63,8 @@ final class WhoAmI implements Callable<Integer> {
                                     profile == null ? "" : profile)
                             .text());
             if (anonymous && connection.profile().credentials().isPresent()) {
-                terminal.note("the cluster does not accept the credential that was given; `enforce` would refuse you");
+                terminal.note(
+                        "the cluster does not accept this credential; in `enforce` mode, requests would be denied");
             }
         }
         return 0;

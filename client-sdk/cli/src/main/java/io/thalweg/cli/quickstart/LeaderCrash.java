@@ -42,7 +42,7 @@ final class LeaderCrash implements Callable<LeaderCrash.Crash> {
         progress.phase("broker " + leader + ", leader of partition " + PARTITION + ", killed with SIGKILL");
         cluster.kill(leader);
         LockSupport.parkNanos(DOWN.toNanos());
-        progress.phase("broker " + leader + " starts again");
+        progress.phase("restarting broker " + leader);
         long begin = System.nanoTime();
         cluster.start(leader);
         Duration restart = Duration.ofNanos(System.nanoTime() - begin);

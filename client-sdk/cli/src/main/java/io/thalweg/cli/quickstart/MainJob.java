@@ -66,7 +66,7 @@ final class MainJob {
             var faults = new FutureTask<>(new LeaderCrash(cluster, client, progress));
             var writes = new WriteLog(input.size(), PARTITIONS, System.nanoTime());
             Duration produceTime = produce(input, writes, faults);
-            progress.phase("waiting until both groups saw everything");
+            progress.phase("waiting for both groups to read all records");
             return conclude(input, writes, produceTime, faults, List.of(audit, search));
         }
     }
@@ -117,7 +117,8 @@ final class MainJob {
         int redelivered = 0;
         for (GroupReader reader : readers) {
             if (!reader.awaitAll(READ_LIMIT)) {
-                findings.add("group " + reader.group() + " saw only " + reader.count() + " records in time");
+                findings.add(
+                        "group " + reader.group() + " read only " + reader.count() + " records before the timeout");
             }
             findings.addAll(verification.check(reader.group(), reader.seen()));
             redelivered += reader.seen().size() - reader.count();

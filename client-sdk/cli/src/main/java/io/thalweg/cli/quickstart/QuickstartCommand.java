@@ -17,7 +17,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code thalweg quickstart}: the main job against a local cluster that runs. */
-@Command(name = "quickstart", description = "Run the main job against the local cluster and check every promise.")
+@Command(
+        name = "quickstart",
+        description = "Run the quickstart job against the local cluster and verify the delivery guarantees.")
 public final class QuickstartCommand implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -31,7 +33,7 @@ public final class QuickstartCommand implements Callable<Integer> {
             names = "--input",
             required = true,
             paramLabel = "FILE",
-            description = "where to write what is produced, KEY TAB VALUE")
+            description = "file to write the produced records to, as KEY TAB VALUE")
     private Path input = Path.of("");
 
     private QuickstartCommand(Terminal terminal) {
@@ -58,7 +60,7 @@ public final class QuickstartCommand implements Callable<Integer> {
                     ExitCode.FAILED,
                     "NOT_PROVED",
                     String.join("\n", outcome.findings()),
-                    "this is a bug in Thalweg: keep the brokers' folders and report it");
+                    "this is a bug in Thalweg: keep the broker directories and report it");
         }
         return 0;
     }

@@ -25,15 +25,15 @@ final class Limits {
             return 0;
         }
         if (!text.matches("\\d{1,9}")) {
-            throw new IllegalArgumentException("'" + text + "' is not a number of connections, nor none");
+            throw new IllegalArgumentException("'" + text + "' is not a number of connections or 'none'");
         }
         return (int) positive(Integer.parseInt(text));
     }
 
     private static long positive(long limit) {
         if (limit == 0) {
-            throw new IllegalArgumentException(
-                    "a limit is more than 0; none lifts it, and `thalweg user disable` shuts a user out");
+            throw new IllegalArgumentException("a limit must be greater than 0; use none to remove"
+                    + " it, or `thalweg user disable` to block a user");
         }
         return limit;
     }

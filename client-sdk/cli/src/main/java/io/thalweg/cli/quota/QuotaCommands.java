@@ -11,7 +11,7 @@ public final class QuotaCommands {
     public static CommandLine assemble(Terminal terminal) {
         return CommandGroup.of(
                 "quota",
-                "Limit the bytes and connections of users.",
+                "Manage byte rate and connection quotas of users.",
                 new QuotaSet(terminal),
                 new QuotaList(terminal),
                 new QuotaDelete(terminal));

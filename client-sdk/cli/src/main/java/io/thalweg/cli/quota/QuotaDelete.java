@@ -27,7 +27,7 @@ final class QuotaDelete implements Callable<Integer> {
     @Parameters(
             paramLabel = "USER",
             converter = UserConverter.class,
-            description = "a user, or '*' for each that has no quota of its own")
+            description = "a user name, or '*' for the default quota")
     private String user = "";
 
     QuotaDelete(Terminal terminal) {
@@ -42,7 +42,7 @@ final class QuotaDelete implements Callable<Integer> {
                         ExitCode.NOT_FOUND,
                         "QUOTA_NOT_FOUND",
                         user + " has no quota",
-                        "`thalweg quota list` shows the quotas");
+                        "run `thalweg quota list` to see the quotas");
             }
         }
         output.print(

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code thalweg quota list}. */
-@Command(name = "list", description = "List the quotas; each counts on each broker.")
+@Command(name = "list", description = "List quotas. Limits apply per broker.")
 final class QuotaList implements Callable<Integer> {
     private final Terminal terminal;
 

@@ -16,7 +16,8 @@ import picocli.CommandLine.Parameters;
 /** {@code thalweg quota set}. */
 @Command(
         name = "set",
-        description = "Set limits of a user; those not named stay. They count on each broker, not for the cluster.")
+        description = "Set quota limits for a user; other limits are"
+                + " unchanged. Limits apply per broker, not per cluster.")
 final class QuotaSet implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -29,16 +30,22 @@ final class QuotaSet implements Callable<Integer> {
     @Parameters(
             paramLabel = "USER",
             converter = UserConverter.class,
-            description = "a user, or '*' for each that has no quota of its own")
+            description = "a user name, or '*' for the default quota")
     private String user = "";
 
-    @Option(names = "--produce", paramLabel = "RATE", description = "bytes per second written, as 5MiB, or none")
+    @Option(
+            names = "--produce",
+            paramLabel = "RATE",
+            description = "produce rate in bytes per second, such as 5MiB, or none")
     private @Nullable String produce;
 
-    @Option(names = "--consume", paramLabel = "RATE", description = "bytes per second read, as 5MiB, or none")
+    @Option(
+            names = "--consume",
+            paramLabel = "RATE",
+            description = "consume rate in bytes per second, such as 5MiB, or none")
     private @Nullable String consume;
 
-    @Option(names = "--connections", paramLabel = "N", description = "connections at a time, or none")
+    @Option(names = "--connections", paramLabel = "N", description = "maximum concurrent connections, or none")
     private @Nullable String connections;
 
     QuotaSet(Terminal terminal) {
@@ -48,7 +55,7 @@ final class QuotaSet implements Callable<Integer> {
     @Override
     public Integer call() {
         if (produce == null && consume == null && connections == null) {
-            throw new IllegalArgumentException("name a limit: --produce, --consume or --connections");
+            throw new IllegalArgumentException("specify a limit: --produce, --consume or --connections");
         }
         Quota alone = over(Quota.of(user));
         try (var client = cluster.connect("quota-set")) {

@@ -68,17 +68,17 @@ final class Beginning {
     String note(boolean waits) {
         if (from instanceof Position.AtOffset exact && !ahead.isEmpty()) {
             TopicPartition first = first(ahead);
-            return "offset " + exact.offset() + " lies beyond the end of partition " + first.partition() + ", which is "
+            return "offset " + exact.offset() + " is beyond the end of partition " + first.partition() + ", which is "
                     + offsets.get(first) + more(ahead)
-                    + (waits ? "; printing waits for it" : "; nothing is printed of it");
+                    + (waits ? "; waiting for that offset" : "; no records are printed from it");
         }
         if (!ahead.isEmpty() && ahead.size() == offsets.size()) {
-            return "no record is of that time or later" + (waits ? "; printing waits for one" : "");
+            return "no record has that timestamp or a later one" + (waits ? "; waiting for one" : "");
         }
         if (!deleted.isEmpty()) {
             TopicPartition first = first(deleted);
-            return "partition " + first.partition() + " begins at offset " + offsets.get(first) + more(deleted)
-                    + "; what was before is deleted";
+            return "partition " + first.partition() + " starts at offset " + offsets.get(first) + more(deleted)
+                    + "; earlier records were deleted";
         }
         return null;
     }
@@ -88,6 +88,6 @@ final class Beginning {
     }
 
     private static String more(Set<TopicPartition> partitions) {
-        return partitions.size() == 1 ? "" : " (and so in " + (partitions.size() - 1) + " more)";
+        return partitions.size() == 1 ? "" : " (likewise in " + (partitions.size() - 1) + " more)";
     }
 }

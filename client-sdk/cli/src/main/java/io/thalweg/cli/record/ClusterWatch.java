@@ -55,7 +55,7 @@ final class ClusterWatch {
         if (!read.topicId().equals(now.topicId())) {
             throw ThalwegException.of(
                     ErrorReason.TOPIC_NOT_FOUND,
-                    "topic " + read.name() + " was deleted; the one of that name is new, start again to read it");
+                    "topic " + read.name() + " was deleted and recreated; run the command again to read the new topic");
         }
     }
 
@@ -64,7 +64,7 @@ final class ClusterWatch {
         silence.end(nowNanos);
         if (noted) {
             noted = false;
-            notes.accept("the cluster answers again");
+            notes.accept("the cluster is responding again");
         }
     }
 
@@ -80,13 +80,13 @@ final class ClusterWatch {
             asked = null;
         }
         if (silence.isTooLong()) {
-            String what = "the cluster has not answered for " + limit.toSeconds() + " s";
+            String what = "the cluster has not responded for " + limit.toSeconds() + " s";
             if (givesUp) {
                 throw ThalwegException.of(ErrorReason.UNREACHABLE, what);
             }
             if (!noted) {
                 noted = true;
-                notes.accept(what + "; waiting on, --timeout sets a limit");
+                notes.accept(what + "; still waiting (use --timeout to set a limit)");
             }
         }
         if (asked == null && nowNanos - askedNanos > Math.min(PAUSE_NANOS, limit.toNanos() / 2)) {

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 /** {@code thalweg consume}. */
 @Command(
         name = "consume",
-        description = "Print the records of a topic, values only unless --format or --output json says otherwise.")
+        description = "Print the records of a topic. Prints only" + " values unless --format or --output json is set.")
 final class ConsumeCommand implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -46,9 +46,8 @@ final class ConsumeCommand implements Callable<Integer> {
             names = "--from",
             paramLabel = "POSITION",
             converter = PositionConverter.class,
-            description =
-                    "earliest (default), latest, an offset, or a time such as 2026-11-22T08:00:00Z; with --group where to start"
-                            + " without a committed offset, earliest or latest")
+            description = "earliest (default), latest, an offset, or a time such as 2026-11-22T08:00:00Z;"
+                    + " with --group, earliest or latest, used when there is no committed offset")
     private Position from = Position.earliest();
 
     @Option(names = "--partition", paramLabel = "P", description = "this partition only (default: -1, all)")
@@ -60,7 +59,7 @@ final class ConsumeCommand implements Callable<Integer> {
             description = "read as a member of this group and commit what was printed (default: empty, no group)")
     private @Nullable String group;
 
-    @Option(names = "--until-end", description = "stop at what is the end when the command starts")
+    @Option(names = "--until-end", description = "stop at the end offsets as of the start of the command")
     private boolean untilEnd;
 
     @Option(names = "--max", paramLabel = "N", description = "stop after this many records")
@@ -131,11 +130,12 @@ final class ConsumeCommand implements Callable<Integer> {
     private OffsetReset reset() {
         boolean latest = from instanceof Position.Latest;
         if (group != null && group.isBlank()) {
-            throw new IllegalArgumentException("--group needs a name; leave it out to read without a group");
+            throw new IllegalArgumentException("--group requires a name; omit it to read without a group");
         }
         if (group != null && !latest && !(from instanceof Position.Earliest)) {
-            throw new IllegalArgumentException("with --group, --from is earliest or latest; `thalweg group reset "
-                    + group + " --to …` moves the group to an offset or a time");
+            throw new IllegalArgumentException(
+                    "with --group, --from must be earliest or latest; use `thalweg group reset " + group
+                            + " --to …` to move the group to an offset or a time");
         }
         return latest ? OffsetReset.LATEST : OffsetReset.EARLIEST;
     }

@@ -29,14 +29,15 @@ final class InputOptions {
             names = "--key-separator",
             paramLabel = "C",
             defaultValue = "",
-            description =
-                    "what stands between key and value, \\t for a tab (default: the line is the value, without key)")
+            description = "separator between key and value, \\t for a tab"
+                    + " (default: the whole line is the value, with no key)")
     private String keySeparator = "";
 
     @Option(
             names = "--null-marker",
             paramLabel = "TEXT",
-            description = "a key or value of just this text is none; a record without a value is a tombstone")
+            description =
+                    "treat a key or value equal to this text as null;" + " a record with a null value is a tombstone")
     private @Nullable String nullMarker;
 
     @Option(names = "--header", paramLabel = "NAME=VALUE", description = "a header for every record; may be repeated")
@@ -45,7 +46,7 @@ final class InputOptions {
     @Option(
             names = "--raw",
             description =
-                    "take lines as the bytes they are: byte-order marks, carriage returns, empty lines at the end")
+                    "send lines unchanged, including byte-order" + " marks, carriage returns and trailing empty lines")
     private boolean raw;
 
     @Option(names = "--file", paramLabel = "FILE", description = "read this file; - for standard input (default)")
@@ -61,7 +62,7 @@ final class InputOptions {
     void check() {
         if (format == Format.JSON && (!keySeparator.isEmpty() || nullMarker != null || raw)) {
             throw new IllegalArgumentException(
-                    "--input json has its own keys and nulls: leave out --key-separator, --null-marker and --raw");
+                    "--input json cannot be combined with --key-separator, --null-marker or --raw");
         }
         KeyedLine.headers(headers);
     }
@@ -82,7 +83,8 @@ final class InputOptions {
             return standard;
         }
         if (!Files.exists(file)) {
-            throw new CommandFailure(ExitCode.NOT_FOUND, "FILE_NOT_FOUND", "there is no file " + file, "check --file");
+            throw new CommandFailure(
+                    ExitCode.NOT_FOUND, "FILE_NOT_FOUND", "file " + file + " does not exist", "check --file");
         }
         try {
             return new FileInputStream(file.toFile());

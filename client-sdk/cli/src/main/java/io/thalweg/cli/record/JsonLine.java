@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class JsonLine implements LineFormat {
     private static final String REASON = "WRONG_JSON";
-    private static final String SHAPE = "a record is {\"key\":\"k\",\"value\":\"v\"} on one line; null for no key or a"
-            + " tombstone, valueBase64 for bytes, and partition, timestamp and headers if you like";
+    private static final String SHAPE =
+            "write one record per line as" + " {\"key\":\"k\",\"value\":\"v\"}; use null for no key or a tombstone, and"
+                    + " valueBase64 for bytes; partition, timestamp and headers are optional";
     private static final Set<String> MEMBERS =
             Set.of("topic", "partition", "offset", "timestamp", "key", "keyBase64", "value", "valueBase64", "headers");
 
@@ -58,7 +59,8 @@ final class JsonLine implements LineFormat {
 
     private Map<?, ?> object(byte[] line) throws WrongLine {
         if (!check.isText(line)) {
-            throw new WrongLine("NOT_UTF_8", "is not UTF-8", "convert it, as with `iconv -f WINDOWS-1252 -t UTF-8`");
+            throw new WrongLine(
+                    "NOT_UTF_8", "is not UTF-8", "convert it, for example with `iconv -f WINDOWS-1252 -t UTF-8`");
         }
         try {
             if (Json.parse(line) instanceof Map<?, ?> object) {
@@ -73,7 +75,7 @@ final class JsonLine implements LineFormat {
     private static void requireKnown(Map<?, ?> json, Set<String> known) throws WrongLine {
         for (Object name : json.keySet()) {
             if (!known.contains(name)) {
-                throw new WrongLine(REASON, "has a member '" + name + "' that no record has", SHAPE);
+                throw new WrongLine(REASON, "has an unknown field '" + name + "'", SHAPE);
             }
         }
     }
@@ -85,7 +87,7 @@ final class JsonLine implements LineFormat {
                     "PARTITION_OUT_OF_RANGE",
                     "is for partition " + wanted + ", but topic " + empty.topic() + " has only 0 to "
                             + (partitions - 1),
-                    "add --partition any to let the keys choose");
+                    "add --partition any to partition by key");
         }
         return (int) wanted;
     }
@@ -98,7 +100,7 @@ final class JsonLine implements LineFormat {
         if (value instanceof Long number && number >= otherwise && number <= most) {
             return number;
         }
-        throw new WrongLine(REASON, "has the " + name + " " + value + ", which is not a number from 0 on", SHAPE);
+        throw new WrongLine(REASON, "has the " + name + " " + value + ", which is not a non-negative integer", SHAPE);
     }
 
     private Headers headers(@Nullable Object json) throws WrongLine {
@@ -107,7 +109,7 @@ final class JsonLine implements LineFormat {
             return empty.headers();
         }
         if (!(json instanceof List<?> list)) {
-            throw new WrongLine(REASON, "has headers that are no list of {\"name\":\"n\",\"value\":\"v\"}", SHAPE);
+            throw new WrongLine(REASON, "has headers that are not a list of {\"name\":\"n\",\"value\":\"v\"}", SHAPE);
         }
         for (Object each : list) {
             if (!(each instanceof Map<?, ?> header) || !(header.get("name") instanceof String name)) {
@@ -135,7 +137,7 @@ final class JsonLine implements LineFormat {
             }
         }
         if (exact != null || text != null && !(text instanceof String)) {
-            throw new WrongLine(REASON, "has a " + name + " that is not text in quotes", SHAPE);
+            throw new WrongLine(REASON, "has a " + name + " that is not a string", SHAPE);
         }
         return text == null ? null : utf8((String) text, name);
     }
@@ -144,7 +146,7 @@ final class JsonLine implements LineFormat {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         boolean pairs = text.chars().anyMatch(each -> Character.isSurrogate((char) each));
         if (pairs && !new String(bytes, StandardCharsets.UTF_8).equals(text)) {
-            throw new WrongLine(REASON, "has a " + name + " with half a character (a lone surrogate)", SHAPE);
+            throw new WrongLine(REASON, "has a " + name + " with an unpaired surrogate", SHAPE);
         }
         return bytes;
     }

@@ -34,7 +34,7 @@ final class KeyedLine implements LineFormat {
             }
         }
         throw new WrongLine(
-                "NO_KEY_SEPARATOR", "has no key separator", "give every line a key, or leave out --key-separator");
+                "NO_KEY_SEPARATOR", "has no key separator", "add a key to every line, or omit --key-separator");
     }
 
     private ProducerRecord<byte[], byte[]> record(byte @Nullable [] key, byte[] value) {
@@ -52,7 +52,7 @@ final class KeyedLine implements LineFormat {
         for (String pair : pairs) {
             int end = pair.indexOf('=');
             if (end < 1) {
-                throw new IllegalArgumentException("--header is NAME=VALUE, not '" + pair + "'");
+                throw new IllegalArgumentException("--header must be NAME=VALUE, not '" + pair + "'");
             }
             headers = headers.with(pair.substring(0, end), pair.substring(end + 1));
         }

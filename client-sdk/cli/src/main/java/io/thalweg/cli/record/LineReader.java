@@ -54,7 +54,7 @@ final class LineReader {
                 throw new WrongLine(
                         "RECORD_TOO_LARGE",
                         "is longer than " + LONGEST_LINE + " bytes",
-                        "give one record per line, ended by a line feed");
+                        "write one record per line, terminated by a line feed");
             }
         }
     }

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code thalweg produce}. */
-@Command(name = "produce", description = "Send a record per line of standard input, or of a file.")
+@Command(name = "produce", description = "Send one record per line of standard input or a file.")
 final class ProduceCommand implements Callable<Integer> {
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
 
@@ -50,16 +50,15 @@ final class ProduceCommand implements Callable<Integer> {
             names = "--acks",
             paramLabel = "ACKS",
             defaultValue = "all",
-            description = "all (default), leader or none: what counts as sent")
+            description = "required acknowledgements: all (default), leader or none")
     private Acks acks = Acks.ALL;
 
     @Option(
             names = "--partition",
             paramLabel = "P",
             converter = PartitionConverter.class,
-            description =
-                    "send everything to this partition; any lets the key's hash choose, also for records of --input json"
-                            + " that name one (default: theirs, else any)")
+            description = "send all records to this partition; any partitions by key hash, even if --input"
+                    + " json specifies a partition (default: the record's partition, otherwise any)")
     private @Nullable Integer partition;
 
     @Option(
@@ -151,7 +150,7 @@ final class ProduceCommand implements Callable<Integer> {
             throw wrong(
                     wrong,
                     "the " + Amount.count(sent) + " records before it were sent",
-                    wrong.remedy() + "; then go on from line " + wrong.line() + ", or the others are there twice",
+                    wrong.remedy() + "; then resume from line " + wrong.line() + " to avoid duplicates",
                     sent);
         }
         if (stop instanceof IOException unreadable) {
@@ -167,13 +166,15 @@ final class ProduceCommand implements Callable<Integer> {
                 ExitCode.FAILED,
                 "INPUT_FAILED",
                 "cannot read the input: " + cause.getMessage() + "; " + Amount.count(sent)
-                        + " records were sent before",
-                "check where it comes from");
+                        + " records were already sent",
+                "check the input source");
     }
 
     private static CommandFailure failed(Delivery delivery, ThalwegException cause) {
         String sent = Amount.count(delivery.delivered()) + " records were sent, "
-                + (delivery.outcomeUnknown() ? "and some of the failed ones may be stored, too" : "no failed one is");
+                + (delivery.outcomeUnknown()
+                        ? "and some failed records may also have been stored"
+                        : "and no failed record was stored");
         return new CommandFailure(
                 ExitCode.ofRecords(cause.reason()),
                 cause.reason().name(),

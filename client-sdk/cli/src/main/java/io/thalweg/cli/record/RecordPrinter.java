@@ -22,7 +22,7 @@ public final class RecordPrinter {
      */
     public static RecordPrinter of(boolean json, @Nullable String template) {
         if (template != null && json) {
-            throw new IllegalArgumentException("--format and --output json exclude each other");
+            throw new IllegalArgumentException("--format and --output json are mutually exclusive");
         }
         return new RecordPrinter(json ? new RecordJson() : RecordTemplate.parse(template == null ? VALUES : template));
     }

@@ -129,8 +129,8 @@ final class RecordSource {
         if (number == 1 && !lines.lineFeed() && indexOfReturn(line) < line.length - 1) {
             throw new WrongLine(
                     "NO_LINE_FEED",
-                    "is all there is: the lines end with carriage returns alone",
-                    "convert it, as with `tr '\\r' '\\n'`; --raw sends it as one record");
+                    "is the only line: the input uses carriage returns as line endings",
+                    "convert it, for example with `tr '\\r' '\\n'`; --raw sends it as one record");
         }
     }
 
@@ -161,16 +161,16 @@ final class RecordSource {
     List<String> notes() {
         List<String> notes = new ArrayList<>();
         if (carriageReturns > 0) {
-            notes.add("the lines end as on Windows; the carriage returns were left out (--raw keeps them)");
+            notes.add("the input has Windows line endings; carriage returns were removed (--raw keeps them)");
         }
         if (skippedBlanks > 0) {
-            notes.add(Amount.count(skippedBlanks) + " empty lines were left out");
+            notes.add(Amount.count(skippedBlanks) + " empty lines were skipped");
         }
         if (sentBlanks > 0) {
             notes.add(Amount.count(sentBlanks) + " empty lines between others were sent as empty values");
         }
         if (firstWithoutText > 0) {
-            notes.add("line " + firstWithoutText + " is not UTF-8; it was sent as the bytes it is");
+            notes.add("line " + firstWithoutText + " is not UTF-8; its bytes were sent unchanged");
         }
         return notes;
     }

@@ -68,8 +68,8 @@ final class RecordTemplate implements RecordWriter {
             case 'T' -> (record, out) -> writeNumber(record.timestamp(), out);
             default ->
                 throw new IllegalArgumentException(
-                        "unknown field %" + letter
-                                + " in the format; there are %t topic, %p partition, %o offset, %k key, %v value, %T time, %n newline");
+                        "unknown field %" + letter + " in the format; valid fields are %t topic, %p"
+                                + " partition, %o offset, %k key, %v value, %T time, %n newline");
         };
     }
 

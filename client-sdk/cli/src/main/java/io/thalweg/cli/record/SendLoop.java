@@ -40,8 +40,8 @@ final class SendLoop {
         try {
             ended.complete(Optional.ofNullable(read(producer)));
         } catch (OutOfMemoryError e) {
-            ended.complete(
-                    Optional.of(new IOException("a line from " + source.line() + " on does not fit into memory", e)));
+            ended.complete(Optional.of(
+                    new IOException("line " + source.line() + " or a later line does not fit in memory", e)));
         }
     }
 

@@ -75,7 +75,8 @@ final class TextInput {
                     ExitCode.FAILED,
                     "NOT_UTF_8",
                     "the input looks like " + unmarked + " without a byte-order mark; nothing was sent",
-                    "convert it, as with `iconv -f " + unmarked + " -t UTF-8`; --raw sends the bytes as they are");
+                    "convert it, for example with `iconv -f " + unmarked
+                            + " -t UTF-8`; --raw sends the bytes unchanged");
         }
         text.unread(head);
         return text;

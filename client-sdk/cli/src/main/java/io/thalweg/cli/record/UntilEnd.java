@@ -55,7 +55,7 @@ final class UntilEnd {
         if (!reached && silence.isTooLong()) {
             throw ThalwegException.of(
                     ErrorReason.TIMED_OUT,
-                    "nothing came for " + limit.toSeconds() + " s, but the end is not reached in " + open.keySet());
+                    "no records received for " + limit.toSeconds() + " s before reaching the end of " + open.keySet());
         }
         return reached;
     }

@@ -69,8 +69,8 @@ final class Utf8Stream extends InputStream {
             throw new CommandFailure(
                     ExitCode.FAILED,
                     "NOT_TEXT",
-                    "the input begins as " + charset + ", but goes on with what is no text in it",
-                    "convert it to UTF-8, or send the bytes as they are with --raw");
+                    "the input starts as " + charset + ", but contains bytes that are invalid in that encoding",
+                    "convert it to UTF-8, or send the bytes unchanged with --raw");
         }
     }
 }

@@ -26,7 +26,7 @@ public final class PrivateFiles {
         try {
             if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)
                     && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-                throw new IOException("it is a link, a folder or a device");
+                throw new IOException("it is a link, a directory or a device");
             }
             Path folder = Objects.requireNonNull(file.toAbsolutePath().getParent());
             if (!Files.isDirectory(folder)) {

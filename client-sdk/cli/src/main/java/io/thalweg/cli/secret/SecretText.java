@@ -76,13 +76,16 @@ public final class SecretText {
             throw unusable(source + " is empty");
         }
         if (secret.chars().anyMatch(each -> each != '\t' && Character.isISOControl(each))) {
-            throw unusable(source + " has several lines, or control characters");
+            throw unusable(source + " contains multiple lines or control characters");
         }
         return secret;
     }
 
     private static CommandFailure unusable(String message) {
         return new CommandFailure(
-                ExitCode.REFUSED, "INVALID_CONFIG", message, "give the token or password alone, as one line of UTF-8");
+                ExitCode.REFUSED,
+                "INVALID_CONFIG",
+                message,
+                "provide only the token or password, as one line of UTF-8");
     }
 }

@@ -43,7 +43,7 @@ public final class TtyPrompt implements PasswordPrompt {
         try {
             stty(settings);
         } catch (IOException e) {
-            out.println("note: if this terminal shows nothing that you type, type `stty echo`");
+            out.println("note: if the terminal does not echo your input, run `stty echo`");
         }
     }
 

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  */
 public record FailureReport(
         ExitCode exitCode, String reason, String message, String remedy, Map<String, String> details) {
-    private static final String REPORT_IT = "run it again with THALWEG_LOG=DEBUG and report what it prints";
+    private static final String REPORT_IT = "run the command again with THALWEG_LOG=DEBUG and report the output";
 
     /** An API token behind its id, or a JWT: given by mistake as a file or a name, it must not reach a log. */
     private static final Pattern TOKEN =

@@ -26,13 +26,13 @@ public final class FileFailure {
                 ExitCode.FAILED,
                 "OUTPUT_FAILED",
                 "cannot write " + file + ": " + why(cause),
-                "check the path, the permissions of its folder, and whether the disk is full");
+                "check the path, the permissions of its directory, and the free disk space");
     }
 
     /** Refuses if something has this name, also a link that leads nowhere. */
     public static void requireAbsent(Path file, String remedy) {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-            throw new CommandFailure(ExitCode.REFUSED, "FILE_EXISTS", file + " exists already", remedy);
+            throw new CommandFailure(ExitCode.REFUSED, "FILE_EXISTS", file + " already exists", remedy);
         }
     }
 

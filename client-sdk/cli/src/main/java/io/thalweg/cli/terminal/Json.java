@@ -69,7 +69,7 @@ public final class Json {
             }
             Object value = read(parser);
             if (parser.nextToken() != null) {
-                throw new IllegalArgumentException("something follows its end");
+                throw new IllegalArgumentException("unexpected content after the end of the document");
             }
             return value;
         } catch (JacksonException e) {
@@ -89,11 +89,11 @@ public final class Json {
             for (JsonToken token = parser.nextValue(); token != null; token = parser.nextValue()) {
                 values += token.isStructEnd() ? 0 : 1;
                 if (values > mostValues || parser.streamReadContext().getNestingDepth() > mostDepth) {
-                    throw new IllegalArgumentException("the document has too many parts");
+                    throw new IllegalArgumentException("the document has too many elements");
                 }
             }
         } catch (JacksonException e) {
-            throw new IllegalArgumentException("the document is no JSON");
+            throw new IllegalArgumentException("the document is not JSON");
         }
     }
 

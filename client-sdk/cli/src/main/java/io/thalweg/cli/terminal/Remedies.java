@@ -13,36 +13,36 @@ final class Remedies {
         String cause = failure.details().getOrDefault("cause", "");
         return switch (failure.reason()) {
             // Whoever waited in vain does not know for whom; the check does, also where no metadata leader answers.
-            case TIMED_OUT -> failure.remedy() + "; `thalweg cluster health` tells what is wrong";
+            case TIMED_OUT -> failure.remedy() + "; run `thalweg cluster health` for details";
             case INVALID_CONFIG ->
-                cause.equals("wrong_protocol") ? "give a broker's client port with --bootstrap" : failure.remedy();
+                cause.equals("wrong_protocol") ? "specify a broker's client port with --bootstrap" : failure.remedy();
             case UNAUTHENTICATED -> credential(cause);
             case TLS_FAILED -> tls(cause, failure.remedy());
             case FORBIDDEN -> rule(failure.details());
-            case USER_NOT_FOUND -> "`thalweg user list` shows the users, `thalweg user create` makes one";
+            case USER_NOT_FOUND -> "run `thalweg user list` to see the users, or `thalweg user create` to create one";
             default -> failure.remedy();
         };
     }
 
     private static String credential(String cause) {
         return switch (cause) {
-            case "missing" -> "give --profile, --token-file, --user, or --tls-certificate with --tls-key";
-            case "expired" -> "`thalweg login --user NAME` again, or get a new token or certificate";
+            case "missing" -> "specify --profile, --token-file, --user, or --tls-certificate with --tls-key";
+            case "expired" -> "run `thalweg login --user NAME` again, or get a new token or certificate";
             default ->
-                "check the token or password, and that it is for this cluster; a super user"
-                        + " sees in `thalweg token list` and `thalweg user list` whether it still counts";
+                "check the token or password, and that it is for this cluster; a super user can"
+                        + " check whether it is still valid with `thalweg token list` and `thalweg user list`";
         };
     }
 
     private static String tls(String cause, String otherwise) {
         return switch (cause) {
             case "tls_required", "credential_needs_tls" ->
-                "give --profile, or --tls-ca FILE (--tls for a public CA);"
-                        + " for a local cluster `thalweg local status` names the profile";
+                "specify --profile, or --tls-ca FILE (--tls for a public CA); for"
+                        + " a local cluster, `thalweg local status` shows the profile";
             case "tls_not_offered" ->
-                "check the address; for a cluster without TLS give --profile none and no TLS options";
-            case "unknown_authority" -> "give the CA that signed the brokers' certificates with --tls-ca FILE";
-            case "certificate_refused" -> "`thalweg cert check FILE --client --ca FILE` tells what is wrong";
+                "check the address; for a cluster without TLS, use --profile none and no TLS options";
+            case "unknown_authority" -> "specify the CA that signed the brokers' certificates with --tls-ca FILE";
+            case "certificate_refused" -> "run `thalweg cert check FILE --client --ca FILE` for details";
             default -> otherwise;
         };
     }
@@ -53,9 +53,11 @@ final class Remedies {
         String resource = details.getOrDefault("resource", "");
         boolean ofRule = Arrays.stream(Operation.values()).map(Words::of).anyMatch(operation.replace('_', '-')::equals);
         if (user.isEmpty() || !resource.matches("cluster|(topic|group|transactional-id):.+") || !ofRule) {
-            return "`thalweg whoami` shows your credential; --user NAME logs in with a password; or ask a super user";
+            return "check your credential with `thalweg whoami`, log in with"
+                    + " a password using --user NAME, or ask a super user";
         }
-        return "a super user sees why with `thalweg acl test %s %s %s`, and adds rules with `thalweg acl allow`"
-                .formatted(Words.quoted(user), operation, Words.quoted(resource));
+        return "a super user can find the cause with `thalweg acl test"
+                + " %s %s %s`, and add ACLs with `thalweg acl allow`"
+                        .formatted(Words.quoted(user), operation, Words.quoted(resource));
     }
 }

@@ -81,7 +81,7 @@ public record Terminal(
                 next = in.read();
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the answer", e);
+            throw new UncheckedIOException("cannot read standard input", e);
         }
         return line.toString(StandardCharsets.UTF_8);
     }
@@ -96,14 +96,13 @@ public record Terminal(
             throw new CommandFailure(
                     ExitCode.REFUSED,
                     "NOT_CONFIRMED",
-                    risk + " and nobody is here to confirm it",
-                    "look at it with --dry-run, then add --yes");
+                    risk + ", and there is no terminal to confirm on",
+                    "review the change with --dry-run, then add --yes");
         }
-        err.print(question + " Type yes to do it: ");
+        err.print(question + " Type yes to continue: ");
         err.flush();
         if (!readLine().strip().equals("yes")) {
-            throw new CommandFailure(
-                    ExitCode.REFUSED, "NOT_CONFIRMED", "nothing was done", "answer yes, or give --yes");
+            throw new CommandFailure(ExitCode.REFUSED, "NOT_CONFIRMED", "nothing was done", "type yes, or use --yes");
         }
     }
 

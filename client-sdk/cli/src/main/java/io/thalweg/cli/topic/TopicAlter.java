@@ -22,8 +22,8 @@ import picocli.CommandLine.Parameters;
 /** {@code thalweg topic alter}. */
 @Command(
         name = "alter",
-        description =
-                "Change settings of a topic or add partitions to it; returns when all its leaders go by the change.")
+        description = "Change the settings of a topic or add partitions."
+                + " Returns when all its leaders have applied the change.")
 final class TopicAlter implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -42,23 +42,20 @@ final class TopicAlter implements Callable<Integer> {
     @Option(
             names = "--config",
             paramLabel = "KEY=VALUE",
-            description = "a setting of the topic, as retention.ms=7d; may be repeated")
+            description = "a topic setting, such as retention.ms=7d; may be repeated")
     private Map<String, String> config = new LinkedHashMap<>();
 
-    @Option(
-            names = "--reset",
-            paramLabel = "KEY",
-            description = "a setting to set back to its default; may be repeated")
+    @Option(names = "--reset", paramLabel = "KEY", description = "a setting to reset to its default; may be repeated")
     private List<String> reset = List.of();
 
     @Option(
             names = "--partitions",
             paramLabel = "N",
             defaultValue = "0",
-            description = "how many partitions it shall have, at least as many as now")
+            description = "the new partition count; cannot be less than the current count")
     private int partitions;
 
-    @Option(names = "--dry-run", description = "check everything and change nothing")
+    @Option(names = "--dry-run", description = "validate the request without changing anything")
     private boolean dryRun;
 
     TopicAlter(Terminal terminal) {
@@ -69,7 +66,7 @@ final class TopicAlter implements Callable<Integer> {
     public Integer call() {
         if (partitions < 0 || (partitions == 0 && config.isEmpty() && reset.isEmpty())) {
             throw new CommandLine.ParameterException(
-                    spec.commandLine(), "Say what to change: --config, --reset or --partitions with a number above 0.");
+                    spec.commandLine(), "Specify a change: --config, --reset, or --partitions with a number above 0.");
         }
         TopicAlteration change = new TopicAlteration(name, config, Set.copyOf(reset), partitions);
         try (var client = cluster.connect("topic-alter")) {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code thalweg topic create}. */
-@Command(name = "create", description = "Create a topic; returns when all its partitions serve.")
+@Command(name = "create", description = "Create a topic. Returns when all its partitions are available.")
 final class TopicCreate implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -28,23 +28,27 @@ final class TopicCreate implements Callable<Integer> {
     @Parameters(paramLabel = "NAME", description = "1 to 249 letters, digits, dots, underscores and dashes")
     private String name = "";
 
-    @Option(names = "--partitions", paramLabel = "N", defaultValue = "0", description = "default: the cluster's, 1")
+    @Option(
+            names = "--partitions",
+            paramLabel = "N",
+            defaultValue = "0",
+            description = "number of partitions (default: the cluster default, 1)")
     private int partitions;
 
     @Option(
             names = "--replicas",
             paramLabel = "N",
             defaultValue = "0",
-            description = "copies of each partition (default: 3, or as many as there are brokers)")
+            description = "replication factor (default: 3, or the number of brokers if lower)")
     private int replicas;
 
     @Option(
             names = "--config",
             paramLabel = "KEY=VALUE",
-            description = "a setting of the topic, as retention.ms=7d; may be repeated")
+            description = "a topic setting, such as retention.ms=7d; may be repeated")
     private Map<String, String> config = new LinkedHashMap<>();
 
-    @Option(names = "--dry-run", description = "check everything and create nothing")
+    @Option(names = "--dry-run", description = "validate the request without creating the topic")
     private boolean dryRun;
 
     TopicCreate(Terminal terminal) {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code thalweg topic list}. */
-@Command(name = "list", description = "List the topics in order of their names.")
+@Command(name = "list", description = "List topics, sorted by name.")
 final class TopicList implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -23,7 +23,7 @@ final class TopicList implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Option(names = "--internal", description = "also those that the brokers keep for themselves")
+    @Option(names = "--internal", description = "include internal topics")
     private boolean internal;
 
     TopicList(Terminal terminal) {

@@ -26,7 +26,8 @@ import picocli.CommandLine.Parameters;
 /** {@code thalweg topic trim}. */
 @Command(
         name = "trim",
-        description = "Show which of a topic's oldest records would go; with --yes, delete them for good.")
+        description =
+                "Show which of a topic's oldest records would be" + " deleted; with --yes, delete them permanently.")
 final class TopicTrim implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -47,7 +48,8 @@ final class TopicTrim implements Callable<Integer> {
             required = true,
             paramLabel = "POSITION",
             converter = PositionConverter.class,
-            description = "the first that stays: an offset, a time such as 2026-11-22T08:00:00Z, or latest for none")
+            description = "the first record to keep: an offset, a time such as"
+                    + " 2026-11-22T08:00:00Z, or latest to delete all")
     private Position before = Position.earliest();
 
     @Option(
@@ -56,7 +58,7 @@ final class TopicTrim implements Callable<Integer> {
             description = "a partition to trim; may be repeated (default: all)")
     private List<Integer> partitions = new ArrayList<>();
 
-    @Option(names = "--yes", description = "do it; without, nothing changes")
+    @Option(names = "--yes", description = "apply the change; without this option, only show the plan")
     private boolean yes;
 
     TopicTrim(Terminal terminal) {
@@ -88,8 +90,7 @@ final class TopicTrim implements Callable<Integer> {
                 && partitions.isEmpty()
                 && cluster.await(admin.describeTopic(name)).partitions().size() > 1) {
             throw new CommandLine.ParameterException(
-                    spec.commandLine(),
-                    "Each partition has its own offsets: name it with --partition, or give a time.");
+                    spec.commandLine(), "Offsets are per partition: specify --partition, or use a time.");
         }
         Map<Integer, Position> chosen = new TreeMap<>();
         partitions.forEach(partition -> chosen.put(partition, before));
@@ -104,7 +105,7 @@ final class TopicTrim implements Callable<Integer> {
                     e.reason().name(),
                     "offset " + e.details().get("offset") + " is above the high watermark, which is "
                             + e.details().get("highWatermark"),
-                    "name a lower offset; --before latest deletes all records",
+                    "specify a lower offset; --before latest deletes all records",
                     e.details());
         }
     }

@@ -11,7 +11,10 @@ import picocli.CommandLine.Option;
 final class NewPassword {
     private static final String OPTION = "--new-password-file";
 
-    @Option(names = OPTION, paramLabel = "FILE", description = "the password to set; - is a line of standard input")
+    @Option(
+            names = OPTION,
+            paramLabel = "FILE",
+            description = "file with the new password; - reads a line from standard input")
     private @Nullable String file;
 
     boolean hasFile() {
@@ -23,10 +26,10 @@ final class NewPassword {
         if (file != null) {
             return SecretText.read(file, invocation.terminal().in());
         }
-        String password = invocation.askPassword("New password of " + user + ": ", OPTION);
-        if (!password.equals(invocation.askPassword("The same again: ", OPTION))) {
+        String password = invocation.askPassword("New password for " + user + ": ", OPTION);
+        if (!password.equals(invocation.askPassword("Retype the password: ", OPTION))) {
             throw new CommandFailure(
-                    ExitCode.REFUSED, "NOT_CONFIRMED", "the two passwords differ; nothing was done", "run it again");
+                    ExitCode.REFUSED, "NOT_CONFIRMED", "the passwords do not match; nothing was done", "run it again");
         }
         return password;
     }

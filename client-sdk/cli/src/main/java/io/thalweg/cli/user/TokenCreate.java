@@ -23,7 +23,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code thalweg token create}. */
-@Command(name = "create", description = "Make an API token. It is shown once: the cluster keeps only its hash.")
+@Command(
+        name = "create",
+        description = "Create an API token. It is shown only once, because the cluster stores only its hash.")
 final class TokenCreate implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -33,26 +35,26 @@ final class TokenCreate implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Parameters(paramLabel = "USER", converter = UserConverter.class, description = "whose token it is")
+    @Parameters(paramLabel = "USER", converter = UserConverter.class, description = "the user who owns the token")
     private String user = "";
 
     @Option(
             names = "--expires",
             paramLabel = "TIME",
             converter = LifetimeConverter.class,
-            description = "how long it lasts, as 12h or 90d (default: until it is revoked)")
+            description = "token lifetime, such as 12h or 90d (default: until revoked)")
     private @Nullable Duration lifetime;
 
-    @Option(names = "--description", paramLabel = "TEXT", description = "what it is for")
+    @Option(names = "--description", paramLabel = "TEXT", description = "a description of the token")
     private String description = "";
 
     @Option(
             names = "--file",
             paramLabel = "FILE",
-            description = "write it to this file, with mode 0600 (default: -, standard output)")
+            description = "write the token to this file, with mode 0600 (default: -, standard output)")
     private String file = "-";
 
-    @Option(names = "--replace", description = "replace the file; the token that was in it stays valid")
+    @Option(names = "--replace", description = "overwrite an existing file; the token it contained remains valid")
     private boolean replace;
 
     TokenCreate(Terminal terminal) {
@@ -63,7 +65,7 @@ final class TokenCreate implements Callable<Integer> {
     public Integer call() {
         Path target = file.equals("-") ? null : Path.of(file);
         if (target != null && !replace) {
-            FileFailure.requireAbsent(target, "name another file, or give --replace");
+            FileFailure.requireAbsent(target, "choose another file, or use --replace");
         }
         try (var client = cluster.connect("token-create")) {
             CreatedToken token = cluster.await(client.access()
@@ -95,7 +97,7 @@ final class TokenCreate implements Callable<Integer> {
                     ExitCode.FAILED,
                     "OUTPUT_FAILED",
                     "the token could not be printed, and was revoked",
-                    "see where standard output goes, or give --file");
+                    "check the output destination, or use --file");
         }
         if (!output.json()) {
             terminal.note(summary + " cannot be shown again");

@@ -27,7 +27,7 @@ final class TokenList implements Callable<Integer> {
             paramLabel = "USER",
             arity = "0..1",
             converter = UserConverter.class,
-            description = "only those of this user (default: all that you may see)")
+            description = "list only the tokens of this user (default: all that are visible to you)")
     private @Nullable String user;
 
     TokenList(Terminal terminal) {

@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code thalweg token revoke}. */
-@Command(name = "revoke", description = "End an API token, and the streams that use it.")
+@Command(name = "revoke", description = "Revoke an API token and close the streams that use it.")
 final class TokenRevoke implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -24,7 +24,9 @@ final class TokenRevoke implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Parameters(paramLabel = "ID", description = "as `token list` shows it; the middle of twt_ID_SECRET")
+    @Parameters(
+            paramLabel = "ID",
+            description = "the token ID, as shown by `token list`; the middle part of twt_ID_SECRET")
     private String given = "";
 
     TokenRevoke(Terminal terminal) {
@@ -36,15 +38,15 @@ final class TokenRevoke implements Callable<Integer> {
         // Who pastes a whole token that has leaked needs it gone, not an error.
         String id = Objects.requireNonNullElse(TokenText.id(given), given);
         if (!id.matches("[0-9a-f]{16}")) {
-            throw new IllegalArgumentException("the id of a token has 16 characters, 0-9 and a-f");
+            throw new IllegalArgumentException("a token ID has 16 characters, 0-9 and a-f");
         }
         try (var client = cluster.connect("token-revoke")) {
             if (!cluster.await(client.access().revokeToken(id))) {
                 throw new CommandFailure(
                         ExitCode.NOT_FOUND,
                         "TOKEN_NOT_FOUND",
-                        "there is no token " + id + " that you may see",
-                        "`thalweg token list` shows the tokens");
+                        "token " + id + " does not exist or is not visible to you",
+                        "run `thalweg token list` to see the tokens");
             }
         }
         output.print(terminal, () -> Json.object("id", id, "revoked", true), () -> "token " + id + " revoked\n");

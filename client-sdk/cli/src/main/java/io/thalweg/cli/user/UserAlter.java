@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code thalweg user alter}. */
-@Command(name = "alter", description = "Make a user a super user, or an ordinary one.")
+@Command(name = "alter", description = "Grant or revoke super user status.")
 final class UserAlter implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -22,13 +22,13 @@ final class UserAlter implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Parameters(paramLabel = "USER", converter = UserConverter.class, description = "the user")
+    @Parameters(paramLabel = "USER", converter = UserConverter.class, description = "the user name")
     private String user = "";
 
-    @Option(names = "--super", description = "it may do everything, and change users and rules")
+    @Option(names = "--super", description = "allow all operations, including managing users and ACLs")
     private boolean superUser;
 
-    @Option(names = "--no-super", description = "it may do what rules allow")
+    @Option(names = "--no-super", description = "allow only the operations that ACLs permit")
     private boolean ordinary;
 
     UserAlter(Terminal terminal) {
@@ -38,7 +38,7 @@ final class UserAlter implements Callable<Integer> {
     @Override
     public Integer call() {
         if (superUser == ordinary) {
-            throw new IllegalArgumentException("give either --super or --no-super");
+            throw new IllegalArgumentException("specify either --super or --no-super");
         }
         try (var client = cluster.connect("user-alter")) {
             boolean changed = cluster.await(client.access().setSuperUser(user, superUser));

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code thalweg user create}. */
-@Command(name = "create", description = "Create a user. A program needs no password: give it a token.")
+@Command(name = "create", description = "Create a user. Applications can use a token instead of a password.")
 final class UserCreate implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -23,16 +23,16 @@ final class UserCreate implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Parameters(paramLabel = "USER", converter = UserConverter.class, description = "its name")
+    @Parameters(paramLabel = "USER", converter = UserConverter.class, description = "the user name")
     private String user = "";
 
     @Mixin
     private final NewPassword password = new NewPassword();
 
-    @Option(names = "--ask-password", description = "ask for the password to set")
+    @Option(names = "--ask-password", description = "prompt for the new password")
     private boolean ask;
 
-    @Option(names = "--super", description = "it may do everything, and change users and rules")
+    @Option(names = "--super", description = "allow all operations, including managing users and ACLs")
     private boolean superUser;
 
     UserCreate(Terminal terminal) {
@@ -42,7 +42,7 @@ final class UserCreate implements Callable<Integer> {
     @Override
     public Integer call() {
         if (ask && password.hasFile()) {
-            throw new IllegalArgumentException("give --ask-password or --new-password-file, not both");
+            throw new IllegalArgumentException("--ask-password and --new-password-file are mutually exclusive");
         }
         try (var client = cluster.connect("user-create")) {
             NewUser wanted = NewUser.named(user).superUser(superUser);

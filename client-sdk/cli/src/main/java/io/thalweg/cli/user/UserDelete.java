@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code thalweg user delete}. */
-@Command(name = "delete", description = "Delete a user with its tokens, its quota and its rules that allow.")
+@Command(name = "delete", description = "Delete a user and its tokens, quota and allow ACLs.")
 final class UserDelete implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -23,7 +23,7 @@ final class UserDelete implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Parameters(paramLabel = "USER", converter = UserConverter.class, description = "the user")
+    @Parameters(paramLabel = "USER", converter = UserConverter.class, description = "the user name")
     private String user = "";
 
     UserDelete(Terminal terminal) {
@@ -34,11 +34,12 @@ final class UserDelete implements Callable<Integer> {
     public Integer call() {
         try (var client = cluster.connect("user-delete")) {
             if (!cluster.await(client.access().deleteUser(user))) {
-                throw ThalwegException.of(ErrorReason.USER_NOT_FOUND, "there is no user " + user);
+                throw ThalwegException.of(ErrorReason.USER_NOT_FOUND, "user " + user + " does not exist");
             }
         }
         output.print(terminal, () -> Json.object("user", user, "deleted", true), () -> "user " + user + " deleted\n");
-        terminal.note("a certificate or JWT of this name still gets in; `thalweg user disable` shuts it out");
+        terminal.note(
+                "a certificate or JWT with this name is still" + " accepted; use `thalweg user disable` to block it");
         return 0;
     }
 }

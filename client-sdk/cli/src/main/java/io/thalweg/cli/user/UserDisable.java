@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code thalweg user disable}. */
-@Command(name = "disable", description = "Shut a user out, whatever credential it shows, and end its streams.")
+@Command(name = "disable", description = "Block a user for all credential types, and close its streams.")
 final class UserDisable implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -28,7 +28,7 @@ final class UserDisable implements Callable<Integer> {
     @Parameters(
             paramLabel = "USER",
             converter = UserConverter.class,
-            description = "also one that only certificates or JWTs name")
+            description = "the user name; may be a user known only from certificates or JWTs")
     private String user = "";
 
     UserDisable(Terminal terminal) {
@@ -54,7 +54,8 @@ final class UserDisable implements Callable<Integer> {
             if (e.reason() != ErrorReason.USER_NOT_FOUND) {
                 throw e;
             }
-            terminal.note(user + " had no entry, as is usual for users of certificates and JWTs; check the spelling");
+            terminal.note(
+                    user + " was not registered, which is normal for certificate and JWT users; check the spelling");
             return cluster.await(access.createUser(NewUser.named(user).disabled(true)));
         }
     }

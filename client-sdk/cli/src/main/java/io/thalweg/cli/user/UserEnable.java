@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code thalweg user enable}. */
-@Command(name = "enable", description = "Let a disabled user in again, with the credentials that it had.")
+@Command(name = "enable", description = "Enable a disabled user with its existing credentials.")
 final class UserEnable implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -21,7 +21,7 @@ final class UserEnable implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Parameters(paramLabel = "USER", converter = UserConverter.class, description = "the user")
+    @Parameters(paramLabel = "USER", converter = UserConverter.class, description = "the user name")
     private String user = "";
 
     UserEnable(Terminal terminal) {

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code thalweg user list}. */
-@Command(name = "list", description = "List the users that have an entry, in order of their names.")
+@Command(name = "list", description = "List registered users, sorted by name.")
 final class UserList implements Callable<Integer> {
     private final Terminal terminal;
 

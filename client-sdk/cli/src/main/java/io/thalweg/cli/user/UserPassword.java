@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 /** {@code thalweg user password}. */
 @Command(
         name = "password",
-        description = "Set the password of a user; asks for it unless a file is given. Its API tokens stay.")
+        description = "Set the password of a user. Prompts unless a file is specified. API tokens remain valid.")
 final class UserPassword implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -24,13 +24,13 @@ final class UserPassword implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Parameters(paramLabel = "USER", converter = UserConverter.class, description = "the user")
+    @Parameters(paramLabel = "USER", converter = UserConverter.class, description = "the user name")
     private String user = "";
 
     @Mixin
     private final NewPassword password = new NewPassword();
 
-    @Option(names = "--remove", description = "leave the user without a password")
+    @Option(names = "--remove", description = "remove the password")
     private boolean remove;
 
     UserPassword(Terminal terminal) {
@@ -40,7 +40,7 @@ final class UserPassword implements Callable<Integer> {
     @Override
     public Integer call() {
         if (remove && password.hasFile()) {
-            throw new IllegalArgumentException("give --remove or --new-password-file, not both");
+            throw new IllegalArgumentException("--remove and --new-password-file are mutually exclusive");
         }
         try (var client = cluster.connect("user-password")) {
             boolean changed = cluster.await(

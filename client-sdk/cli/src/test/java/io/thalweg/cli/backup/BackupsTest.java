@@ -83,7 +83,7 @@ final class BackupsTest {
         source.stall();
         source.produceUncommitted(1);
 
-        assertThatThrownBy(this::backUp).hasMessageContaining("does not commit");
+        assertThatThrownBy(this::backUp).hasMessageContaining("has not committed");
     }
 
     @Test
@@ -182,7 +182,7 @@ final class BackupsTest {
         Manifest slow = draft();
         backUp();
 
-        assertThatThrownBy(() -> backups.finish(slow, List.of())).hasMessageContaining("another backup");
+        assertThatThrownBy(() -> backups.finish(slow, List.of())).hasMessageContaining("a concurrent backup");
     }
 
     private Manifest growAndBackUp() {

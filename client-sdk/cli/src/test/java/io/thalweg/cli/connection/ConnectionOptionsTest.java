@@ -97,7 +97,7 @@ final class ConnectionOptionsTest {
     void shouldNotGoOnWithoutAProfileThatIsMissing() {
         variables.put("THALWEG_PROFILE", "prdo");
 
-        assertThatThrownBy(this::resolve).hasMessage("there is no profile prdo");
+        assertThatThrownBy(this::resolve).hasMessage("profile prdo does not exist");
     }
 
     @ParameterizedTest

@@ -29,7 +29,7 @@ final class LocalFilesTest {
         new LocalLayout(open).write(LocalTopology.of(ID, 1, 21_000));
 
         assertThatThrownBy(() -> new LocalCluster(open, open).up(null, null, true, false, broker -> {}))
-                .hasMessageContaining("without security");
+                .hasMessageContaining("an unsecured cluster");
     }
 
     @Test
@@ -129,7 +129,7 @@ final class LocalFilesTest {
         // when, then
         assertThatThrownBy(() -> cluster.up(5, null, false, false, broker -> {}))
                 .isInstanceOf(CommandFailure.class)
-                .hasMessageContaining("a cluster of 3 brokers from port 21000 is already in this folder");
+                .hasMessageContaining("this directory already contains a cluster of 3 brokers with base port 21000");
     }
 
     @Test
@@ -191,7 +191,7 @@ final class LocalFilesTest {
         try (FileChannel lock = lock(layout, 2)) {
             assertThat(lock.isOpen()).isTrue();
             assertThat(cluster.status()).extracting(LocalBroker::state).containsExactly("stopped", "running");
-            assertThatThrownBy(cluster::down).hasMessageContaining("uses " + layout.dataFolder(2));
+            assertThatThrownBy(cluster::down).hasMessageContaining("is using " + layout.dataFolder(2));
             assertThatThrownBy(cluster::delete).hasMessageContaining("broker 2");
             assertThat(record).exists();
         }

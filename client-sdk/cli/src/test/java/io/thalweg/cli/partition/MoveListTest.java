@@ -41,11 +41,11 @@ final class MoveListTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            []                                                       | no list "moves"
+            []                                                       | no "moves" array
             {"moves":[1]}                                            | move 1 has no "topic"
             {"moves":[{"topic":"t","partition":0,"replicas":[1]}]}   | unknown field "replicas"
             {"moves":[{"topic":"t","to":[1]}]}                       | "partition" of move 1
-            {"moves":[{"topic":"t","partition":0}]}                  | "to" of move 1 is no list
+            {"moves":[{"topic":"t","partition":0}]}                  | "to" of move 1 is not a list
             {"moves":[{"topic":"t","partition":0,"to":[4294967297]}]}| a broker in "to"
             """)
     void shouldSayWhatIsWrongWithAPlan(String text, String message) {

@@ -44,8 +44,8 @@ final class BeginningTest {
         var beginning = new Beginning(Position.offset(100), Map.of(FIRST, new ListedOffset(100, -1, 0, 21, 21)));
 
         assertThat(beginning.note(true))
-                .contains("offset 100 lies beyond the end of partition 0, which is 21", "printing waits for it");
-        assertThat(beginning.note(false)).contains("which is 21").doesNotContain("waits");
+                .contains("offset 100 is beyond the end of partition 0, which is 21", "waiting for that offset");
+        assertThat(beginning.note(false)).contains("which is 21").doesNotContain("waiting");
     }
 
     @Test
@@ -54,7 +54,7 @@ final class BeginningTest {
         var beginning = new Beginning(
                 Position.time(Instant.ofEpochMilli(5_000)), Map.of(FIRST, new ListedOffset(21, -1, 0, 21, 21)));
 
-        assertThat(beginning.note(true)).contains("no record is of that time or later");
+        assertThat(beginning.note(true)).contains("no record has that timestamp or a later one");
 
         // then: what is older once it was reached is behind the position all the same
         assertThat(beginning.offsets()).isEqualTo(Map.of(FIRST, 21L));
@@ -69,6 +69,6 @@ final class BeginningTest {
 
         assertThat(beginning.offsets()).isEqualTo(Map.of(FIRST, 50L));
         assertThat(beginning.reached(record(FIRST, 50, 1))).isTrue();
-        assertThat(beginning.note(true)).contains("partition 0 begins at offset 50");
+        assertThat(beginning.note(true)).contains("partition 0 starts at offset 50");
     }
 }

@@ -41,7 +41,7 @@ final class ClusterWatchTest {
 
         // when, then
         assertThatCode(() -> quietFor(21, 60)).doesNotThrowAnyException();
-        assertThatThrownBy(() -> quietFor(61, 100)).hasMessageContaining("has not answered for 60 s");
+        assertThatThrownBy(() -> quietFor(61, 100)).hasMessageContaining("has not responded for 60 s");
     }
 
     /** A program that follows a topic for days outlives any outage. */
@@ -53,12 +53,12 @@ final class ClusterWatchTest {
 
         // when, then
         assertThatCode(() -> quietFor(1, 10_000)).doesNotThrowAnyException();
-        assertThat(notes).singleElement().asString().contains("has not answered for 15 s");
+        assertThat(notes).singleElement().asString().contains("has not responded for 15 s");
 
         // when, then
         watch.heard(10_001 * SECOND);
         watch.heard(10_002 * SECOND);
-        assertThat(notes).hasSize(2).last().isEqualTo("the cluster answers again");
+        assertThat(notes).hasSize(2).last().isEqualTo("the cluster is responding again");
     }
 
     @Test
@@ -88,6 +88,6 @@ final class ClusterWatchTest {
 
         // then
         answer = new CompletableFuture<>();
-        assertThatThrownBy(() -> quietFor(3_611, 3_700)).hasMessageContaining("has not answered for 60 s");
+        assertThatThrownBy(() -> quietFor(3_611, 3_700)).hasMessageContaining("has not responded for 60 s");
     }
 }

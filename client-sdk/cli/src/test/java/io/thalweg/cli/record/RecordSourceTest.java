@@ -78,7 +78,7 @@ final class RecordSourceTest {
         assertThat(notes)
                 .satisfiesExactly(
                         note -> assertThat(note).contains("carriage returns"),
-                        note -> assertThat(note).contains("1 empty lines were left out"));
+                        note -> assertThat(note).contains("1 empty lines were skipped"));
     }
 
     @Test

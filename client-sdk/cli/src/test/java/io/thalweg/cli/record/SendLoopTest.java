@@ -63,7 +63,7 @@ final class SendLoopTest {
 
         assertThat(loop.run(new Refusing(ErrorReason.RECORD_TOO_LARGE)))
                 .isInstanceOf(IOException.class)
-                .hasMessage("a line from 1 on does not fit into memory");
+                .hasMessage("line 1 or a later line does not fit in memory");
     }
 
     @Test

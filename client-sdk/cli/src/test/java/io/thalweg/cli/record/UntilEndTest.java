@@ -54,7 +54,7 @@ final class UntilEndTest {
         for (int second = 1; second <= 6; second++) {
             assertThat(reachedAt(second)).isFalse();
         }
-        assertThatThrownBy(() -> reachedAt(7)).hasMessageContaining("nothing came for 5 s");
+        assertThatThrownBy(() -> reachedAt(7)).hasMessageContaining("no records received for 5 s");
     }
 
     @Test

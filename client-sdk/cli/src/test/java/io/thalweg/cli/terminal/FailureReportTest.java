@@ -63,7 +63,7 @@ final class FailureReportTest {
     void shouldSayWhoKnowsWhyNobodyAnswered() {
         FailureReport report = FailureReport.of(ThalwegException.of(ErrorReason.TIMED_OUT, "no answer"), HELP);
 
-        assertThat(report.remedy()).endsWith("; `thalweg cluster health` tells what is wrong");
+        assertThat(report.remedy()).endsWith("; run `thalweg cluster health` for details");
     }
 
     @Test

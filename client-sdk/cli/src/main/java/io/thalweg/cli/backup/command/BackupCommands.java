@@ -7,7 +7,7 @@ import picocli.CommandLine;
 /** Assembles {@code thalweg backup}. */
 public final class BackupCommands {
 
-    public static final String DESCRIPTION = "Back up a running cluster to a folder or to S3, and restore it.";
+    public static final String DESCRIPTION = "Back up a running cluster to a directory or S3, and restore it.";
 
     private BackupCommands() {}
 

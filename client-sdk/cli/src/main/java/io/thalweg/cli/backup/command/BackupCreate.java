@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code thalweg backup create}. */
-@Command(name = "create", description = "Back up the cluster while it runs; only what is new is copied.")
+@Command(name = "create", description = "Create an incremental backup of a running cluster.")
 final class BackupCreate implements Callable<Integer> {
 
     private final Terminal terminal;
@@ -22,10 +22,10 @@ final class BackupCreate implements Callable<Integer> {
     @Mixin
     private final StoreOptions store = new StoreOptions();
 
-    @Option(names = "--full", description = "copy everything, and share nothing with earlier backups")
+    @Option(names = "--full", description = "copy all data instead of reusing earlier backups")
     private boolean full;
 
-    @Option(names = "--without-access", description = "leave out users, tokens, rules and quotas")
+    @Option(names = "--without-access", description = "exclude users, tokens, ACLs and quotas")
     private boolean withoutAccess;
 
     @Mixin

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code thalweg backup prune}. */
-@Command(name = "prune", description = "Remove old backups, and what interrupted ones have left.")
+@Command(name = "prune", description = "Remove old backups and the files of interrupted backups.")
 final class BackupPrune implements Callable<Integer> {
 
     private final Terminal terminal;
@@ -27,13 +27,13 @@ final class BackupPrune implements Callable<Integer> {
     @Mixin
     private final StoreOptions store = new StoreOptions();
 
-    @Option(names = "--keep", paramLabel = "N", description = "keep the newest N; the newest always stays")
+    @Option(names = "--keep", paramLabel = "N", description = "keep the newest N backups; the newest is always kept")
     private @Nullable Integer keep;
 
-    @Option(names = "--keep-days", paramLabel = "N", description = "also keep all of the last N days")
+    @Option(names = "--keep-days", paramLabel = "N", description = "also keep all backups from the last N days")
     private @Nullable Integer days;
 
-    @Option(names = "--dry-run", description = "only say what would go")
+    @Option(names = "--dry-run", description = "show what would be removed without removing it")
     private boolean dryRun;
 
     @Mixin
@@ -47,7 +47,7 @@ final class BackupPrune implements Callable<Integer> {
     public Integer call() {
         var backups = new Backups(store.open());
         if (Stream.of(keep, days).filter(Objects::nonNull).min(Integer::compare).orElse(0) < 1) {
-            throw new IllegalArgumentException("say what stays: --keep or --keep-days, with at least 1");
+            throw new IllegalArgumentException("specify --keep or --keep-days with a value of at least 1");
         }
         Pruning pruning = Pruning.plan(
                 backups,

@@ -34,7 +34,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code thalweg backup restore}. */
-@Command(name = "restore", description = "Restore a backup into a running cluster; run it again to go on.")
+@Command(
+        name = "restore",
+        description = "Restore a backup into a running cluster. Run it again to resume an interrupted restore.")
 final class BackupRestore implements Callable<Integer> {
 
     private final Terminal terminal;
@@ -42,21 +44,22 @@ final class BackupRestore implements Callable<Integer> {
     @Mixin
     private final StoreOptions store = new StoreOptions();
 
-    @Option(names = "--id", paramLabel = "ID", description = "this backup (default: the newest)")
+    @Option(names = "--id", paramLabel = "ID", description = "the backup ID (default: the newest)")
     private @Nullable String id;
 
-    @Option(names = "--prefix", paramLabel = "TEXT", description = "put this before the names of the topics")
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "add this prefix to the topic names")
     private String prefix = "";
 
     @Option(
             names = "--allow-shift",
-            description = "if a new leader has taken an offset, give records higher ones rather than fail")
+            description =
+                    "if a leader change has used an offset, shift" + " records to higher offsets instead of failing")
     private boolean allowShift;
 
     @Mixin
     private final TargetOptions options = new TargetOptions();
 
-    @Option(names = "--without-access", description = "leave out users, tokens, rules and quotas")
+    @Option(names = "--without-access", description = "exclude users, tokens, ACLs and quotas")
     private boolean withoutAccess;
 
     @Mixin
@@ -137,8 +140,8 @@ final class BackupRestore implements Callable<Integer> {
     private void warnOfRetention(Manifest manifest) {
         Duration age = Duration.between(manifest.began(), Instant.now());
         if (age.toHours() > 0 && !options.overrides("retention.ms")) {
-            terminal.note("the backup is " + age.toHours() + " h old, and retention deletes records that have grown too"
-                    + " old since; --config retention.ms=-1 keeps them");
+            terminal.note("the backup is " + age.toHours() + " h old, and retention will delete records that have since"
+                    + " expired; use --config retention.ms=-1 to keep them");
         }
     }
 

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code thalweg backup verify}. */
-@Command(name = "verify", description = "Read every byte of a backup and check it; needs no cluster.")
+@Command(name = "verify", description = "Verify every byte of a backup. Does not need a cluster.")
 final class BackupVerify implements Callable<Integer> {
 
     private final Terminal terminal;
@@ -21,7 +21,7 @@ final class BackupVerify implements Callable<Integer> {
     @Mixin
     private final StoreOptions store = new StoreOptions();
 
-    @Option(names = "--id", paramLabel = "ID", description = "this backup (default: the newest)")
+    @Option(names = "--id", paramLabel = "ID", description = "the backup ID (default: the newest)")
     private @Nullable String id;
 
     @Mixin

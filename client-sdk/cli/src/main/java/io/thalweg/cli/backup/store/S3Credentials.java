@@ -32,8 +32,7 @@ record S3Credentials(
 
     private static final String KEY = "AWS_ACCESS_KEY_ID";
     private static final String SECRET = "AWS_SECRET_ACCESS_KEY";
-    private static final String NONE =
-            "no S3 credentials: set " + KEY + " and " + SECRET + ", or give --s3-credentials";
+    private static final String NONE = "no S3 credentials: set " + KEY + " and " + SECRET + ", or use --s3-credentials";
 
     /** @param option the file that {@code --s3-credentials} names */
     static S3Credentials find(Invocation invocation, @Nullable String option) {
@@ -108,7 +107,7 @@ record S3Credentials(
                     ExitCode.REFUSED,
                     "STORE_FAILED",
                     source + " provides no credentials: " + e.getMessage() + (cause == null ? "" : " (" + cause + ")"),
-                    "check the settings of " + source + ", or give --s3-credentials");
+                    "check the settings of " + source + ", or use --s3-credentials");
         }
     }
 

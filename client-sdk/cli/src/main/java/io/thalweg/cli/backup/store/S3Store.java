@@ -146,8 +146,8 @@ final class S3Store implements ObjectStore {
                 return new CommandFailure(
                         ExitCode.UNREACHABLE,
                         FAILED,
-                        "no answer from " + endpoint + ": " + cause,
-                        "check the endpoint, that the server runs, and that Java trusts its certificate");
+                        "no response from " + endpoint + ": " + cause,
+                        "check the endpoint, that the server is running, and that Java trusts its certificate");
             }
             if (cause instanceof XMLStreamException) {
                 return notS3();
@@ -163,14 +163,14 @@ final class S3Store implements ObjectStore {
         }
         return status >= SERVER_ERROR
                 ? "check the S3 server, its free space and any proxy in front of it; then run the command again"
-                : "check that the bucket exists at this endpoint and in this region, and has room";
+                : "check that the bucket exists at this endpoint and in this region, and has free space";
     }
 
     private CommandFailure notS3() {
         return new CommandFailure(
                 ExitCode.FAILED,
                 FAILED,
-                endpoint + " does not answer like an S3 server",
+                endpoint + " did not return a valid S3 response",
                 "check the endpoint and its port");
     }
 

@@ -23,7 +23,7 @@ public final class StoreOptions {
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec command;
 
-    @Parameters(index = "0", paramLabel = "STORE", description = "a folder, or s3://BUCKET[/PREFIX]")
+    @Parameters(index = "0", paramLabel = "STORE", description = "a directory, or s3://BUCKET[/PREFIX]")
     private String place = "";
 
     @Option(
@@ -35,13 +35,13 @@ public final class StoreOptions {
     @Option(
             names = "--s3-region",
             paramLabel = "NAME",
-            description = "its region (default: AWS_REGION, AWS_DEFAULT_REGION, the AWS profile or us-east-1)")
+            description = "the S3 region (default: AWS_REGION, AWS_DEFAULT_REGION, the AWS profile or us-east-1)")
     private @Nullable String region;
 
     @Option(
             names = "--s3-credentials",
             paramLabel = "FILE",
-            description = "a credentials file as AWS tools write it (default: the AWS credential chain of"
+            description = "an AWS credentials file (default: the AWS credential chain of"
                     + " environment, web identity, profile, container role and instance role)")
     private @Nullable String credentials;
 
@@ -52,11 +52,11 @@ public final class StoreOptions {
             return bucket(bucket.group(1), (bucket.group(2) + "/").substring(1));
         }
         if (place.isBlank() || OTHER_SCHEME.matcher(place).matches()) {
-            throw new IllegalArgumentException(
-                    "a store is a folder, or s3://BUCKET/PREFIX of letters, digits, dots, underscores and dashes");
+            throw new IllegalArgumentException("the store must be a directory, or s3://BUCKET/PREFIX with"
+                    + " only letters, digits, dots, underscores and dashes");
         }
         if (endpoint != null || credentials != null) {
-            throw new IllegalArgumentException(place + " is a folder; for a bucket write s3://BUCKET/PREFIX");
+            throw new IllegalArgumentException(place + " is a directory; for a bucket, use s3://BUCKET/PREFIX");
         }
         return new FolderStore(Path.of(place));
     }
@@ -65,7 +65,7 @@ public final class StoreOptions {
         String url = first(endpoint, "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL").orElse("");
         if (!ENDPOINT.matcher(url).matches()) {
             throw new IllegalArgumentException(
-                    "name the S3 server as https://HOST[:PORT], by --s3-endpoint or AWS_ENDPOINT_URL");
+                    "specify the S3 server as https://HOST[:PORT] with --s3-endpoint or AWS_ENDPOINT_URL");
         }
         S3Credentials found = S3Credentials.find(Invocation.of(command), credentials);
         String signedRegion = first(region, "AWS_REGION", "AWS_DEFAULT_REGION")

@@ -33,7 +33,7 @@ final class BatchScan {
 
     BatchScan(ScanRequest request, RecordFilter filter) {
         if (request.getTopicId().size() != 2 * Long.BYTES || request.getValueFrom() < 0) {
-            throw new IllegalArgumentException("the id of the topic or the place in the value is malformed");
+            throw new IllegalArgumentException("the topic ID or the position in the value is malformed");
         }
         ByteBuffer id = request.getTopicId().asReadOnlyByteBuffer();
         this.request = request;

@@ -43,7 +43,7 @@ public final class ScanStep {
     public ScanStep(ScanRequest request, TopicLog log, LongSupplier nanos) {
         if (request.getLimit() < 1
                 || request.getRangesList().stream().anyMatch(range -> range.getFrom() < 0 || range.getSpan() < 0)) {
-            throw new IllegalArgumentException("the limit must be positive, and no offset negative");
+            throw new IllegalArgumentException("the limit must be positive, and offsets must not be negative");
         }
         this.request = request;
         this.log = log;

@@ -13,15 +13,20 @@ public final class LocalCommands {
     public static CommandLine assemble(Terminal terminal) {
         CommandLine group = CommandGroup.of(
                 "local",
-                "A cluster of real broker processes on this machine.",
+                "Run a cluster of broker processes on this machine.",
                 new LocalUp(terminal),
                 new LocalDown(terminal),
                 new LocalStatus(terminal));
-        group.addSubcommand("kill", one(terminal, LocalCluster::kill, "Kill a broker with SIGKILL, as a crash would."));
         group.addSubcommand(
-                "stop", one(terminal, LocalCluster::stop, "Stop a broker; it hands over its leaders first."));
+                "kill", one(terminal, LocalCluster::kill, "Kill a broker with SIGKILL to simulate a crash."));
         group.addSubcommand(
-                "start", one(terminal, LocalCluster::start, "Start a broker again; returns when it is ready."));
+                "stop",
+                one(
+                        terminal,
+                        LocalCluster::stop,
+                        "Stop a broker gracefully, after it transfers its partition leadership."));
+        group.addSubcommand(
+                "start", one(terminal, LocalCluster::start, "Start a stopped broker. Returns when it is ready."));
         return group;
     }
 

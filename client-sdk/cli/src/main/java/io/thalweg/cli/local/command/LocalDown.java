@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code thalweg local down}. */
-@Command(name = "down", description = "Stop every broker; the data stay.")
+@Command(name = "down", description = "Stop all brokers and keep their data.")
 final class LocalDown implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -21,7 +21,7 @@ final class LocalDown implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Option(names = "--delete", description = "then delete the folder with all data")
+    @Option(names = "--delete", description = "also delete the cluster's data")
     private boolean delete;
 
     LocalDown(Terminal terminal) {
@@ -37,7 +37,7 @@ final class LocalDown implements Callable<Integer> {
             boolean secured = cluster.profile() != null;
             cluster.delete();
             if (secured) {
-                terminal.note("its profile is gone, too: unset THALWEG_PROFILE");
+                terminal.note("the cluster's profile was also deleted; unset THALWEG_PROFILE");
             }
         }
         output.print(terminal, () -> LocalView.json(status), () -> LocalView.table(status));

@@ -23,7 +23,7 @@ final class LocalOne implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Parameters(paramLabel = "N", description = "the broker's id")
+    @Parameters(paramLabel = "N", description = "the broker ID")
     private int id;
 
     LocalOne(Terminal terminal, BiFunction<LocalCluster, Integer, LocalBroker> action) {

@@ -11,7 +11,7 @@ public final class LocalOptions {
             names = "--dir",
             paramLabel = "DIR",
             description =
-                    "folder of the cluster (default: ~/.local/state/thalweg/local; in a checkout its .thalweg/local)")
+                    "cluster directory (default:" + " ~/.local/state/thalweg/local, or .thalweg/local in a checkout)")
     private @Nullable Path directory;
 
     /** The cluster in that folder, which may not exist yet. */

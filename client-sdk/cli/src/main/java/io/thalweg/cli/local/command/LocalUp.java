@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code thalweg local up}. */
-@Command(name = "up", description = "Start the cluster, making it the first time; returns when it serves.")
+@Command(name = "up", description = "Start the cluster, creating it if necessary. Returns when it is ready.")
 final class LocalUp implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -29,15 +29,15 @@ final class LocalUp implements Callable<Integer> {
             names = "--base-port",
             paramLabel = "PORT",
             description =
-                    "client port of broker 1; broker 2 has 100 more, and so on; 0 finds a free one (default: 7400)")
+                    "client port of broker 1; each further broker" + " adds 100; 0 selects free ports (default: 7400)")
     private @Nullable Integer basePort;
 
     @Option(
             names = "--secure",
-            description = "make a cluster with TLS, an admin secret and enforced rules, and print how to use it")
+            description = "create a cluster with TLS, an admin secret and enforced ACLs, and print how to connect")
     private boolean secure;
 
-    @Option(names = "--kafka", description = "give each broker a port for Kafka's clients, 92 above its client port")
+    @Option(names = "--kafka", description = "open a Kafka port on each broker, at its client port + 92")
     private boolean kafka;
 
     LocalUp(Terminal terminal) {

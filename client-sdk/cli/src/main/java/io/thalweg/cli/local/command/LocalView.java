@@ -38,7 +38,7 @@ final class LocalView {
     static void tellProfile(Terminal terminal, LocalCluster cluster) {
         Path profile = cluster.profile();
         if (profile != null) {
-            terminal.err().println("the cluster is secured; use it as admin after");
+            terminal.err().println("the cluster is secured; to connect as admin, run:");
             terminal.err().println("  export THALWEG_PROFILE=" + Words.quoted(profile.toString()));
         }
     }

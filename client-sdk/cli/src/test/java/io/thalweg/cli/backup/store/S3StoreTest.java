@@ -198,6 +198,6 @@ final class S3StoreTest {
     void shouldNotTakeAnotherResponseForAnEmptyBucket(String body) {
         S3Store store = storeAt(exchange -> respond(exchange, 200, body));
 
-        assertThatThrownBy(() -> store.list("a/")).hasMessageContaining("does not answer like an S3 server");
+        assertThatThrownBy(() -> store.list("a/")).hasMessageContaining("did not return a valid S3 response");
     }
 }
