@@ -163,9 +163,7 @@ final class BrokerDecommission implements Callable<Integer> {
 
     private void warn(List<String> warnings) {
         if (!output.json()) {
-            warnings.stream()
-                    .filter(warned::add)
-                    .forEach(warning -> terminal.err().println("note: " + warning));
+            warnings.stream().filter(warned::add).forEach(terminal::note);
         }
     }
 

@@ -27,7 +27,7 @@ public final class MoveView {
 
     /** Prints warnings for people; JSON has them in its document. */
     static Consumer<String> notes(Terminal terminal, OutputOptions output) {
-        return output.json() ? warning -> {} : warning -> terminal.err().println("note: " + warning);
+        return output.json() ? warning -> {} : terminal::note;
     }
 
     /** A row per move. */

@@ -103,7 +103,7 @@ final class ConsumeCommand implements Callable<Integer> {
                             .describeTopic(topic)
                             .thenAccept(now -> ClusterWatch.requireSame(described, now)),
                     cluster.timeout(),
-                    note -> terminal.err().println("note: " + note),
+                    terminal::note,
                     System.nanoTime());
             try (var interruption = Interruption.install();
                     Consumer<byte[], byte[]> consumer = builder.build()) {
@@ -172,7 +172,7 @@ final class ConsumeCommand implements Callable<Integer> {
         beginning.offsets().forEach(consumer::seek);
         String note = beginning.note(!untilEnd);
         if (note != null) {
-            terminal.err().println("note: " + note);
+            terminal.note(note);
         }
         return beginning::reached;
     }

@@ -88,7 +88,7 @@ final class ProduceCommand implements Callable<Integer> {
                 var loop = new SendLoop(source);
                 Exception stop = send(client, loop);
                 if (!loop.delivery().hopeless()) {
-                    source.notes().forEach(note -> terminal.err().println("note: " + note));
+                    source.notes().forEach(terminal::note);
                 }
                 conclude(loop.delivery(), stop, (System.nanoTime() - begin) / 1e9);
             }

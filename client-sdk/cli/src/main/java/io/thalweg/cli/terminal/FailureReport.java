@@ -62,7 +62,8 @@ public record FailureReport(
 
     /** What failed, why, what to try: a line each, unless the message itself has several. */
     public String text() {
-        return withoutTokens("error: " + message + "\n  why: " + reason + facts() + "\n  try: " + remedy + "\n");
+        return Words.escapedLines(
+                withoutTokens("error: " + message + "\n  why: " + reason + facts() + "\n  try: " + remedy + "\n"));
     }
 
     private static String withoutTokens(String text) {

@@ -32,7 +32,7 @@ public final class Table {
         for (int column = 0; column < cells.length; column++) {
             Object cell = cells[column];
             textual[column] |= cell != null && !(cell instanceof Number) && !(cell instanceof Amount);
-            row.add(cell == null || cell.toString().isEmpty() ? NOTHING : cell.toString());
+            row.add(cell == null || cell.toString().isEmpty() ? NOTHING : Words.escaped(cell.toString()));
         }
         rows.add(row);
         return this;

@@ -99,7 +99,7 @@ public record Terminal(
                     risk + ", and there is no terminal to confirm on",
                     "review the change with --dry-run, then add --yes");
         }
-        err.print(question + " Type yes to continue: ");
+        err.print(Words.escapedLines(question) + " Type yes to continue: ");
         err.flush();
         if (!readLine().strip().equals("yes")) {
             throw new CommandFailure(ExitCode.REFUSED, "NOT_CONFIRMED", "nothing was done", "type yes, or use --yes");
@@ -108,7 +108,7 @@ public record Terminal(
 
     /** Tells what is worth knowing and is no data. */
     public void note(String text) {
-        err.println("note: " + text);
+        err.println("note: " + Words.escapedLines(text));
     }
 
     /** Prints one JSON document on a line. */
@@ -119,7 +119,7 @@ public record Terminal(
 
     /** Prints text that ends in a line end. */
     public void print(String text) {
-        out.print(text);
+        out.print(Words.escapedLines(text));
         out.flush();
     }
 

@@ -2,12 +2,19 @@ package io.thalweg.cli.terminal;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Values as commands print them. */
 public final class Words {
+    private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
+    private static final Pattern INVISIBLE_IN_LINES = Pattern.compile("(?![\\n\\t])" + INVISIBLE.pattern());
+
     private Words() {}
 
     /** A constant as it is typed: {@code alter-configs}. */
@@ -36,6 +43,25 @@ public final class Words {
 
     /** Text that a stranger chose, without characters that would steer the terminal. */
     public static String printable(String text) {
-        return text.replaceAll("[\\p{Cc}\\p{Cf}]", "?");
+        return INVISIBLE.matcher(text).replaceAll("?");
+    }
+
+    /** Replaces control, format and line separator characters with their Unicode escape sequences. */
+    static String escaped(String text) {
+        return escape(INVISIBLE, text);
+    }
+
+    /** As {@link #escaped}, but keeps line feeds and tabs. */
+    static String escapedLines(String text) {
+        return escape(INVISIBLE_IN_LINES, text);
+    }
+
+    private static String escape(Pattern characters, String text) {
+        return characters
+                .matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(found.group()
+                        .chars()
+                        .mapToObj(unit -> "\\u" + HexFormat.of().toHexDigits((char) unit))
+                        .collect(Collectors.joining())));
     }
 }

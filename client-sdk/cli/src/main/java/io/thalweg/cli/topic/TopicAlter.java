@@ -73,7 +73,7 @@ final class TopicAlter implements Callable<Integer> {
             var admin = client.admin();
             AlteredTopic altered = cluster.await(dryRun ? admin.validateAlteration(change) : admin.alterTopic(change));
             if (!output.json()) {
-                altered.warnings().forEach(warning -> terminal.err().println("note: " + warning));
+                altered.warnings().forEach(terminal::note);
             }
             output.print(terminal, () -> json(name, altered, dryRun), () -> text(name, altered, dryRun));
         }

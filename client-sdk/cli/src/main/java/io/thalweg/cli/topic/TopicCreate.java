@@ -62,7 +62,7 @@ final class TopicCreate implements Callable<Integer> {
             var admin = client.admin();
             CreatedTopic created = cluster.await(dryRun ? admin.validateTopic(topic) : admin.createTopic(topic));
             if (!output.json()) {
-                created.warnings().forEach(warning -> terminal.err().println("note: " + warning));
+                created.warnings().forEach(terminal::note);
             }
             output.print(
                     terminal,

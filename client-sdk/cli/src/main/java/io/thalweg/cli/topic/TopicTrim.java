@@ -74,7 +74,7 @@ final class TopicTrim implements Callable<Integer> {
             TrimPlan plan = plan(client.admin());
             List<String> warnings = warnings(client.admin(), plan);
             if (!output.json()) {
-                warnings.forEach(warning -> terminal.err().println("note: " + warning));
+                warnings.forEach(terminal::note);
             }
             TrimPlan shown = yes ? cluster.await(client.admin().applyTrim(plan)) : plan;
             output.print(terminal, () -> TrimView.json(shown, warnings, yes), () -> TrimView.text(shown, yes));
