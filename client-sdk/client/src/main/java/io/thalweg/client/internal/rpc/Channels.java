@@ -175,7 +175,6 @@ final class Channels {
      * Stops the event loops once the channels have terminated. A channel shuts down asynchronously, and may still be
      * opening a connection, for which it needs a loop. This polls because the caller may be one of the loops.
      */
-    @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for the loops.
     private void stopLoops(long checksLeft) {
         if (checksLeft == 0 || channels.values().stream().allMatch(link -> link.grpc.isTerminated())) {
             loops.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
