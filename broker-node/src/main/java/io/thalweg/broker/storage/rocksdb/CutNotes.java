@@ -16,6 +16,8 @@ import java.util.Map;
  * @param keys of the rows that were read
  */
 record CutNotes(Map<LogId, Long> lowestOffsets, List<byte[]> keys) {
+    static final CutNotes NONE = new CutNotes(Map.of(), List.of());
+
     private static final int KEY_BYTES = 1 + Integer.BYTES + 2 * Long.BYTES;
 
     /** @param nextPosition of the writer: a second cut at the same offset matters only if batches came between */

@@ -80,10 +80,12 @@ final class DataReader implements AutoCloseable {
                         ? readRun(entry.position(), place)
                         : readBatch(entry.position(), place);
             }
+        } catch (TableFiles.Unreadable e) {
+            throw new LogDamage(log, entry.baseOffset(), String.valueOf(e.getMessage()));
         } catch (IOException e) {
             throw database.fail("reading a batch", e);
         } catch (RocksDBException e) {
-            if (Database.isCorruption(e)) {
+            if (Database.isCorruption(e) || Faults.isUnreadable(e)) {
                 throw new LogDamage(log, entry.baseOffset(), String.valueOf(e.getMessage()));
             }
             throw database.fail("reading a batch", e);

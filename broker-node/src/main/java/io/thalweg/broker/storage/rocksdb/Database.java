@@ -44,6 +44,7 @@ final class Database implements AutoCloseable {
     Database(Path directory, StorageSettings settings, Consumer<StorageFault> onFault) {
         this.directory = directory;
         faults = new Faults(onFault);
+        RunTableWriter.removeLeftover(directory);
         RocksEvents events = new RocksEvents();
         files = RocksFiles.open(directory, settings, events);
         ingester = new TableIngester(files, DatabaseJournal.folderIn(directory));
@@ -169,9 +170,12 @@ final class Database implements AutoCloseable {
     /**
      * Flushes the rows, so that damage to the journal cannot restore index rows that point into a deleted table. A disk
      * without room for the flush must still get its space back, so there the caller's sync of the journal has to do.
+     *
+     * @return whether the rows were flushed
      */
-    void prepareToDeleteTables() {
-        if (freeBytes() > writeBufferBytes()) {
+    boolean prepareToDeleteTables() {
+        boolean hasRoom = freeBytes() > writeBufferBytes();
+        if (hasRoom) {
             flushRows();
         }
         try {
@@ -180,6 +184,7 @@ final class Database implements AutoCloseable {
         } catch (IOException e) {
             throw fail("sync of the journal's directory failed", e);
         }
+        return hasRoom;
     }
 
     /** Returns the sequence of the last journal frame that a power loss cannot take. */

@@ -49,8 +49,12 @@ final class Erasure {
 
     /** @param tables all that have a batch of before the time, counted after it */
     void beginSweep(long nowMillis, Collection<TableUsage> tables) {
+        if (limit != null && pending.isEmpty()) {
+            // The stored time is that of the last sweep with work, and the broker may have been down since.
+            erasedAtMillis =
+                    erasedAtMillis == NEVER ? nowMillis : Math.max(erasedAtMillis, nowMillis - limit.toMillis() / 2);
+        }
         sweepBeganMillis = nowMillis;
-        erasedAtMillis = erasedAtMillis == NEVER ? nowMillis : erasedAtMillis;
         tables.stream()
                 .filter(TableUsage::hasDeadBatches)
                 .forEach(table -> pending.add(table.table().first()));

@@ -57,12 +57,20 @@ final class Faults {
                 : new StorageFault(message, cause);
     }
 
-    private static boolean isNoSpace(Exception e) {
+    static boolean isNoSpace(Exception e) {
         if (e instanceof DiskFullException) {
             return true;
         }
         Status status = e instanceof RocksDBException problem ? problem.getStatus() : null;
         return status != null && status.getSubCode() == Status.SubCode.NoSpace;
+    }
+
+    /** Whether a file is open but its bytes cannot be read, as with a bad sector. */
+    static boolean isUnreadable(RocksDBException e) {
+        Status status = e.getStatus();
+        return status != null
+                && status.getCode() == Status.Code.IOError
+                && String.valueOf(e.getMessage()).contains("While pread");
     }
 
     static boolean isCorruption(RocksDBException e) {

@@ -18,9 +18,6 @@ final class GarbageCollector implements AutoCloseable {
     /** The copier reads every batch of its tables, so it pays to load their indexes: up to 1 MiB for each. */
     private static final int MAX_BLOCKS = 1 << 17;
 
-    /** All tables are counted again after this many passes, unless nothing was written. */
-    private static final int PASSES_PER_COUNT = 20;
-
     /** A store that was written less than this part of a table between two passes counts as idle. */
     private static final int IDLE_PART_OF_TABLE = 64;
 
@@ -41,11 +38,9 @@ final class GarbageCollector implements AutoCloseable {
     private final Scrubber scrubber;
     private final TimeMarkFiller timeMarks;
 
-    /** Tables that a complete job has not emptied, with their live bytes. They are left alone until that changes. */
+    /** Tables with a batch that cannot be copied, with their live bytes. They are left alone until that changes. */
     private final Map<Long, Long> stuck = new HashMap<>();
 
-    private long passes;
-    private long sequenceAtCount;
     private long appendedAtPass;
     private long diedAtRoll = Long.MIN_VALUE;
     private long positionAtRoll;
@@ -78,7 +73,7 @@ final class GarbageCollector implements AutoCloseable {
         this.surroundings = surroundings;
         data = new DataReader(database, MAX_BLOCKS);
         lifetimes = new Lifetimes(database, heads);
-        catalog = new TableCatalog(database, heads, writer, lifetimes);
+        catalog = new TableCatalog(database, heads, writer, lifetimes, () -> space().usableBytes());
         policy = new CollectionPolicy(surroundings.tableBytes());
         output = new RunTableWriter(database, writer);
         remover = new TableRemover(database, surroundings.sync());
@@ -89,7 +84,6 @@ final class GarbageCollector implements AutoCloseable {
 
     /** Called once, after recovery and before the first write. */
     void begin() {
-        output.discard();
         catalog.begin();
         erasure.begin();
         positionAtRoll = writer.nextPosition();
@@ -132,11 +126,10 @@ final class GarbageCollector implements AutoCloseable {
         }
         database.ingestFullFiles();
         lifetimes.observe();
-        passes++;
-        boolean exactly = writer.sequence() != sequenceAtCount
-                && (sweeps || passes % PASSES_PER_COUNT == 0 || space().spareBytes() < 0);
-        sequenceAtCount = exactly ? writer.sequence() : sequenceAtCount;
-        catalog.refresh(pass, exactly);
+        catalog.refresh(pass);
+        removeDead(pass);
+        pass.hurryWhile(() -> space().spareBytes() < 0);
+        catalog.recountIfDue(pass, sweeps || space().spareBytes() < 0);
         if (sweeps) {
             erasure.beginSweep(nowMillis, catalog.usages().values());
         }
@@ -204,12 +197,12 @@ final class GarbageCollector implements AutoCloseable {
         TableCopier copier = new TableCopier(database, heads, data, output, pass, surroundings.tableBytes());
         boolean completed = copier.copy(pieces, jobBytes);
         copiedBytes += copier.copiedBytes();
-        catalog.refresh(pass, false);
+        catalog.refresh(pass);
         removeDead(pass);
         stuck.keySet().retainAll(catalog.usages().keySet());
         for (TableUsage source : job.sources()) {
             TableUsage left = catalog.usages().get(source.table().first());
-            if (completed && left != null) {
+            if (completed && left != null && copier.hasLeftDamageIn(left.table())) {
                 stuck.put(left.table().first(), left.liveBytes());
             }
         }
@@ -232,7 +225,9 @@ final class GarbageCollector implements AutoCloseable {
                     .mapToLong(DataTable::bytes)
                     .sum();
         }
-        erasure.remaining(catalog.usages().keySet());
+        if (remover.finishRemovals()) {
+            erasure.remaining(catalog.usages().keySet());
+        }
     }
 
     private void publishUsage(Pass pass) {

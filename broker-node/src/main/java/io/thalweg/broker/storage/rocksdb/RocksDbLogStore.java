@@ -112,8 +112,9 @@ public final class RocksDbLogStore implements LogStore {
         return whileOpen(() -> {
             database.begin();
             writer.load();
+            List<StoredLog> logs = new LogRecovery(database, heads, data).recover();
             collector.begin();
-            return new LogRecovery(database, heads, data).recover();
+            return logs;
         });
     }
 

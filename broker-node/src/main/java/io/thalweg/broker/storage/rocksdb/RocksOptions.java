@@ -65,8 +65,10 @@ final class RocksOptions implements AutoCloseable {
                 .setStatsDumpPeriodSec(0)
                 .setStatsPersistPeriodSec(0);
         int count = settings.writeBuffers();
-        data = family(table(cache, DATA_BLOCK_BYTES), count).setWriteBufferSize(settings.dataWriteBufferBytes());
-        // Positions name places in these files, so RocksDB must never rewrite them.
+        // Only the collector rewrites batches. The positions of runs even name places in their files.
+        data = family(table(cache, DATA_BLOCK_BYTES), count)
+                .setWriteBufferSize(settings.dataWriteBufferBytes())
+                .setDisableAutoCompactions(true);
         runs = family(table(cache, DATA_BLOCK_BYTES), count).setDisableAutoCompactions(true);
         BlockBasedTableConfig partitioned =
                 table(cache, INDEX_BLOCK_BYTES).setIndexType(IndexType.kTwoLevelIndexSearch);

@@ -19,6 +19,8 @@ import org.rocksdb.RocksDBException;
  * list is verified.
  */
 final class RunTableWriter {
+    private static final String FILE = "run.tmp";
+
     private final Database database;
     private final SerialWriter writer;
     private final Path path;
@@ -36,7 +38,16 @@ final class RunTableWriter {
     RunTableWriter(Database database, SerialWriter writer) {
         this.database = database;
         this.writer = writer;
-        this.path = database.directory().resolve("run.tmp");
+        this.path = database.directory().resolve(FILE);
+    }
+
+    /** Removes the file that a crash has left, before the database is opened and needs the space. */
+    static void removeLeftover(Path directory) {
+        try {
+            Files.deleteIfExists(directory.resolve(FILE));
+        } catch (IOException e) {
+            throw Faults.of("cannot remove " + FILE + " in " + directory, e);
+        }
     }
 
     /** Returns the size of the table that is being written. */
@@ -112,15 +123,19 @@ final class RunTableWriter {
         database.sync();
     }
 
-    private void ingest() {
+    private void ingest() throws IOException {
         try {
             database.ingest(Family.RUNS, path);
         } catch (RocksDBException e) {
+            // Without hard links RocksDB copies the file, and removes a copy that does not fit.
+            if (Faults.isNoSpace(e)) {
+                throw new IOException(e);
+            }
             throw database.fail("ingesting a table of the collector failed", e);
         }
     }
 
-    /** Removes the temporary file, also one that a crash has left, and forgets its runs. */
+    /** Removes the temporary file and forgets its runs. */
     void discard() {
         runs.clear();
         extents.clear();

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 
 /**
  * Keeps the {@link TableUsage} of every table up to date. It holds a few numbers for each table in memory, and reads
@@ -16,11 +16,17 @@ final class TableCatalog {
     /** All tables are counted again when this many bytes have died for each live extent, which bounds the cost. */
     private static final int DEAD_BYTES_PER_EXTENT = 1 << 10;
 
+    /** Otherwise they are counted after this many passes, or after one pass for so many extents if that is later. */
+    private static final int PASSES_PER_COUNT = 20;
+
+    private static final int EXTENTS_PER_PASS = 100_000;
+
     private final Database database;
     private final Heads heads;
     private final SerialWriter writer;
     private final Lifetimes lifetimes;
     private final ExtentLists lists;
+    private final LongSupplier usableBytes;
     private final NavigableMap<Long, TableUsage> usages = new TreeMap<>();
 
     /** Tables whose stored header the collector has changed since they were counted. */
@@ -29,8 +35,12 @@ final class TableCatalog {
     private long listedPosition;
     private boolean loaded;
     private long diedBytesAtCount;
+    private long sequenceAtCount;
+    private long passesSinceCount;
 
-    TableCatalog(Database database, Heads heads, SerialWriter writer, Lifetimes lifetimes) {
+    /** @param usableBytes free space for new lists */
+    TableCatalog(Database database, Heads heads, SerialWriter writer, Lifetimes lifetimes, LongSupplier usableBytes) {
+        this.usableBytes = usableBytes;
         this.database = database;
         this.heads = heads;
         this.writer = writer;
@@ -42,6 +52,7 @@ final class TableCatalog {
     void begin() {
         listedPosition =
                 StateReader.number(database, StateRows.CollectorValue.LISTED_POSITION.key(), writer.nextPosition());
+        diedBytesAtCount = diedBytes();
     }
 
     /** The tables by their first positions. */
@@ -58,36 +69,62 @@ final class TableCatalog {
         return writer.betweenWrites(() -> writer.appendedBytes() - heads.sizeBytes());
     }
 
-    /**
-     * Lists new tables, verifies lists that may be out of date, and counts what may have changed.
-     *
-     * @param exactly whether to count all tables, however little has died
-     */
-    void refresh(Pass pass, boolean exactly) {
-        long diedBytes = diedBytes();
-        // A table that this pass lists is indexed after the cuts of these notes. Later cuts have notes of their own.
-        CutNotes cuts = CutNotes.read(database);
+    /** Lists new tables, and counts those that may have died or that the collector has changed. */
+    void refresh(Pass pass) {
         long nextPosition = writer.nextPosition();
         List<DataTable> tables = DataTable.list(database.rocks()).stream()
                 .filter(table -> table.hasRuns() || table.last() < nextPosition)
                 .toList();
         forgetAllBut(tables);
         listNew(tables, pass);
-        long extents =
-                usages.values().stream().mapToLong(TableUsage::liveExtents).sum();
-        boolean all = exactly || !cuts.isEmpty() || diedBytes - diedBytesAtCount > extents * DEAD_BYTES_PER_EXTENT;
         for (DataTable table : tables) {
             TableUsage known = usages.get(table.first());
-            if (all || known == null || changed.contains(table.first()) || mayHaveChanged(known, table)) {
-                usages.put(table.first(), count(table, cuts, pass));
-                changed.remove(table.first());
-                pass.step();
+            if (known == null || changed.contains(table.first()) || mayHaveChanged(known, table)) {
+                update(table, CutNotes.NONE, pass);
             }
+        }
+    }
+
+    /**
+     * Counts all tables if enough has changed, and corrects the lists of logs that were cut. Called once in each pass,
+     * after a {@link #refresh} that has run to its end.
+     *
+     * @param exactly whether any change is enough
+     */
+    void recountIfDue(Pass pass, boolean exactly) {
+        long sequence = writer.sequence();
+        long diedBytes = diedBytes();
+        // A list that is written later is made from the index as it is after these cuts.
+        CutNotes cuts = CutNotes.read(database);
+        long extents =
+                usages.values().stream().mapToLong(TableUsage::liveExtents).sum();
+        passesSinceCount++;
+        boolean due = !cuts.isEmpty()
+                || diedBytes - diedBytesAtCount > (exactly ? 0 : extents * DEAD_BYTES_PER_EXTENT)
+                || (sequence != sequenceAtCount
+                        && passesSinceCount >= Math.max(PASSES_PER_COUNT, extents / EXTENTS_PER_PASS));
+        if (!due) {
+            return;
+        }
+        for (TableUsage usage : List.copyOf(usages.values())) {
+            update(usage.table(), cuts, pass);
         }
         if (!cuts.isEmpty()) {
             writer.writeRows(cuts::delete);
         }
-        diedBytesAtCount = all ? diedBytes : diedBytesAtCount;
+        sequenceAtCount = sequence;
+        diedBytesAtCount = diedBytes;
+        passesSinceCount = 0;
+    }
+
+    /** A table that there was no room to list is left out. */
+    private void update(DataTable table, CutNotes cuts, Pass pass) {
+        ExtentLists.Header header = lists.header(table.first());
+        if (header != null) {
+            usages.put(table.first(), count(table, header, cuts, pass));
+            changed.remove(table.first());
+            pass.step();
+        }
     }
 
     private boolean mayHaveChanged(TableUsage known, DataTable table) {
@@ -125,12 +162,12 @@ final class TableCatalog {
             }
         }
         if (!unlisted.isEmpty()) {
-            listedPosition = new TableLister(database, heads, writer, pass).list(unlisted, listedPosition);
+            listedPosition = new TableLister(database, heads, writer, pass)
+                    .list(unlisted, listedPosition, usableBytes.getAsLong());
         }
     }
 
-    private TableUsage count(DataTable table, CutNotes cuts, Pass pass) {
-        ExtentLists.Header stored = Objects.requireNonNull(lists.header(table.first()));
+    private TableUsage count(DataTable table, ExtentLists.Header stored, CutNotes cuts, Pass pass) {
         List<Extent> extents = lists.extents(table.first(), stored);
         if (!stored.unverified() && extents.stream().noneMatch(cuts::affects)) {
             return TableUsage.count(table, stored, extents, heads, lifetimes);

@@ -30,6 +30,7 @@ final class TableCopier {
     private final Pass pass;
     private final long tableBytes;
     private final List<IndexEntry> run = new ArrayList<>();
+    private final List<Long> unrecognised = new ArrayList<>();
     private ByteBuffer content = ByteBuffer.allocate(MAX_RUN_BYTES);
     private long runBytes;
     private long copiedBytes;
@@ -48,6 +49,11 @@ final class TableCopier {
 
     long copiedBytes() {
         return copiedBytes;
+    }
+
+    /** Whether a damaged batch had to be left in the table. */
+    boolean hasLeftDamageIn(DataTable table) {
+        return unrecognised.stream().anyMatch(table::contains);
     }
 
     /** Returns false if a file could not be written. The batches that were not copied stay where they are. */
@@ -143,6 +149,7 @@ final class TableCopier {
             if (isRecognised(log, entry, content.slice().limit(entry.length()))) {
                 content.position(content.position() + entry.length());
             } else {
+                unrecognised.add(entry.position());
                 append(log, run.subList(from, index));
                 from = index + 1;
             }

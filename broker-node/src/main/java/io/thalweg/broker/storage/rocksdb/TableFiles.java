@@ -30,6 +30,7 @@ final class TableFiles implements AutoCloseable {
 
     private final RocksDB rocks;
     private final int maxBlocks;
+    private final Object listing = new Object();
 
     @GuardedBy("this")
     private final Map<Path, OpenTable> open = new LinkedHashMap<>(MAX_OPEN, 0.75f, true);
@@ -39,6 +40,13 @@ final class TableFiles implements AutoCloseable {
 
     /** @param blocks null for a run table, and for a table that only RocksDB reads */
     private record OpenTable(FileChannel channel, @Nullable BatchBlocks blocks) {}
+
+    /** Part of a table cannot be read, as with a bad sector. That is damage, not a fault of the store. */
+    static final class Unreadable extends IOException {
+        Unreadable(Path table, IOException cause) {
+            super("cannot read " + table + ": " + cause.getMessage(), cause);
+        }
+    }
 
     /** @param maxBlocks tables of the journal with more batches are left to RocksDB, to bound the memory */
     TableFiles(RocksDB rocks, int maxBlocks) {
@@ -51,26 +59,39 @@ final class TableFiles implements AutoCloseable {
      * adjoining batches.
      *
      * @return the length of the batch or the bytes read from a run; or {@link #UNKNOWN}, and the buffer is unchanged
+     * @throws Unreadable if the file is open but its bytes cannot be read
      */
     int read(long position, ByteBuffer target) throws IOException {
+        DataTable table = find(position);
+        if (table == null) {
+            return UNKNOWN;
+        }
         int begin = target.position();
         try {
-            DataTable table = find(position);
-            if (table == null) {
-                return UNKNOWN;
-            }
-            OpenTable file = open(table);
-            if (table.hasRuns()) {
-                BatchBlocks.readAt(file.channel(), position - table.first(), target.remaining(), target);
-                return target.position() - begin;
-            }
-            BatchBlocks blocks = file.blocks();
-            return blocks == null || !blocks.has(position) ? UNKNOWN : blocks.read(file.channel(), position, target);
-        } catch (ClosedChannelException | NoSuchFileException e) {
-            // RocksDB has removed the file, or a reader was interrupted, which closes it for all.
-            close();
+            return read(table, open(table), position, target);
+        } catch (ClosedChannelException closed) {
+            // The file was evicted, or a reader was interrupted, which closes it for all.
             target.position(begin);
             return UNKNOWN;
+        } catch (NoSuchFileException deleted) {
+            tables = new TreeMap<>();
+            return UNKNOWN;
+        }
+    }
+
+    private static int read(DataTable table, OpenTable file, long position, ByteBuffer target) throws IOException {
+        BatchBlocks blocks = file.blocks();
+        int bytes = target.remaining();
+        try {
+            if (table.hasRuns()) {
+                BatchBlocks.readAt(file.channel(), position - table.first(), bytes, target);
+                return bytes;
+            }
+            return blocks == null || !blocks.has(position) ? UNKNOWN : blocks.read(file.channel(), position, target);
+        } catch (ClosedChannelException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new Unreadable(table.path(), e);
         }
     }
 
@@ -79,10 +100,18 @@ final class TableFiles implements AutoCloseable {
         if (known != null) {
             return known;
         }
-        NavigableMap<Long, DataTable> current = new TreeMap<>();
-        DataTable.list(rocks).forEach(table -> current.put(table.first(), table));
-        tables = current;
-        return find(current, position);
+        // Listing takes long in a large store, so one reader does it for all.
+        synchronized (listing) {
+            NavigableMap<Long, DataTable> current = tables;
+            if (find(current, position) == null) {
+                current = new TreeMap<>();
+                for (DataTable table : DataTable.list(rocks)) {
+                    current.put(table.first(), table);
+                }
+                tables = current;
+            }
+            return find(current, position);
+        }
     }
 
     private static @Nullable DataTable find(NavigableMap<Long, DataTable> tables, long position) {
@@ -92,7 +121,7 @@ final class TableFiles implements AutoCloseable {
 
     private synchronized OpenTable open(DataTable table) throws IOException {
         OpenTable known = open.get(table.path());
-        if (known != null) {
+        if (known != null && known.channel().isOpen()) {
             return known;
         }
         FileChannel channel = FileChannel.open(table.path(), StandardOpenOption.READ);
@@ -100,9 +129,12 @@ final class TableFiles implements AutoCloseable {
         try {
             boolean indexed = !table.hasRuns() && table.last() - table.first() < maxBlocks;
             file = new OpenTable(channel, indexed ? TableIndex.read(channel, maxBlocks) : null);
-        } catch (IOException | RuntimeException e) {
+        } catch (ClosedChannelException | RuntimeException e) {
             channel.close();
             throw e;
+        } catch (IOException e) {
+            channel.close();
+            throw new Unreadable(table.path(), e);
         }
         open.put(table.path(), file);
         if (open.size() > MAX_OPEN) {

@@ -9,6 +9,7 @@ import org.rocksdb.RocksDBException;
 final class TableRemover {
     private final Database database;
     private final Runnable sync;
+    private boolean owesFlush;
 
     /** @param sync makes durable what was written */
     TableRemover(Database database, Runnable sync) {
@@ -22,7 +23,7 @@ final class TableRemover {
      */
     void remove(List<DataTable> dead, Pass pass) {
         dead.stream().filter(table -> table.level() == 0).forEach(this::moveOutOfLevelZero);
-        database.prepareToDeleteTables();
+        owesFlush = !database.prepareToDeleteTables();
         sync.run();
         pass.step();
         for (Family family : List.of(Family.DATA, Family.RUNS)) {
@@ -30,6 +31,16 @@ final class TableRemover {
                     family,
                     dead.stream().filter(table -> table.family() == family).toList());
         }
+    }
+
+    /**
+     * Until its rows are flushed, the journal keeps a second name of a deleted table, and with it the bytes.
+     *
+     * @return false if that may be so, because the disk has no room for the flush
+     */
+    boolean finishRemovals() {
+        owesFlush = owesFlush && !database.prepareToDeleteTables();
+        return !owesFlush;
     }
 
     /** RocksDB deletes no file in level 0. The table overlaps no other, so it is not copied to change its level. */

@@ -3,6 +3,7 @@ package io.thalweg.broker.storage.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.log.LogChanges;
+import io.thalweg.broker.log.ReclaimControl;
 import io.thalweg.broker.record.LogId;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deleted records leave the disk within the limit, however they were deleted and wherever they lay. */
 class ErasureTest {
@@ -102,6 +104,26 @@ class ErasureTest {
                         .read(new LogId(SECRET), 0, 2, 1 << 20)
                         .nextOffset())
                 .isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14})
+    void shouldEraseAlthoughALogIsTruncatedDuringTheCopy(int step) throws IOException {
+        IntStream.range(0, 3).forEach(batch -> broker.append(KEPT, 100));
+        broker.append(SECRET, 10);
+        broker.delete(SECRET);
+        int[] steps = {0};
+        broker.opened().store().reclaim(new ReclaimControl() {
+            @Override
+            public boolean betweenSteps(boolean mayPause) {
+                if (++steps[0] == step) {
+                    broker.opened().store().write(new LogChanges().truncate(new LogId(KEPT), 2));
+                }
+                return true;
+            }
+        });
+
+        assertErased(0);
     }
 
     @Test

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogStore;
+import io.thalweg.broker.log.testing.TestLog;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -82,6 +84,23 @@ class OldDamageTest {
                     .isInstanceOfSatisfying(
                             LogDamage.class,
                             damage -> assertThat(damage.offset()).isEqualTo(1));
+        }
+    }
+
+    @Test
+    void shouldReportATableThatCannotBeReadAndKeepRunning() throws IOException {
+        try (OpenStore opened = OpenStore.in(directory, OpenStore.SMALL, OpenStore.FORCED, () -> Long.MAX_VALUE)) {
+            TestLog log = TestLog.created(opened.store());
+            log.append(1);
+            opened.store().reclaim();
+            Files.write(opened.tables().get(0).path(), new byte[0]);
+
+            assertThatThrownBy(opened.store()::reclaim)
+                    .isInstanceOf(LogDamage.class)
+                    .hasMessageContaining("cannot read");
+
+            log.append(1);
+            assertThat(opened.store().read(log.id(), 1, 2, 1).nextOffset()).isEqualTo(2);
         }
     }
 

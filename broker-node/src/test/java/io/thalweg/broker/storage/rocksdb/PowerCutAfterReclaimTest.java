@@ -3,6 +3,7 @@ package io.thalweg.broker.storage.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.log.LogSlice;
+import io.thalweg.broker.log.ReclaimControl;
 import io.thalweg.broker.log.StorageFault;
 import io.thalweg.broker.log.testing.TestLog;
 import java.io.IOException;
@@ -79,7 +80,14 @@ class PowerCutAfterReclaimTest {
             store.recover();
             log[0] = TestLog.existing(store, TestLog.ID);
             log[0].state(SYNCED_START, BATCHES, BATCHES);
-            assertThat(store.reclaim()).as("bytes removed").isPositive();
+            int tables = DataTable.list(database.rocks()).size();
+            ReclaimControl untilRemoval = new ReclaimControl() {
+                @Override
+                public boolean betweenSteps(boolean mayPause) {
+                    return DataTable.list(database.rocks()).size() == tables;
+                }
+            };
+            assertThat(store.reclaim(untilRemoval)).as("bytes removed").isPositive();
             copy(live, cut);
             database.rocks().continueBackgroundWork();
         }
