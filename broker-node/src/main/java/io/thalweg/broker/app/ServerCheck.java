@@ -70,11 +70,11 @@ final class ServerCheck {
         if (settings.isExposed()) {
             findings.add(Finding.warning(
                     SECURITY,
-                    "whoever reaches the ports may read, write and delete everything",
+                    "anyone who can connect to the ports can read, write and delete all data",
                     "Follow docs/operations/security.md, or set insecure = true if the network is trusted."));
         }
         String open = settings.listeners().isLoopbackOnly() ? "open to this host only" : "open, with insecure = true";
-        String state = settings.security().isSecured() ? "the certificates and the admin secret can be used" : open;
+        String state = settings.security().isSecured() ? "the certificates and the admin secret are valid" : open;
         return findings.isEmpty() ? List.of(Finding.ok(SECURITY, state)) : findings;
     }
 

@@ -32,21 +32,23 @@ final class HostRules {
     /** @param outside bound on direct memory and the store's together */
     static Finding memory(long heap, long outside, long total) {
         long most = heap + outside + JVM_BYTES;
-        String text = "heap " + size(heap) + ", up to " + size(most) + " in all, of " + size(total);
-        String remedy = "Give it more memory, or lower -Xmx in THALWEG_JAVA_OPTS.";
+        String text = "heap " + size(heap) + ", up to " + size(most) + " in total, of " + size(total);
+        String remedy = "Add memory, or lower -Xmx in THALWEG_JAVA_OPTS.";
         if (heap + JVM_BYTES > total) {
-            return Finding.problem("memory", text + ": the system kills the broker when its heap fills", remedy);
+            return Finding.problem(
+                    "memory", text + ": the operating system will kill the broker when its heap fills", remedy);
         }
         if (most > total) {
-            return Finding.warning("memory", text + ": the system may kill the broker under load", remedy);
+            return Finding.warning("memory", text + ": the operating system may kill the broker under load", remedy);
         }
         if (heap > total / 2) {
-            return Finding.warning("memory", text + ": little is left for the page cache, which serves reads", remedy);
+            return Finding.warning(
+                    "memory", text + ": little memory is left for the page cache, which serves reads", remedy);
         }
         return heap < SMALL_HEAP
                 ? Finding.warning(
                         "memory",
-                        text + ": producers will wait for the heap",
+                        text + ": the small heap will throttle producers",
                         "Set -Xmx512m or more in THALWEG_JAVA_OPTS.")
                 : Finding.ok("memory", text);
     }
@@ -64,7 +66,7 @@ final class HostRules {
         String text = size(free) + " free of " + size(total);
         String remedy = "Free or add space for data.dir.";
         if (free < least) {
-            return Finding.problem("disk space", text + ": writes are refused below " + size(least), remedy);
+            return Finding.problem("disk space", text + ": writes are rejected below " + size(least), remedy);
         }
         return free < Math.max(2 * least, total / 10)
                 ? Finding.warning("disk space", text + ": writes stop at " + size(least), remedy)
@@ -75,13 +77,15 @@ final class HostRules {
         String text = String.format(Locale.ROOT, "%s, a sync takes %.1f ms", fileSystem, sync.toNanos() / 1e6);
         String remedy = "Put data.dir on an SSD or a block volume, with ext4 or XFS.";
         if (VOLATILE.contains(fileSystem)) {
-            return Finding.warning("disk", text + ": the data is lost with a reboot, or with the container", remedy);
+            return Finding.warning(
+                    "disk", text + ": the data is lost on reboot or when the container is removed", remedy);
         }
         if (REMOTE.matcher(fileSystem).matches()) {
-            return Finding.warning("disk", text + ": its locks and syncs may not hold", remedy);
+            return Finding.warning(
+                    "disk", text + ": file locks and syncs may be unreliable on this file system", remedy);
         }
         return sync.compareTo(SLOW_SYNC) > 0
-                ? Finding.warning("disk", text + ": every write waits for one", remedy)
+                ? Finding.warning("disk", text + ": every write waits for a sync", remedy)
                 : Finding.ok("disk", text);
     }
 
@@ -91,11 +95,11 @@ final class HostRules {
      */
     static Finding clock(Instant now, @Nullable Instant written, @Nullable Boolean synchronised) {
         String text = now.truncatedTo(ChronoUnit.SECONDS).toString();
-        String remedy = "Run chrony or systemd-timesyncd: retention, tokens and certificates go by this clock.";
+        String remedy = "Run chrony or systemd-timesyncd: retention, tokens and certificates depend on this clock.";
         Duration unused = written == null ? Duration.ZERO : Duration.between(written, now);
         if (unused.plus(CLOCK_SLACK).isNegative()) {
             return Finding.warning(
-                    "clock", text + " is before the last write to the data folder, at " + written, remedy);
+                    "clock", text + " is before the last write to the data directory, at " + written, remedy);
         }
         if (synchronised != null) {
             return synchronised
@@ -105,10 +109,13 @@ final class HostRules {
         return unused.compareTo(LONG_UNUSED) > 0
                 ? Finding.warning(
                         "clock",
-                        text + " is " + unused.toDays() + " days after the last write to the data folder",
+                        text + " is " + unused.toDays() + " days after the last write to the data directory",
                         remedy)
                 : new Finding(
-                        Finding.Level.UNKNOWN, "clock", text + "; no systemd tells whether it is synchronised", "");
+                        Finding.Level.UNKNOWN,
+                        "clock",
+                        text + "; cannot determine without systemd whether it is synchronised",
+                        "");
     }
 
     private static String size(long bytes) {

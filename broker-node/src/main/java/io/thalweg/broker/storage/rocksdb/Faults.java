@@ -36,7 +36,7 @@ final class Faults {
     void failIfFaulty() {
         StorageFault known = first.get();
         if (known != null) {
-            throw new StorageFault("the store failed before: " + known.getMessage(), known);
+            throw new StorageFault("the store is unusable after an earlier failure: " + known.getMessage(), known);
         }
     }
 
