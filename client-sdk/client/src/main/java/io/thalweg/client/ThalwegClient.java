@@ -57,8 +57,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A connection to a cluster, and the entry point of the library. Thread-safe; one per cluster and process is enough. It
- * survives the loss of any broker, those it was given to begin with included.
+ * A connection to a cluster, and the entry point of the library. The client is thread-safe, and one instance per
+ * cluster and process is enough. It tolerates the loss of any broker, including the bootstrap brokers.
  */
 public final class ThalwegClient implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ThalwegClient.class);
@@ -70,7 +70,7 @@ public final class ThalwegClient implements AutoCloseable {
     private final AtomicInteger children = new AtomicInteger();
     private final Set<Producer<?, ?>> producers = ConcurrentHashMap.newKeySet();
     private final Set<PollConsumer<?, ?>> consumers = ConcurrentHashMap.newKeySet();
-    /** With the drain time of each. */
+    /** The open listeners, each with its drain timeout. */
     private final Map<GroupListener, Duration> listeners = new ConcurrentHashMap<>();
 
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -102,8 +102,8 @@ public final class ThalwegClient implements AutoCloseable {
     /**
      * Connects with default settings.
      *
-     * @param bootstrap brokers to begin with, as {@code HOST:PORT[,HOST:PORT]}; one that answers is enough
-     * @throws ThalwegException with {@code UNREACHABLE} when none answered within 10 s
+     * @param bootstrap the bootstrap brokers, as {@code HOST:PORT[,HOST:PORT]}; one reachable broker is enough
+     * @throws ThalwegException with {@code UNREACHABLE} if no broker responds within 10 s
      */
     public static ThalwegClient connect(String bootstrap) {
         return builder().bootstrap(bootstrap).connect();
@@ -113,7 +113,7 @@ public final class ThalwegClient implements AutoCloseable {
         return new ThalwegClientBuilder();
     }
 
-    /** Nobody gets an exception, so the log must tell what is wrong. */
+    /** No caller receives an exception here, so failures are logged. */
     void connectInBackground() {
         addStateListener((state, cause) -> {
             if (cause != null) {
@@ -130,7 +130,7 @@ public final class ThalwegClient implements AutoCloseable {
         core.watch().start();
     }
 
-    /** The timeout is for the brokers, so it begins when this process has come as far as calling one. */
+    /** The timeout measures the brokers, so it starts with the first connection attempt. */
     void connectOrClose() {
         try {
             CompletableFuture<Void> connected = core.watch().start();
@@ -156,7 +156,7 @@ public final class ThalwegClient implements AutoCloseable {
         return ThalwegException.of(reason, String.valueOf(refusal.getMessage()), refusal.details(), null);
     }
 
-    /** Begins a producer for keys and values of these formats. It is closed with the client, if not before. */
+    /** Returns a builder for a producer that uses these serializers. Closing the client also closes the producer. */
     public <K, V> ProducerBuilder<K, V> producer(
             Serializer<? super K> keySerializer, Serializer<? super V> valueSerializer) {
         return new ProducerBuilder<>(keySerializer, valueSerializer, new Murmur2Partitioner(), this::start);
@@ -179,7 +179,10 @@ public final class ThalwegClient implements AutoCloseable {
         return producer;
     }
 
-    /** Begins a consumer for keys and values of these formats. It leaves its group with the client, if not before. */
+    /**
+     * Returns a builder for a consumer that uses these deserializers. Closing the client also closes the consumer,
+     * which then leaves its group.
+     */
     public <K, V> ConsumerBuilder<K, V> consumer(
             Deserializer<? extends K> keyDeserializer, Deserializer<? extends V> valueDeserializer) {
         return new ConsumerBuilder<>(keyDeserializer, valueDeserializer, this::start);
@@ -194,8 +197,8 @@ public final class ThalwegClient implements AutoCloseable {
     }
 
     /**
-     * Begins a listener, which calls a handler for each record of a group. Its workers share the deserializers, so they
-     * must be thread-safe. It is closed with the client, if not before.
+     * Returns a builder for a listener, which consumes as a member of a group and calls a handler for each record. The
+     * worker threads share the deserializers, which must be thread-safe. Closing the client also closes the listener.
      */
     public <K, V> ListenerBuilder<K, V> listener(
             Deserializer<? extends K> keyDeserializer, Deserializer<? extends V> valueDeserializer) {
@@ -222,37 +225,45 @@ public final class ThalwegClient implements AutoCloseable {
         }
     }
 
-    /** The admin service; lives as long as the client. */
+    /** Returns the admin API. It is valid until the client is closed. */
     public Admin admin() {
         return admin;
     }
 
-    /** Users, tokens, rules, quotas and the access mode; lives as long as the client. */
+    /** Returns the API for users, tokens, ACLs, quotas and the access mode. It is valid until the client is closed. */
     public AccessAdmin access() {
         return new ClusterAccess(core, SecureRandom::new);
     }
 
-    /** What tools need to copy a cluster, as backups and mirrors do; lives as long as the client. */
+    /**
+     * Returns the API that backup and mirroring tools use to copy a cluster. It is valid until the client is closed.
+     */
     public Copying copying() {
         return new ClusterCopying(core);
     }
 
-    /** Whether the cluster is reached. Answers at once, so it suits a health check. */
+    /** Returns the connection state. This method does not block, so it is suitable for a health check. */
     public ClientState state() {
         return core.connection().state();
     }
 
-    /** Why the state is {@code DISCONNECTED} or {@code REFUSED}, for each address; empty in the other states. */
+    /**
+     * Returns the failure that caused the state {@code DISCONNECTED} or {@code REFUSED}, with the reason for each
+     * address. Empty in all other states.
+     */
     public Optional<ThalwegException> connectionFailure() {
         return core.connection().failure();
     }
 
-    /** Completes as soon as the state is {@code CONNECTED}, however long that takes; fails if the client is closed. */
+    /**
+     * Returns a future that completes when the state is {@code CONNECTED}. It has no timeout, and fails if the client
+     * is closed.
+     */
     public CompletableFuture<Void> connected() {
         return core.connection().connected();
     }
 
-    /** Tells the listener the present state, and then each change. */
+    /** Registers a listener, which is called with the current state and then with every change. */
     public void addStateListener(StateListener listener) {
         core.connection().addListener(listener);
     }
@@ -261,20 +272,25 @@ public final class ThalwegClient implements AutoCloseable {
         core.connection().removeListener(listener);
     }
 
-    /** The metrics. Counters count from the start; times, batch fill and lag are measured from the first call on. */
+    /**
+     * Returns the client's metrics. Counters start when the client is created. Latencies, batch fill and lag are
+     * measured only after the first call to this method.
+     */
     public ClientMetrics metrics() {
         return core.meters().observe();
     }
 
-    /** Id of the cluster; empty until a broker has answered for the first time. */
+    /** Returns the cluster id, or an empty string if no broker has responded yet. */
     public String clusterId() {
         return core.watch().view().clusterId();
     }
 
     /**
-     * Finishes what is under way, for at most this long; then fails the rest and frees everything. Listeners drain.
-     * Producers deliver what they hold. Consumers that are still open finish their commits and leave their groups, but
-     * call no rebalance listener and commit nothing more. Any thread may call it, also again; it never throws.
+     * Waits up to {@code timeout} for work in progress, then fails the remaining work and releases all resources.
+     * Listeners drain, and producers deliver their buffered records. Open consumers complete their pending commits and
+     * leave their groups, but neither call a rebalance listener nor start another commit.
+     *
+     * <p>Any thread may call this method, and may call it again. It never throws.
      */
     public void close(Duration timeout) {
         Deadline deadline = Deadline.after(core.clocks(), timeout);
@@ -308,7 +324,9 @@ public final class ThalwegClient implements AutoCloseable {
         }
     }
 
-    /** Closes within the close timeout: by default 10 s, and the longest drain time of its listeners. */
+    /**
+     * Closes the client within the close timeout. The default is 10 s plus the longest drain timeout of its listeners.
+     */
     @Override
     public void close() {
         long drainNanos =

@@ -35,7 +35,7 @@ public final class ThalwegClientBuilder {
     ThalwegClientBuilder() {}
 
     /**
-     * Brokers to begin with, as {@code HOST:PORT[,HOST:PORT]}; one that answers is enough. Default
+     * Sets the bootstrap brokers, as {@code HOST:PORT[,HOST:PORT]}. One reachable broker is enough. Default
      * {@code 127.0.0.1:7400}.
      */
     public ThalwegClientBuilder bootstrap(String addresses) {
@@ -43,7 +43,7 @@ public final class ThalwegClientBuilder {
         return this;
     }
 
-    /** Brokers to begin with; one that answers is enough. */
+    /** Sets the bootstrap brokers. One reachable broker is enough. */
     public ThalwegClientBuilder bootstrap(List<BrokerAddress> addresses) {
         bootstrap = List.copyOf(addresses);
         return this;
@@ -55,13 +55,15 @@ public final class ThalwegClientBuilder {
         return this;
     }
 
-    /** What the client proves its user with; needs {@link #tls} unless all brokers are on loopback. Default: none. */
+    /**
+     * Sets the credentials for authentication. Requires {@link #tls} unless all brokers are on loopback. Default: none.
+     */
     public ThalwegClientBuilder credentials(Credentials value) {
         credentials = Objects.requireNonNull(value, "credentials must not be null");
         return this;
     }
 
-    /** Sets brokers, TLS and credentials, as far as the profile has them. Later calls override it. */
+    /** Applies the brokers, TLS settings and credentials that the profile contains. Later calls override them. */
     public ThalwegClientBuilder profile(Profile profile) {
         if (!profile.bootstrap().isEmpty()) {
             bootstrap = profile.bootstrap();
@@ -71,31 +73,33 @@ public final class ThalwegClientBuilder {
         return this;
     }
 
-    /** The same with the profile of that name, as {@code thalweg profile list} shows it. */
+    /** Applies the profile with this name, as listed by {@code thalweg profile list}. */
     public ThalwegClientBuilder profile(String name) {
         return profile(Profile.named(name));
     }
 
-    /** The same with the profile in that file. */
+    /** Applies the profile in this file. */
     public ThalwegClientBuilder profile(Path file) {
         return profile(Profile.read(file));
     }
 
-    /** Name of this client in the tools and logs of the cluster. Default {@code thalweg-java}. */
+    /** Sets the name that identifies this client in the cluster's tools and logs. Default {@code thalweg-java}. */
     public ThalwegClientBuilder clientId(String name) {
         clientId = name;
         return this;
     }
 
-    /** How long {@link #connect()} waits for a broker, from its first attempt on. Default 10 s. */
+    /**
+     * Sets how long {@link #connect()} waits for a broker, measured from the first connection attempt. Default 10 s.
+     */
     public ThalwegClientBuilder connectTimeout(Duration value) {
         connectTimeout = value;
         return this;
     }
 
     /**
-     * How long a request of the admin service or of a consumer may take, retries included, and one attempt of a send.
-     * Default 30 s.
+     * Sets the timeout of an admin or consumer request, including retries, and of each attempt to send a batch. Default
+     * 30 s.
      */
     public ThalwegClientBuilder requestTimeout(Duration value) {
         requestTimeout = value;
@@ -103,8 +107,8 @@ public final class ThalwegClientBuilder {
     }
 
     /**
-     * How long {@code close()} waits at most, of the client and of all that comes from it. Default 10 s; while this is
-     * not set, {@code close()} of a producer takes its delivery timeout, and listeners get their drain time on top.
+     * Sets the timeout of {@code close()} for the client and for everything created from it. If it is not set, the
+     * timeout is 10 s, except that a producer waits for its delivery timeout and a listener adds its drain timeout.
      */
     public ThalwegClientBuilder closeTimeout(Duration value) {
         if (Objects.requireNonNull(value, "closeTimeout must not be null").isNegative()) {
@@ -115,44 +119,45 @@ public final class ThalwegClientBuilder {
     }
 
     /**
-     * Lets {@link #connect()} return at once, so that a service starts while the cluster is away. Sends, polls and
-     * requests wait for it, each until its own deadline. {@link ThalwegClient#state()} tells. Default off.
+     * Makes {@link #connect()} return immediately, so that a service can start while the cluster is unavailable. Sends,
+     * polls and requests wait for the connection, each until its own deadline. {@link ThalwegClient#state()} reports
+     * the progress. Default off.
      */
     public ThalwegClientBuilder connectInBackground() {
         connectInBackground = true;
         return this;
     }
 
-    /** Adds a listener that is told every state, from {@code CONNECTING} on. Default none. */
+    /** Adds a listener that is notified of every state, starting with {@code CONNECTING}. Default none. */
     public ThalwegClientBuilder onStateChange(StateListener listener) {
         stateListeners.add(Objects.requireNonNull(listener, "the listener must not be null"));
         return this;
     }
 
-    /** Adds an interceptor, behind those that were added before. Default none. */
+    /** Adds an interceptor, which runs after the interceptors added earlier. Default none. */
     public ThalwegClientBuilder intercept(Interceptor interceptor) {
         interceptors.add(Objects.requireNonNull(interceptor, "the interceptor must not be null"));
         return this;
     }
 
-    /** Gives records their create time. No deadline depends on it. Default: the system's clock. */
+    /** Sets the clock for record timestamps. Timeouts do not use it. Default: the system clock. */
     public ThalwegClientBuilder clock(InstantSource value) {
         clock = Objects.requireNonNull(value, "the clock must not be null");
         return this;
     }
 
     /**
-     * Connects and, unless that happens {@link #connectInBackground() in the background}, waits for a broker's answer.
+     * Connects to the cluster. Waits for a broker to respond, unless {@link #connectInBackground()} is set.
      *
-     * @throws ThalwegException with {@code UNREACHABLE} when none answered within the connect timeout; the message
-     *     lists what happened at each address. With {@code TLS_FAILED} or {@code UNAUTHENTICATED} as soon as the
-     *     brokers have refused, and with {@code INVALID_CONFIG} if a file cannot be used
+     * @throws ThalwegException with {@code UNREACHABLE} if no broker responds within the connect timeout (the message
+     *     gives the reason for each address), with {@code TLS_FAILED} or {@code UNAUTHENTICATED} as soon as the brokers
+     *     reject the connection, or with {@code INVALID_CONFIG} if a file cannot be used
      */
     public ThalwegClient connect() {
         return start(new ThalwegClient(settings(), options(), tls, credentials));
     }
 
-    /** The same with deadlines on another clock than the system's. */
+    /** Like {@link #connect()}, but measures timeouts with this clock. */
     ThalwegClient connect(LongSupplier nanoTime) {
         return start(new ThalwegClient(settings(), options(), tls, credentials, nanoTime));
     }

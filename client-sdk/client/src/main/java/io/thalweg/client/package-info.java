@@ -1,5 +1,5 @@
 /**
- * Entry point of the client library and its wiring. Users import this package and {@code client.api}; nothing inside
+ * The entry point of the client library. Applications import this package and {@code client.api}. No other package of
  * the library imports it.
  */
 @NullMarked

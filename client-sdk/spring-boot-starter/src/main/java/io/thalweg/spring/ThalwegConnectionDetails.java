@@ -3,9 +3,9 @@ package io.thalweg.spring;
 import io.thalweg.client.ThalwegClientBuilder;
 import org.springframework.boot.autoconfigure.service.connection.ConnectionDetails;
 
-/** A service connection: a bean of this type replaces brokers, TLS and credentials of the settings. */
+/** A service connection. A bean of this type overrides the brokers, TLS settings and credentials in the properties. */
 @FunctionalInterface
 public interface ThalwegConnectionDetails extends ConnectionDetails {
-    /** A new builder that knows the brokers, and how to get in. */
+    /** Returns a new builder that is configured with the brokers, TLS settings and credentials. */
     ThalwegClientBuilder clientBuilder();
 }

@@ -28,31 +28,31 @@ public @interface ThalwegListener {
     /** The topics to read; each entry may be a comma-separated list, or an expression that yields a collection. */
     String[] topics();
 
-    /** The group. Without one here or in the settings, it is {@code spring.application.name}. */
+    /** The consumer group. Defaults to {@code thalweg.listener.group}, and then to {@code spring.application.name}. */
     String group() default "";
 
-    /** Its name in {@link ThalwegListeners} and in the health. Default {@code BEAN.METHOD}. */
+    /** The listener's id in {@link ThalwegListeners} and in the health indicator. Default {@code BEAN.METHOD}. */
     String id() default "";
 
     /** {@code by-key}, {@code by-partition} or {@code none}. */
     String ordering() default "";
 
-    /** Worker threads. */
+    /** The number of worker threads. */
     String concurrency() default "";
 
-    /** Attempts for a record, the first one included. */
+    /** The maximum number of attempts for a record, including the first. */
     String attempts() default "";
 
-    /** The first delay between attempts, as {@code 100ms}. */
+    /** The initial delay between attempts, such as {@code 100ms}. */
     String backoff() default "";
 
-    /** Exceptions that no attempt follows. */
+    /** The exception types that are not retried. */
     Class<? extends Throwable>[] noRetryFor() default {};
 
-    /** The topic for records that are given up. */
+    /** The dead-letter topic for records that cannot be processed. */
     String deadLetters() default "";
 
-    /** The topic for what the method returns, under the key of the input. Null sends nothing. */
+    /** The topic to which the return value is sent, with the key of the input record. A null result sends nothing. */
     String sendTo() default "";
 
     /** Holds the annotations of a method that has several listeners. */

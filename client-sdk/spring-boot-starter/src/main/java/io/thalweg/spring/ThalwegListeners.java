@@ -3,9 +3,12 @@ package io.thalweg.spring;
 import io.thalweg.client.api.listener.Listener;
 import java.util.Map;
 
-/** The listeners of all {@link ThalwegListener} methods; a bean. Implemented by the library only. */
+/**
+ * A bean that holds the listeners of all {@link ThalwegListener} methods. Applications must not implement this
+ * interface.
+ */
 public interface ThalwegListeners {
-    /** Those that were started, by their ids. */
+    /** Returns the listeners that have been started, by id. */
     Map<String, Listener> all();
 
     /**
@@ -21,6 +24,6 @@ public interface ThalwegListeners {
         return listener;
     }
 
-    /** Starts all that do not run: those that have failed or were closed, or all if {@code auto-startup} is off. */
+    /** Starts every listener that is not running because it failed, was closed, or {@code auto-startup} is disabled. */
     void start();
 }

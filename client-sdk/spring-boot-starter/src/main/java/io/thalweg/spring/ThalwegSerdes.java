@@ -13,7 +13,10 @@ import java.util.function.Function;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
-/** Chooses the format of a type: the application's serde for it, else one of {@link Serdes}, else JSON. Thread-safe. */
+/**
+ * Selects the serde for a type: the application's own serde if it has one, otherwise one from {@link Serdes}, otherwise
+ * JSON. Thread-safe.
+ */
 public final class ThalwegSerdes {
     private static final Map<Class<?>, Serde<?>> BUILT_IN = Map.of(
             String.class, Serdes.string(),
@@ -28,8 +31,8 @@ public final class ThalwegSerdes {
     private final Map<Type, Serde<Object>> byType = new ConcurrentHashMap<>();
 
     /**
-     * @param own serdes for types and their subtypes; the most specific type counts
-     * @param others makes the serde of any other type
+     * @param own the serdes for types and their subtypes; the most specific type takes precedence
+     * @param others creates the serde for any other type
      */
     public ThalwegSerdes(Map<ResolvableType, Serde<?>> own, Function<Type, Serde<?>> others) {
         BUILT_IN.forEach((type, serde) -> known.put(ResolvableType.forClass(type), serde));

@@ -15,22 +15,22 @@ import org.jspecify.annotations.Nullable;
 public final class ThalwegTemplate<K, V> {
     private final Producer<K, V> producer;
 
-    /** In a unit test, give it a {@code FakeProducer}. */
+    /** Creates a template. In a unit test, pass a {@code FakeProducer}. */
     public ThalwegTemplate(Producer<K, V> producer) {
         this.producer = Objects.requireNonNull(producer, "the producer must not be null");
     }
 
-    /** Sends a record without a key in the background. */
+    /** Asynchronously sends a record without a key. */
     public CompletableFuture<RecordMetadata> send(String topic, @Nullable V value) {
         return producer.send(topic, null, value);
     }
 
-    /** Sends a record in the background; its key chooses the partition. */
+    /** Asynchronously sends a record whose partition is determined by its key. */
     public CompletableFuture<RecordMetadata> send(String topic, @Nullable K key, @Nullable V value) {
         return producer.send(topic, key, value);
     }
 
-    /** As {@link Producer#send(ProducerRecord)}. */
+    /** See {@link Producer#send(ProducerRecord)}. */
     public CompletableFuture<RecordMetadata> send(ProducerRecord<K, V> record) {
         return producer.send(record);
     }
@@ -45,7 +45,7 @@ public final class ThalwegTemplate<K, V> {
         return producer.sendAndWait(ProducerRecord.of(topic, key, value));
     }
 
-    /** The producer, for everything else. It is closed with the client. */
+    /** Returns the underlying producer. It is closed with the client. */
     public Producer<K, V> producer() {
         return producer;
     }

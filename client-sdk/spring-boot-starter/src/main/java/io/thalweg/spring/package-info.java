@@ -1,4 +1,4 @@
-/** What a Spring application uses of Thalweg: listener methods, the template, settings. */
+/** The public API of the Spring Boot starter: listener annotations, the template and customization hooks. */
 @NullMarked
 package io.thalweg.spring;
 

@@ -34,12 +34,12 @@ public final class ClusterBroker {
         this.id = id;
     }
 
-    /** Its broker id, from 1. */
+    /** Returns the broker id. Ids start at 1. */
     public int id() {
         return id;
     }
 
-    /** Where clients reach it, {@code HOST:PORT}; the same after a restart. */
+    /** Returns the client address as {@code HOST:PORT}. It does not change across restarts. */
     public String address() {
         return layout.clientAddress(id);
     }
@@ -50,10 +50,10 @@ public final class ClusterBroker {
     }
 
     /**
-     * Starts it on the folder and the ports that it had before, and waits at most 60 s until it is ready: it serves and
-     * its replicas have caught up. Does nothing when it runs.
+     * Starts the broker with its previous directory and ports, and waits up to 60 s until it serves requests and its
+     * replicas have caught up. Has no effect if the broker is running.
      *
-     * @throws IllegalStateException when it refuses to start or does not become ready
+     * @throws IllegalStateException if the broker fails to start or does not become ready
      */
     public void start() {
         if (!isRunning()) {
@@ -63,8 +63,8 @@ public final class ClusterBroker {
     }
 
     /**
-     * Stops as a shutdown does: its leaders move to other brokers first. Takes at most about 20 s. Does nothing when it
-     * does not run.
+     * Shuts the broker down gracefully, after moving its partition leadership to other brokers. Takes at most about 20
+     * s. Has no effect if the broker is not running.
      */
     public void stop() {
         BrokerNode node = running.get();
@@ -74,7 +74,10 @@ public final class ClusterBroker {
         }
     }
 
-    /** Stops as a crash does: nobody is told, and nothing is handed over. Does nothing when it does not run. */
+    /**
+     * Simulates a crash: stops the broker without notifying the cluster or transferring leadership. Has no effect if
+     * the broker is not running.
+     */
     public void kill() {
         BrokerNode node = running.get();
         if (node != null) {

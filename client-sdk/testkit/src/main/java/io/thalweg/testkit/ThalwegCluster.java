@@ -26,11 +26,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Real brokers in this JVM, on free ports of the loopback interface, with their data in a folder that goes away with
- * them. Nothing of them is simulated: they elect, replicate, sync to disk and speak gRPC as in production. Thread-safe.
+ * A cluster of real brokers in this JVM, for tests. The brokers listen on free loopback ports and, by default, store
+ * their data in a temporary directory. Nothing is simulated: they elect leaders, replicate, sync to disk and serve gRPC
+ * as in production. Thread-safe.
  *
- * <p>Do not block the JVM's common pool, as {@code CompletableFuture.runAsync(work)} without an executor does: the
- * metadata's Raft log is appended there, and on two processors Java 25 has one thread for all.
+ * <p>Do not block the JVM's common pool, for example with {@code CompletableFuture.runAsync(work)} without an executor.
+ * The metadata Raft log is appended on that pool, which has only one thread on Java 25 with two CPUs.
  *
  * <pre>{@code
  * try (ThalwegCluster cluster = ThalwegCluster.start(3)) {
@@ -69,21 +70,21 @@ public final class ThalwegCluster implements AutoCloseable {
     }
 
     /**
-     * Starts that many brokers, numbered from 1, and waits until all are ready, at most 60 s each. The first three hold
-     * the metadata; with fewer, the first alone.
+     * Starts this number of brokers, with ids from 1, and waits up to 60 s for each to become ready. The first three
+     * are the metadata voters. With fewer than three brokers, the first is the only voter.
      *
-     * @throws IllegalStateException when one does not start; those that did are stopped again
+     * @throws IllegalStateException if a broker fails to start; the other brokers are then stopped
      */
     public static ThalwegCluster start(int brokers) {
         return builder().brokers(brokers).start();
     }
 
-    /** Begins a cluster of three brokers in a temporary folder. */
+    /** Returns a builder. The default is three brokers in a temporary directory. */
     public static ThalwegClusterBuilder builder() {
         return new ThalwegClusterBuilder();
     }
 
-    /** Starts a cluster in {@code folder}, or in a temporary folder that {@link #close} deletes. */
+    /** Starts a cluster in {@code folder}, or in a temporary directory that {@link #close} deletes. */
     static ThalwegCluster start(int brokers, @Nullable Path folder, boolean secure, Map<String, String> settings) {
         Path data = folder == null ? temporaryFolder() : folder;
         ClusterSecrets secrets = secure ? new ClusterSecrets(data.resolve("secrets")) : null;
@@ -100,7 +101,7 @@ public final class ThalwegCluster implements AutoCloseable {
         }
     }
 
-    /** Starts all brokers that do not run, together, as a quorum needs it, and waits until they are ready. */
+    /** Starts all stopped brokers concurrently, so that they can form a quorum, and waits until they are ready. */
     public void startBrokers() {
         List<ClusterBroker> stopped =
                 brokers.stream().filter(broker -> !broker.isRunning()).toList();
@@ -108,12 +109,15 @@ public final class ThalwegCluster implements AutoCloseable {
         stopped.forEach(ClusterBroker::awaitReady);
     }
 
-    /** Addresses of all brokers, {@code HOST:PORT,HOST:PORT}, for a client of your own. */
+    /** Returns the addresses of all brokers as {@code HOST:PORT,HOST:PORT}. */
     public String bootstrap() {
         return layout.bootstrap();
     }
 
-    /** A client of this cluster, always the same one; closed with the cluster. In a secured one it is {@code admin}. */
+    /**
+     * Returns a shared client, which is closed with the cluster. In a secured cluster, it authenticates as
+     * {@code admin}.
+     */
     public ThalwegClient client() {
         ThalwegClient existing = client.get();
         if (existing != null) {
@@ -128,7 +132,7 @@ public final class ThalwegCluster implements AutoCloseable {
         return first;
     }
 
-    /** A new client that may do everything. */
+    /** Creates a client with all permissions. */
     ThalwegClient connect() {
         return secrets == null
                 ? clientBuilder().connect()
@@ -137,7 +141,7 @@ public final class ThalwegCluster implements AutoCloseable {
                         .connect();
     }
 
-    /** A client of that user, with its {@link #profile}; always the same one, and closed with the cluster. */
+    /** Returns a shared client that authenticates with this user's {@link #profile}. It is closed with the cluster. */
     public ThalwegClient client(String user) {
         Path profile = profile(user);
         return userClients.computeIfAbsent(
@@ -148,7 +152,10 @@ public final class ThalwegCluster implements AutoCloseable {
                         .connect());
     }
 
-    /** For a client of your own: it has the addresses, trusts a secured cluster, and has no credentials yet. */
+    /**
+     * Returns a client builder that has the cluster's addresses and, in a secured cluster, trusts its CA. It has no
+     * credentials.
+     */
     public ThalwegClientBuilder clientBuilder() {
         ThalwegClientBuilder builder =
                 ThalwegClient.builder().bootstrap(bootstrap()).connectTimeout(CONNECT_TIMEOUT);
@@ -156,7 +163,8 @@ public final class ThalwegCluster implements AutoCloseable {
     }
 
     /**
-     * A profile file with the addresses, the CA and an API token of that user; always the same one.
+     * Returns a profile file with the addresses, the CA and an API token for this user. The file is created once per
+     * user.
      *
      * @throws IllegalStateException when the cluster is not secured
      * @throws java.util.concurrent.CompletionException when there is no such user
@@ -170,7 +178,7 @@ public final class ThalwegCluster implements AutoCloseable {
                         client().access().createToken(NewToken.of(name)).join().token()));
     }
 
-    /** A new client certificate of a secured cluster. Its user needs no entry. */
+    /** Issues a client certificate for a secured cluster. The user does not have to be created first. */
     public Credentials certificate(String user) {
         return secrets().certificate(user);
     }
@@ -197,7 +205,7 @@ public final class ThalwegCluster implements AutoCloseable {
         return secrets;
     }
 
-    /** All brokers, also those that do not run, in the order of their ids. */
+    /** Returns all brokers, including stopped ones, sorted by id. */
     public List<ClusterBroker> brokers() {
         return brokers;
     }
@@ -215,11 +223,11 @@ public final class ThalwegCluster implements AutoCloseable {
     }
 
     /**
-     * The broker that leads a partition, as the cluster says now; it may have changed by the time of return.
+     * Returns the current leader of a partition. The leader may have changed by the time this method returns.
      *
      * @throws IllegalArgumentException when the topic has no such partition
-     * @throws IllegalStateException when nobody leads it now
-     * @throws java.util.concurrent.CompletionException when the cluster does not know the topic, or does not answer
+     * @throws IllegalStateException if the partition has no leader
+     * @throws java.util.concurrent.CompletionException if the topic does not exist, or the cluster does not respond
      */
     public ClusterBroker leaderOf(String topic, int partition) {
         TopicDescription description = client().admin().describeTopic(topic).join();
@@ -234,8 +242,8 @@ public final class ThalwegCluster implements AutoCloseable {
     }
 
     /**
-     * Closes its clients, kills the brokers and deletes the temporary folder. Never throws; calling it again does
-     * nothing.
+     * Closes the cluster's clients, kills the brokers and deletes the temporary directory. This method is idempotent
+     * and never throws.
      */
     @Override
     public void close() {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Describes a cluster to start. Not thread-safe. */
+/** Builds a {@link ThalwegCluster}. Not thread-safe. */
 public final class ThalwegClusterBuilder {
 
     private static final int MOST_BROKERS = 9;
@@ -25,9 +25,9 @@ public final class ThalwegClusterBuilder {
     ThalwegClusterBuilder() {}
 
     /**
-     * How many brokers. Default 3.
+     * Sets the number of brokers. Default 3.
      *
-     * @throws IllegalArgumentException unless 1 to 9
+     * @throws IllegalArgumentException if the number is not between 1 and 9
      */
     public ThalwegClusterBuilder brokers(int count) {
         if (count < 1 || count > MOST_BROKERS) {
@@ -38,21 +38,23 @@ public final class ThalwegClusterBuilder {
     }
 
     /**
-     * Keeps the data here, also after the cluster is closed. Default: a temporary folder that goes away with the
-     * cluster.
+     * Sets the data directory, which is kept after the cluster is closed. Default: a temporary directory that is
+     * deleted on close.
      */
     public ThalwegClusterBuilder folder(Path path) {
         folder = path;
         return this;
     }
 
-    /** A setting of all brokers. Ids, folders, voters and ports are chosen by the test kit. */
+    /** Adds a setting for all brokers. The test kit chooses the ids, directories, voters and ports. */
     public ThalwegClusterBuilder setting(String key, String value) {
         settings.put(key, value);
         return this;
     }
 
-    /** TLS on all ports, with a CA of the cluster's own, an admin secret, and the mode {@code enforce}. */
+    /**
+     * Secures the cluster with TLS on all ports, a generated CA, an admin secret and the access mode {@code enforce}.
+     */
     public ThalwegClusterBuilder secure() {
         secure = true;
         return this;
@@ -69,16 +71,16 @@ public final class ThalwegClusterBuilder {
         return secure();
     }
 
-    /** Adds rules; implies {@link #secure}. */
+    /** Adds ACLs; implies {@link #secure}. */
     public ThalwegClusterBuilder rules(AccessRule... more) {
         rules.addAll(List.of(more));
         return secure();
     }
 
     /**
-     * Starts the brokers and waits until all are ready, at most 60 s each.
+     * Starts the brokers, and waits up to 60 s for each to become ready.
      *
-     * @throws IllegalStateException when one does not start; those that did are stopped again
+     * @throws IllegalStateException if a broker fails to start; the other brokers are then stopped
      */
     public ThalwegCluster start() {
         ThalwegCluster cluster = ThalwegCluster.start(brokers, folder, secure, settings);

@@ -20,12 +20,12 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * Runs a cluster for JUnit 5 and 6. With {@link ThalwegTest}, or in a static field with {@code @RegisterExtension}, it
- * lives as long as the class; in an instance field, as long as one test.
+ * A JUnit 5 and 6 extension that runs a cluster. With {@link ThalwegTest}, or in a static {@code @RegisterExtension}
+ * field, the cluster is shared by the whole class. In an instance field, each test gets its own cluster.
  *
- * <p>Tests that share a cluster run one after the other. Before each, brokers that do not run are started, and the
- * named topics are empty. A test and its set-up get a client of their own, which is closed behind it, so that no
- * producer or group member is left over.
+ * <p>Tests that share a cluster run sequentially. Before each test, stopped brokers are restarted and the declared
+ * topics are emptied. Each test and its setup methods get their own client, which is closed after the test, so that no
+ * producer or group member outlives it.
  */
 public final class ThalwegExtension
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, ParameterResolver {
@@ -38,7 +38,7 @@ public final class ThalwegExtension
 
     private boolean used;
 
-    /** For JUnit, which creates the extension of an annotation itself. */
+    /** Used by JUnit to create the extension for {@link ThalwegTest}. */
     ThalwegExtension() {
         this(ThalwegCluster.builder().brokers(1), List.of());
     }
@@ -48,7 +48,7 @@ public final class ThalwegExtension
         this.topics = new ArrayList<>(topics);
     }
 
-    /** A cluster as the builder describes it, with these topics. */
+    /** Returns an extension that starts the builder's cluster and creates these topics. */
     public static ThalwegExtension of(ThalwegClusterBuilder cluster, NewTopic... topics) {
         return new ThalwegExtension(Objects.requireNonNull(cluster, "the builder must not be null"), List.of(topics));
     }

@@ -9,9 +9,9 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Gives a JUnit class one cluster for all its tests, nested ones included. Constructors, tests and their set-up may
- * have parameters of the types {@link ThalwegCluster} and {@code ThalwegClient}. {@link ThalwegExtension} takes every
- * setting of the builder.
+ * Starts one cluster for all tests of a JUnit class, including nested tests. Constructors, tests and setup methods may
+ * declare parameters of type {@link ThalwegCluster} and {@code ThalwegClient}. For other settings, use
+ * {@link ThalwegExtension} with a builder.
  */
 @Documented
 @Inherited
@@ -24,9 +24,9 @@ public @interface ThalwegTest {
     /** Topics that exist, and are empty, at the start of each test. */
     String[] topics() default {};
 
-    /** How many partitions each of them has. */
+    /** The number of partitions of each topic. */
     int partitions() default 1;
 
-    /** TLS and access control; the client is {@code admin}. */
+    /** Whether to enable TLS and access control. The injected client then authenticates as {@code admin}. */
     boolean secure() default false;
 }

@@ -1,4 +1,4 @@
-/** Real brokers inside one JVM, for the tests of users and our own: {@code ThalwegCluster}. Imported by tests only. */
+/** Real brokers inside one JVM, for tests. Start with {@code ThalwegCluster}. */
 @NullMarked
 package io.thalweg.testkit;
 

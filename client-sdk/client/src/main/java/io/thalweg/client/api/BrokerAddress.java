@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Where a broker listens for clients.
+ * The address on which a broker listens for clients.
  *
  * @param host host name or IP address, without brackets
  * @param port TCP port, 1 to 65535
  */
 public record BrokerAddress(String host, int port) {
-    /** Port of the client listener when an address names none. */
+    /** The port that is used if an address has none. */
     public static final int DEFAULT_PORT = 7400;
 
     public BrokerAddress {
@@ -25,9 +25,9 @@ public record BrokerAddress(String host, int port) {
     }
 
     /**
-     * Reads {@code host}, {@code host:port} or {@code [ipv6]:port}.
+     * Parses {@code host}, {@code host:port} or {@code [ipv6]:port}.
      *
-     * @throws IllegalArgumentException when the text is none of them
+     * @throws IllegalArgumentException if the text has none of these forms
      */
     public static BrokerAddress parse(String text) {
         String trimmed = text.trim();
@@ -65,7 +65,7 @@ public record BrokerAddress(String host, int port) {
         }
     }
 
-    /** Reads a comma-separated list of addresses. */
+    /** Parses a comma-separated list of addresses. */
     public static List<BrokerAddress> parseList(String text) {
         Objects.requireNonNull(text, "the list of broker addresses must not be null");
         List<BrokerAddress> addresses = new ArrayList<>();

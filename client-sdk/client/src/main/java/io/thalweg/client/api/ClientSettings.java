@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Settings of a client as a whole.
+ * The settings that apply to the whole client.
  *
- * @param bootstrap addresses that are tried until one answers; further brokers are learned from it
- * @param clientId name of this client in the tools and logs of the cluster
- * @param connectTimeout how long connecting to the cluster may take before it fails
- * @param requestTimeout how long one attempt of one request may take; retries and deliveries have their own deadline
+ * @param bootstrap the addresses to try until one responds; the client discovers the other brokers from it
+ * @param clientId the name of this client in the cluster's tools and logs
+ * @param connectTimeout the timeout for connecting to the cluster
+ * @param requestTimeout the timeout of an admin or consumer request, and of each attempt to send a batch
  */
 public record ClientSettings(
         List<BrokerAddress> bootstrap, String clientId, Duration connectTimeout, Duration requestTimeout) {

@@ -1,6 +1,6 @@
 package io.thalweg.client.api;
 
-/** Why something failed. The names of failures that a broker reports are those of the wire protocol. */
+/** The error code of a failure. Errors that a broker reports have the same names as in the wire protocol. */
 public enum ErrorReason {
     INVALID_REQUEST(Kind.REJECTED, "correct the request as the message says"),
     TOPIC_NOT_FOUND(Kind.REJECTED, "create the topic, or check its name"),
@@ -59,11 +59,11 @@ public enum ErrorReason {
 
     /** No broker could be reached. */
     UNREACHABLE(Kind.RETRIABLE, "check the addresses, that the brokers run, and that no firewall is between"),
-    /** The answer got lost with the connection. */
+    /** The connection was lost before the response arrived. */
     CONNECTION_LOST(Kind.RETRIABLE, "check whether the records were stored before sending them again", true),
-    /** The producer's memory is used up. */
+    /** The producer's buffer memory is exhausted. */
     BUFFER_FULL(Kind.RETRIABLE, "send slower, raise bufferMemory, or let send block with BufferFull.block"),
-    /** The delivery deadline passed before the record was ever sent. */
+    /** The delivery timeout expired before the record was sent. */
     DELIVERY_EXPIRED(Kind.RETRIABLE, "check that the brokers are alive and not overloaded, or raise deliveryTimeout"),
     /** An earlier batch of the partition failed with an unknown outcome, so later sequences cannot be sent safely. */
     SEQUENCE_BROKEN(Kind.FATAL, "check which records were stored; the producer goes on with a new id where it is safe"),
@@ -73,7 +73,7 @@ public enum ErrorReason {
     SERIALIZATION(Kind.DATA, "check the serializer and the value"),
     /** A deserializer failed. */
     DESERIALIZATION(Kind.DATA, "deal with the record, then skip it with consumer.skip(exception)"),
-    /** A reason that this version of the library does not know. */
+    /** The broker reported a reason that this version of the library does not know. */
     UNKNOWN(Kind.FATAL, "update the client library", true),
 
     UNAUTHENTICATED(Kind.FATAL, "give the client a valid credential: a token, a password or a certificate"),
@@ -82,12 +82,12 @@ public enum ErrorReason {
     USER_NOT_FOUND(Kind.REJECTED, "create the user, or check its name"),
     USER_EXISTS(Kind.REJECTED, "change the existing user, or choose another name"),
     ACCESS_LIMIT_REACHED(Kind.REJECTED, "remove users, tokens, rules or quotas that are no longer needed"),
-    /** Client and broker do not agree on TLS; the detail {@code cause} says why. */
+    /** TLS between the client and the broker failed. The detail {@code cause} gives the reason. */
     TLS_FAILED(Kind.FATAL, "correct the TLS settings or the certificate that the message names"),
-    /** A listener could not handle a record, and has ended in front of it. */
+    /** A listener could not handle a record, and stopped without committing it. */
     HANDLER_FAILED(Kind.FATAL, "mend the cause or name a dead-letter topic, then start the listener again");
 
-    /** What a failure asks for; one exception class each. */
+    /** The category of a failure. Each category has its own exception class. */
     public enum Kind {
         RETRIABLE,
         REJECTED,
@@ -113,12 +113,12 @@ public enum ErrorReason {
         return kind;
     }
 
-    /** What to do about it. */
+    /** Returns advice on how to resolve the failure. */
     public String remedy() {
         return remedy;
     }
 
-    /** The request may or may not have taken effect. */
+    /** Returns true if a request that fails for this reason may nevertheless have taken effect. */
     public boolean outcomeUnknown() {
         return outcomeUnknown;
     }

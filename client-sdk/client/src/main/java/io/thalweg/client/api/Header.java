@@ -5,20 +5,19 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * A named value that travels with a record. Immutable as long as nobody changes the array that {@link #value()}
- * returns.
+ * A record header: a name and a value. Immutable, provided that the array returned by {@link #value()} is not modified.
  */
 public final class Header {
     private final String name;
     private final byte[] value;
 
-    /** Copies the value. One that is null fails the send of the record. */
+    /** Creates a header with a copy of the value. A null value makes the send of the record fail. */
     public Header(String name, byte[] value) {
         this.name = Objects.requireNonNull(name, "the name of a header must not be null");
         this.value = Objects.isNull(value) ? value : value.clone();
     }
 
-    /** Copies the value out of a larger array. */
+    /** Creates a header whose value is a copy of a range of the array. */
     public Header(String name, byte[] source, int from, int length) {
         this.name = Objects.requireNonNull(name, "the name of a header must not be null");
         Objects.checkFromIndexSize(from, length, source.length);
@@ -29,12 +28,12 @@ public final class Header {
         return name;
     }
 
-    /** The value; not a copy. */
+    /** Returns the value without copying it. */
     public byte[] value() {
         return value;
     }
 
-    /** The value as UTF-8 text. */
+    /** Returns the value decoded as UTF-8. */
     public String text() {
         return new String(value, StandardCharsets.UTF_8);
     }

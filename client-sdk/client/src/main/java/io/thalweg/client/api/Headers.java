@@ -25,7 +25,7 @@ public final class Headers implements Iterable<Header> {
         return headers.isEmpty() ? EMPTY : new Headers(List.copyOf(headers));
     }
 
-    /** These headers and one more. */
+    /** Returns a copy with this header appended. */
     public Headers with(String name, byte[] value) {
         List<Header> more = new ArrayList<>(all.size() + 1);
         more.addAll(all);
@@ -33,20 +33,20 @@ public final class Headers implements Iterable<Header> {
         return new Headers(List.copyOf(more));
     }
 
-    /** These headers and one more, its value as UTF-8. */
+    /** Returns a copy with this header appended. The value is encoded as UTF-8. */
     public Headers with(String name, String value) {
         Objects.requireNonNull(value, () -> "the value of header " + name + " must not be null");
         return with(name, value.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** These headers but those of that name. */
+    /** Returns a copy without the headers that have this name. */
     public Headers without(String name) {
         return last(name) == null
                 ? this
                 : of(all.stream().filter(header -> !header.name().equals(name)).toList());
     }
 
-    /** The last header of that name, or null. */
+    /** Returns the last header with this name, or null if there is none. */
     public @Nullable Header last(String name) {
         for (int i = all.size() - 1; i >= 0; i--) {
             if (all.get(i).name().equals(name)) {
@@ -56,7 +56,7 @@ public final class Headers implements Iterable<Header> {
         return null;
     }
 
-    /** The headers as an unmodifiable list. */
+    /** Returns the headers as an unmodifiable list. */
     public List<Header> asList() {
         return all;
     }

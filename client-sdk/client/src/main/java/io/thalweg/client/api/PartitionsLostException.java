@@ -4,8 +4,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The member lost partitions that it wanted to commit for: others process their records since the last commit again. Go
- * on polling; the consumer joins its group again by itself.
+ * Indicates that a commit failed because the member no longer owns the partitions. Other members reprocess the records
+ * since the last commit. Continue polling: the consumer rejoins its group automatically.
  */
 public final class PartitionsLostException extends RejectedException {
     public PartitionsLostException(

@@ -3,32 +3,35 @@ package io.thalweg.client.api;
 import java.time.Instant;
 import java.util.Objects;
 
-/** A place in a partition: an end, an offset, or a time. */
+/** A position in a partition: the start, the end, an offset or a timestamp. */
 public sealed interface Position {
-    /** The first record that is still there. */
+    /** Returns the position of the oldest retained record. */
     static Position earliest() {
         return new Earliest();
     }
 
-    /** Behind the last committed record. */
+    /** Returns the position after the last committed record. */
     static Position latest() {
         return new Latest();
     }
 
-    /** Exactly this offset. */
+    /** Returns the position at this offset. */
     static Position offset(long offset) {
         return new AtOffset(offset);
     }
 
-    /** The first record created at or after this time; if there is none, the latest position. */
+    /**
+     * Returns the position of the first record created at or after this time, or the latest position if there is no
+     * such record.
+     */
     static Position time(Instant time) {
         return new AtTime(time);
     }
 
-    /** Calls the method of the handler that fits. */
+    /** Calls the handler method for this kind of position. */
     <R> R dispatch(Handler<R> handler);
 
-    /** One method per kind of position. */
+    /** A visitor with one method for each kind of position. */
     interface Handler<R> {
         R onEarliest();
 
@@ -69,10 +72,7 @@ public sealed interface Position {
         }
     }
 
-    /**
-     * See {@link Position#time(Instant)}. A time beyond those that records can have stands for the first or last of
-     * them.
-     */
+    /** See {@link Position#time(Instant)}. A time outside the range of record timestamps is clamped to that range. */
     record AtTime(Instant time) implements Position {
         private static final Instant FIRST = Instant.ofEpochMilli(Long.MIN_VALUE);
         private static final Instant LAST = Instant.ofEpochMilli(Long.MAX_VALUE);

@@ -4,8 +4,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record could not be deserialized (a poison record). The consumer stays in front of it: polling again throws again.
- * Deal with the raw bytes, then call {@code consumer.skip(exception)} or seek to {@link #nextOffset()}.
+ * Indicates that a record could not be deserialized (a poison record). The consumer does not advance past the record,
+ * so the next poll throws again. Handle the raw bytes, then call {@code consumer.skip(exception)} or seek to
+ * {@link #nextOffset()}.
  */
 public final class RecordDeserializationException extends DataException {
     private final transient TopicPartition topicPartition;
@@ -34,12 +35,12 @@ public final class RecordDeserializationException extends DataException {
         return topicPartition;
     }
 
-    /** Offset of the poison record. */
+    /** Returns the offset of the poison record. */
     public long offset() {
         return offset;
     }
 
-    /** Where to seek to go on behind the poison record. */
+    /** Returns the offset to seek to in order to skip the poison record. */
     public long nextOffset() {
         return offset + 1;
     }
@@ -48,17 +49,17 @@ public final class RecordDeserializationException extends DataException {
         return headers;
     }
 
-    /** The bytes of the key, or null if it has none. */
+    /** Returns the serialized key, or null if the record has no key. */
     public byte @Nullable [] rawKey() {
         return raw.key;
     }
 
-    /** The bytes of the value, or null if it has none. */
+    /** Returns the serialized value, or null if the record has no value. */
     public byte @Nullable [] rawValue() {
         return raw.value;
     }
 
-    /** Key and value as they came. */
+    /** The serialized key and value of a record. */
     public static final class RawRecord {
         private final byte @Nullable [] key;
         private final byte @Nullable [] value;

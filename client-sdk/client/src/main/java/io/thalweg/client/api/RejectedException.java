@@ -3,7 +3,7 @@ package io.thalweg.client.api;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The request cannot succeed as it is: the call, the topic or the cluster must change first. */
+/** Indicates that the request cannot succeed until the call, the topic or the cluster is changed. */
 public non-sealed class RejectedException extends ThalwegException {
     public RejectedException(
             ErrorReason reason, String message, Map<String, String> details, @Nullable Throwable cause) {

@@ -4,7 +4,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster could not do it now; the same request may succeed later. The library has already retried within its
+ * Indicates a transient failure: the same request may succeed later. The library has already retried until its
  * deadline.
  */
 public final class RetriableException extends ThalwegException {

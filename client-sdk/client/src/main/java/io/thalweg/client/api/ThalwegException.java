@@ -8,9 +8,14 @@ import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every failure that the library reports. The four kinds say what to do: {@link RetriableException} try again later,
- * {@link RejectedException} change the request or the cluster, {@link DataException} look at the data,
- * {@link FatalException} give up this client, producer or consumer.
+ * The base class of all failures that the library reports. The subclass indicates what to do:
+ *
+ * <ul>
+ *   <li>{@link RetriableException}: retry later.
+ *   <li>{@link RejectedException}: change the request or the cluster.
+ *   <li>{@link DataException}: inspect the data.
+ *   <li>{@link FatalException}: close this client, producer or consumer, and create a new one.
+ * </ul>
  */
 public abstract sealed class ThalwegException extends RuntimeException
         permits RetriableException, RejectedException, DataException, FatalException {
@@ -24,22 +29,20 @@ public abstract sealed class ThalwegException extends RuntimeException
         this.details = new HashMap<>(details);
     }
 
-    /** Machine-readable reason; stable across versions. */
+    /** Returns the machine-readable error code, which is stable across versions. */
     public final ErrorReason reason() {
         return reason;
     }
 
     /**
-     * Facts about this failure, such as {@code topic} or {@code limit}; docs/errors.md lists the keys of each reason.
+     * Returns values related to this failure, such as {@code topic} or {@code limit}. docs/errors.md lists the keys for
+     * each reason.
      */
     public final Map<String, String> details() {
         return Collections.unmodifiableMap(details);
     }
 
-    /**
-     * What to do about it, in a sentence. If time ran out, that is what would help against the failure of the last
-     * attempt.
-     */
+    /** Returns a sentence of advice. After a timeout, the advice is for the failure of the last attempt. */
     public final String remedy() {
         if (reason == ErrorReason.UNREACHABLE && details.containsKey("cause")) {
             return "the server accepts connections: check that the address is the client port of a broker of this"
@@ -49,12 +52,12 @@ public abstract sealed class ThalwegException extends RuntimeException
         return timeRanOut && getCause() instanceof ThalwegException last ? last.remedy() : reason.remedy();
     }
 
-    /** The request may or may not have taken effect. False means: it has definitely changed nothing. */
+    /** Returns true if the request may have taken effect, and false if it definitely changed nothing. */
     public final boolean outcomeUnknown() {
         return reason.outcomeUnknown() && !withoutEffect;
     }
 
-    /** As {@link #of}, for a request that has definitely changed nothing, whatever the reason says in general. */
+    /** Like {@link #of}, but {@link #outcomeUnknown()} is false regardless of the reason. */
     public static ThalwegException withoutEffect(
             ErrorReason reason, String message, Map<String, String> details, @Nullable Throwable cause) {
         ThalwegException certain = of(reason, message, details, cause);
@@ -62,7 +65,7 @@ public abstract sealed class ThalwegException extends RuntimeException
         return certain;
     }
 
-    /** The exception of the kind that belongs to the reason. */
+    /** Creates an exception of the class that corresponds to the reason. */
     public static ThalwegException of(
             ErrorReason reason, String message, Map<String, String> details, @Nullable Throwable cause) {
         if (reason == ErrorReason.UNKNOWN_MEMBER || reason == ErrorReason.FENCED_MEMBER) {
@@ -76,14 +79,14 @@ public abstract sealed class ThalwegException extends RuntimeException
         };
     }
 
-    /** As the other, without details and cause. */
+    /** Creates an exception without details or a cause. */
     public static ThalwegException of(ErrorReason reason, String message) {
         return of(reason, message, Map.of(), null);
     }
 
     /**
-     * Finds the library's exception in what {@code join()} or {@code get()} of a future threw; anything else becomes
-     * {@link ErrorReason#INTERNAL}.
+     * Extracts the library's exception from an exception thrown by a future's {@code join()} or {@code get()}. Any
+     * other exception is wrapped with the reason {@link ErrorReason#INTERNAL}.
      */
     public static ThalwegException from(Throwable thrown) {
         Throwable cause = thrown;

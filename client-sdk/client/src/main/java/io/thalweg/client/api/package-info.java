@@ -1,7 +1,6 @@
 /**
- * The values that all of the library shares with its users: addresses, positions, headers, serializers and the
- * exception family. Imports nothing of the library; anyone may import it. {@code api.producer}, {@code api.consumer}
- * and {@code api.admin} hold the three services.
+ * The types that all parts of the client API share: addresses, positions, headers and exceptions. The main interfaces
+ * are in {@code api.producer}, {@code api.consumer} and {@code api.admin}.
  */
 @NullMarked
 package io.thalweg.client.api;

@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shows the metrics of a client in Micrometer: {@code new ThalwegMetrics(client.metrics()).bindTo(registry)}. Meters
- * come and go with topics and partitions; all go when this or the client is closed. Clients that share a registry need
- * different client ids or tags. Thread-safe.
+ * Exports the metrics of a client to Micrometer: {@code new ThalwegMetrics(client.metrics()).bindTo(registry)}. Meters
+ * are added and removed as topics and partitions change. Closing this binder or the client removes all of them. Clients
+ * that share a registry need different client ids or tags. Thread-safe.
  */
 public final class ThalwegMetrics implements MeterBinder, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ThalwegMetrics.class);

@@ -1,4 +1,4 @@
-/** The metrics of a client in Micrometer, which the application brings. Imports only {@code api}. */
+/** Micrometer integration. The application must provide the Micrometer dependency. */
 @NullMarked
 package io.thalweg.client.metrics;
 

@@ -44,13 +44,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A consumer for tests, from {@link FakeTopics}. Positions, commits, rebalances, poison records and the rule of one
- * thread at a time are those of the real one. But a poll returns all that is there at once, and an empty poll takes a
- * millisecond at most, whatever its timeout.
+ * An in-memory consumer for tests, created by {@link FakeTopics}. Positions, commits, rebalances, poison records and
+ * the single-thread restriction behave as in the real consumer. However, a poll returns the available records
+ * immediately, and an empty poll takes at most a millisecond regardless of its timeout.
  */
 public final class FakeConsumer<K, V> implements Consumer<K, V> {
     private static final Logger LOG = LoggerFactory.getLogger(FakeConsumer.class);
-    /** Keeps a loop on a thread of its own from taking a whole processor. */
+    /** Prevents a poll loop on its own thread from using a whole CPU core. */
     private static final long EMPTY_POLL_NANOS = 1_000_000;
 
     private final FakeTopics topics;
@@ -74,22 +74,24 @@ public final class FakeConsumer<K, V> implements Consumer<K, V> {
         this.lastAutoCommit = topics.clock().instant();
     }
 
-    /** One more poll fails for that reason. */
+    /** Makes the next poll fail with this reason. Each call adds one failure. */
     public void failNextPoll(ErrorReason reason) {
         pollFaults.add(reason);
     }
 
-    /** One more commit fails for that reason and changes nothing. */
+    /** Makes the next commit fail with this reason and have no effect. Each call adds one failure. */
     public void failNextCommit(ErrorReason reason) {
         commitFaults.add(reason);
     }
 
-    /** As after a long freeze: commits are refused, and the next poll calls {@code onLost} and joins again. */
+    /**
+     * Simulates a session timeout: commits are rejected, and the next poll calls {@code onLost} and rejoins the group.
+     */
     public void loseMembership() {
         group("loseMembership").leave(this);
     }
 
-    /** The next poll that finds nothing runs the task: the place to end the loop under test, or to feed it. */
+    /** Runs the task in the next poll that finds no records. Use it to stop the loop under test or to add records. */
     public void whenDrained(Runnable task) {
         drainedTasks.add(task);
     }
@@ -231,7 +233,7 @@ public final class FakeConsumer<K, V> implements Consumer<K, V> {
         return records;
     }
 
-    /** There is nothing to end: no poll waits. */
+    /** Does nothing, because polls never block. */
     @Override
     public void wakeup() {}
 

@@ -24,8 +24,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A producer for tests. It serializes, chooses partitions and refuses records as the real one does, but a send has its
- * outcome when it returns, unless the test {@link #hold holds} it. Callbacks run on the calling thread. Thread-safe.
+ * An in-memory producer for tests. It serializes, partitions and validates records like the real producer, but each
+ * send completes before it returns, unless the test calls {@link #hold}. Callbacks run on the calling thread.
+ * Thread-safe.
  */
 public final class FakeProducer<K, V> implements Producer<K, V> {
     /** The default of a topic's {@code max.message.bytes}. */
@@ -58,32 +59,41 @@ public final class FakeProducer<K, V> implements Producer<K, V> {
         this.unwatch = topics.clock().watch(this::completeDue);
     }
 
-    /** A producer on its own, for which every topic exists and has one partition. {@link FakeTopics} offers more. */
+    /**
+     * Creates a standalone producer, for which every topic exists and has one partition. Use {@link FakeTopics} for
+     * other cases.
+     */
     public static <K, V> FakeProducer<K, V> of(Serializer<K> keys, Serializer<V> values) {
         return new FakeTopics(new ManualClock(), true).producer(keys, values);
     }
 
-    /** The records that were stored, in order, as they were given to {@code send}. */
+    /** Returns the stored records in order, as they were passed to {@code send}. */
     public synchronized List<ProducerRecord<K, V>> sent() {
         return List.copyOf(sent);
     }
 
-    /** One more send fails for that reason and is not stored. */
+    /** Makes the next send fail with this reason, without storing the record. Each call adds one failure. */
     public synchronized void failNext(ErrorReason reason) {
         faults.add(new Fault(Objects.requireNonNull(reason, "the reason must not be null"), false));
     }
 
-    /** One more send is stored and fails all the same, with {@code CONNECTION_LOST} and an unknown outcome. */
+    /**
+     * Simulates a lost response: the next record is stored, but its send fails with {@code CONNECTION_LOST} and an
+     * unknown outcome.
+     */
     public synchronized void loseNextAnswer() {
         faults.add(new Fault(ErrorReason.CONNECTION_LOST, true));
     }
 
-    /** The cluster is away: sends wait until {@link #release}, a close, or their delivery timeout on the clock. */
+    /**
+     * Simulates an unavailable cluster. Sends remain pending until {@link #release} is called, the producer is closed,
+     * or their delivery timeout expires on the manual clock.
+     */
     public synchronized void hold() {
         holding = true;
     }
 
-    /** The cluster is back, and stores what waits. */
+    /** Ends the simulated outage, and stores the pending records. */
     public void release() {
         synchronized (this) {
             holding = false;
@@ -205,7 +215,7 @@ public final class FakeProducer<K, V> implements Producer<K, V> {
                 .toArray(CompletableFuture<?>[]::new));
     }
 
-    /** Does not wait: what is held fails with {@code CLOSED}. */
+    /** Closes the producer without waiting. Pending records fail with {@code CLOSED}. */
     @Override
     public void close(Duration timeout) {
         close();

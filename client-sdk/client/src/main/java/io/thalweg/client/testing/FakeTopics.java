@@ -20,8 +20,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * Topics and groups in memory, shared by the fake producers and consumers that come from here. Records are kept as
- * bytes, so serializers run as in production. Thread-safe.
+ * In-memory topics and groups, shared by the fake producers and consumers that this object creates. Records are stored
+ * as bytes, so serializers run as in production. Thread-safe.
  */
 public final class FakeTopics {
     private final ManualClock clock;
@@ -43,12 +43,12 @@ public final class FakeTopics {
         this.createsTopics = createsTopics;
     }
 
-    /** The clock of time stamps, delivery timeouts and automatic commits. */
+    /** Returns the clock for timestamps, delivery timeouts and automatic commits. */
     public ManualClock clock() {
         return clock;
     }
 
-    /** Adds a topic; one that exists is refused with {@code TOPIC_EXISTS}. */
+    /** Creates a topic. Fails with {@code TOPIC_EXISTS} if the name is in use. */
     public FakeTopics create(String topic, int partitions) {
         return add(topic, partitions, false);
     }
@@ -81,12 +81,14 @@ public final class FakeTopics {
                 .toList();
     }
 
-    /** A producer with the default settings. */
+    /** Creates a producer with the default settings. */
     public <K, V> FakeProducer<K, V> producer(Serializer<K> keys, Serializer<V> values) {
         return producer(keys, values, UnaryOperator.identity());
     }
 
-    /** A producer with settings of the real builder, as in {@code settings -> settings.acks(Acks.NONE)}. */
+    /**
+     * Creates a producer that is configured with the real builder, as in {@code settings -> settings.acks(Acks.NONE)}.
+     */
     public <K, V> FakeProducer<K, V> producer(
             Serializer<K> keys, Serializer<V> values, UnaryOperator<ProducerBuilder<K, V>> settings) {
         ProducerBuilder<K, V> builder = new ProducerBuilder<>(
@@ -94,24 +96,26 @@ public final class FakeTopics {
         return (FakeProducer<K, V>) settings.apply(builder).build();
     }
 
-    /** A consumer without a group. */
+    /** Creates a consumer without a group. */
     public <K, V> FakeConsumer<K, V> consumer(Deserializer<K> keys, Deserializer<V> values) {
         return consumer(keys, values, UnaryOperator.identity());
     }
 
-    /** A consumer with settings of the real builder, as in {@code settings -> settings.group("billing")}. */
+    /**
+     * Creates a consumer that is configured with the real builder, as in {@code settings -> settings.group("billing")}.
+     */
     public <K, V> FakeConsumer<K, V> consumer(
             Deserializer<K> keys, Deserializer<V> values, UnaryOperator<ConsumerBuilder<K, V>> settings) {
         ConsumerBuilder<K, V> builder = new ConsumerBuilder<>(keys, values, chosen -> new FakeConsumer<>(this, chosen));
         return (FakeConsumer<K, V>) settings.apply(builder).build();
     }
 
-    /** What a group has committed. */
+    /** Returns the committed offsets of a group. */
     public Map<TopicPartition, CommittedOffset> committed(String group) {
         return group(group).committed();
     }
 
-    /** Leaves a gap in the offsets of a partition, as each change of its leader does. */
+    /** Simulates a leader change, which leaves a gap in the partition's offsets. */
     public void changeLeader(TopicPartition partition) {
         log(partition).changeLeader();
     }

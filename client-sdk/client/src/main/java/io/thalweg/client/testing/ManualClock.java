@@ -10,13 +10,13 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** A clock that stands still until a test moves it. Give it to the fakes and to the code under test. Thread-safe. */
+/** A clock that moves only when a test advances it. Pass it to the fakes and to the code under test. Thread-safe. */
 public final class ManualClock extends Clock {
     private final AtomicReference<Instant> now;
     private final List<Runnable> watchers;
     private final ZoneId zone;
 
-    /** Stands at the beginning of the year 2000, UTC. */
+    /** Creates a clock set to 2000-01-01T00:00:00Z. */
     public ManualClock() {
         this(Instant.parse("2000-01-01T00:00:00Z"));
     }
@@ -34,7 +34,9 @@ public final class ManualClock extends Clock {
         this.zone = zone;
     }
 
-    /** Moves forward. Sends of a {@link FakeProducer} whose time is over have failed when it returns. */
+    /**
+     * Advances the clock. {@link FakeProducer} sends whose delivery timeout expires fail before this method returns.
+     */
     public void advance(Duration time) {
         if (time.isNegative()) {
             throw new IllegalArgumentException("a clock only moves forward, but was to advance by " + time);
@@ -43,7 +45,7 @@ public final class ManualClock extends Clock {
         watchers.forEach(Runnable::run);
     }
 
-    /** Runs the task after each advance, until the result is run. */
+    /** Runs the task after each advance. Running the returned object unregisters the task. */
     Runnable watch(Runnable task) {
         watchers.add(task);
         return () -> watchers.remove(task);

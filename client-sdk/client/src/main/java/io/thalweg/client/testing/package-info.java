@@ -1,4 +1,4 @@
-/** Fakes for the tests of applications: no broker, no network, no thread. Nothing in the library imports it. */
+/** In-memory fakes for application tests. They use no broker, network or background thread. */
 @NullMarked
 package io.thalweg.client.testing;
 

@@ -24,9 +24,10 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries traces through topics. Each send gets a span, whose context travels in the W3C headers {@code traceparent}
- * and {@code tracestate}, beside what the application's own propagators write. Processing a record continues that
- * trace: listeners call {@link #onProcess}, and a poll loop calls {@link #process}. Thread-safe.
+ * Propagates traces through topics. Each send creates a span, whose context is written to the W3C headers
+ * {@code traceparent} and {@code tracestate}, in addition to the headers of the application's own propagators.
+ * Processing a record continues its trace: listeners call {@link #onProcess} automatically, and a poll loop should call
+ * {@link #process}. Thread-safe.
  */
 public final class OpenTelemetryTracing implements Interceptor {
     private static final String PARTITION = "messaging.destination.partition.id";
@@ -44,7 +45,7 @@ public final class OpenTelemetryTracing implements Interceptor {
                 : TextMapPropagator.composite(own, W3CTraceContextPropagator.getInstance());
     }
 
-    /** Without a current span, a record that is passed on stays in the trace that its headers name. */
+    /** If there is no current span, a forwarded record stays in the trace that its headers identify. */
     @Override
     public <K, V> ProducerRecord<K, V> onSend(ProducerRecord<K, V> record, CompletionStage<RecordMetadata> outcome) {
         Context parent = Span.current().getSpanContext().isValid() ? Context.current() : contextOf(record.headers());
@@ -76,12 +77,14 @@ public final class OpenTelemetryTracing implements Interceptor {
         return Headers.of(headers);
     }
 
-    /** The current context with what these headers carry. Headers that are missing or malformed add nothing. */
+    /**
+     * Returns the current context extended with the context in these headers. Missing or malformed headers are ignored.
+     */
     public Context contextOf(Headers headers) {
         return propagator.extract(Context.current(), headers, GETTER);
     }
 
-    /** Runs the work in a span that continues the trace of the record. What the work throws is noted and passed on. */
+    /** Runs the work in a span that continues the record's trace. Exceptions are recorded in the span and rethrown. */
     public void process(String group, ConsumerRecord<?, ?> record, Runnable work) {
         try (Scope scope = onProcess(group, record)) {
             try {

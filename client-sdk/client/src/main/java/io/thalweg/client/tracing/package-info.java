@@ -1,4 +1,4 @@
-/** Spans and trace context with OpenTelemetry, which the application brings. Imports only {@code api}. */
+/** OpenTelemetry tracing. The application must provide the OpenTelemetry dependency. */
 @NullMarked
 package io.thalweg.client.tracing;
 

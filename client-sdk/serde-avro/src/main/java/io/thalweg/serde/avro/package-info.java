@@ -1,4 +1,4 @@
-/** Avro serializers for the client library. Sees {@code client.api} only; imported by users. */
+/** Avro serdes for the client library. */
 @NullMarked
 package io.thalweg.serde.avro;
 

@@ -14,7 +14,7 @@ import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 
 /**
- * Values of one type as JSON, by Jackson 2. Thread-safe.
+ * A JSON serde for one type, based on Jackson 2. Thread-safe.
  *
  * @param <T> type of the values
  */
@@ -36,27 +36,30 @@ public final class Jackson2Serde<T> implements Serde<T> {
         this.generic = !(type instanceof Class);
     }
 
-    /** With the modules on the class path. As with Jackson 3, times are text and unknown properties are skipped. */
+    /**
+     * Returns a serde that uses the Jackson modules on the class path. As in Jackson 3, times are written as text and
+     * unknown properties are ignored.
+     */
     public static <T> Jackson2Serde<T> of(Class<T> type) {
         return new Jackson2Serde<>(DEFAULT, type);
     }
 
-    /** JSON as this mapper writes it. */
+    /** Returns a serde that uses this mapper. */
     public static <T> Jackson2Serde<T> of(Class<T> type, ObjectMapper mapper) {
         return new Jackson2Serde<>(mapper, type);
     }
 
-    /** For a generic type: {@code Jackson2Serde.of(new TypeReference<List<Order>>() {})}. */
+    /** Returns a serde for a generic type: {@code Jackson2Serde.of(new TypeReference<List<Order>>() {})}. */
     public static <T> Jackson2Serde<T> of(TypeReference<T> type) {
         return of(type, DEFAULT);
     }
 
-    /** A generic type as this mapper writes it. */
+    /** Returns a serde for a generic type that uses this mapper. */
     public static <T> Jackson2Serde<T> of(TypeReference<T> type, ObjectMapper mapper) {
         return new Jackson2Serde<>(mapper, type.getType());
     }
 
-    /** For frameworks, which learn the type at run time. */
+    /** Returns a serde for a type that is known only at run time. Intended for frameworks. */
     public static Jackson2Serde<Object> ofType(Type type, ObjectMapper mapper) {
         return new Jackson2Serde<>(mapper, type);
     }

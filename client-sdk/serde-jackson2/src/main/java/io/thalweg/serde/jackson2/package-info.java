@@ -1,4 +1,4 @@
-/** JSON serializers for the client library, on Jackson 2. Sees {@code client.api} only; imported by users. */
+/** JSON serdes for the client library, based on Jackson 2. */
 @NullMarked
 package io.thalweg.serde.jackson2;
 

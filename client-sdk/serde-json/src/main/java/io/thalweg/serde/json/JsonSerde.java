@@ -10,7 +10,7 @@ import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Values of one type as JSON, by Jackson 3. Thread-safe.
+ * A JSON serde for one type, based on Jackson 3. Thread-safe.
  *
  * @param <T> type of the values
  */
@@ -27,27 +27,27 @@ public final class JsonSerde<T> implements Serde<T> {
         this.generic = !(type instanceof Class);
     }
 
-    /** JSON as Jackson writes it by default. */
+    /** Returns a serde with Jackson's default settings. */
     public static <T> JsonSerde<T> of(Class<T> type) {
         return new JsonSerde<>(DEFAULT, type);
     }
 
-    /** JSON as this mapper writes it. */
+    /** Returns a serde that uses this mapper. */
     public static <T> JsonSerde<T> of(Class<T> type, ObjectMapper mapper) {
         return new JsonSerde<>(mapper, type);
     }
 
-    /** For a generic type: {@code JsonSerde.of(new TypeReference<List<Order>>() {})}. */
+    /** Returns a serde for a generic type: {@code JsonSerde.of(new TypeReference<List<Order>>() {})}. */
     public static <T> JsonSerde<T> of(TypeReference<T> type) {
         return of(type, DEFAULT);
     }
 
-    /** A generic type as this mapper writes it. */
+    /** Returns a serde for a generic type that uses this mapper. */
     public static <T> JsonSerde<T> of(TypeReference<T> type, ObjectMapper mapper) {
         return new JsonSerde<>(mapper, type.getType());
     }
 
-    /** For frameworks, which learn the type at run time. */
+    /** Returns a serde for a type that is known only at run time. Intended for frameworks. */
     public static JsonSerde<Object> ofType(Type type, ObjectMapper mapper) {
         return new JsonSerde<>(mapper, type);
     }

@@ -1,4 +1,4 @@
-/** JSON serializers for the client library. Sees {@code client.api} only; imported by users. */
+/** JSON serdes for the client library, based on Jackson 3. */
 @NullMarked
 package io.thalweg.serde.json;
 

@@ -9,7 +9,8 @@ import java.nio.ByteBuffer;
 import java.util.Objects;
 
 /**
- * Messages of one type in protobuf's binary format, with nothing around it. Works with protobuf 3 and 4. Thread-safe.
+ * A serde for one message type, in the Protobuf binary format without any framing. Works with Protobuf 3 and 4.
+ * Thread-safe.
  *
  * @param <T> type of the messages
  */
@@ -20,7 +21,7 @@ public final class ProtobufSerde<T extends MessageLite> implements Serde<T> {
         this.parser = Objects.requireNonNull(parser, "parser");
     }
 
-    /** For a generated class: {@code ProtobufSerde.of(Order.parser())}. */
+    /** Returns a serde for a generated class: {@code ProtobufSerde.of(Order.parser())}. */
     public static <T extends MessageLite> ProtobufSerde<T> of(Parser<T> parser) {
         return new ProtobufSerde<>(parser);
     }

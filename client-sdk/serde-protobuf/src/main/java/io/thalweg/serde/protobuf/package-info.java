@@ -1,4 +1,4 @@
-/** Protobuf serializers for the client library. Sees {@code client.api} only; imported by users. */
+/** Protobuf serdes for the client library. */
 @NullMarked
 package io.thalweg.serde.protobuf;
 

@@ -25,7 +25,10 @@ import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 
-/** Client, template and listeners. A connection, client or choice of serdes of the application replaces ours. */
+/**
+ * Auto-configures the client, the template and the listeners. The application can replace the connection details, the
+ * client or the serde selection with its own beans.
+ */
 @AutoConfiguration
 @EnableConfigurationProperties(ThalwegProperties.class)
 public final class ThalwegAutoConfiguration {
@@ -63,7 +66,7 @@ public final class ThalwegAutoConfiguration {
         return SerdeBeans.of(beans);
     }
 
-    /** A template of the application stands beside this one, and wins wherever its types fit. */
+    /** A template that the application defines coexists with this one, and takes precedence where its types match. */
     @Bean
     @Fallback
     ThalwegTemplate<?, ?> thalwegTemplate(SharedProducer shared) {

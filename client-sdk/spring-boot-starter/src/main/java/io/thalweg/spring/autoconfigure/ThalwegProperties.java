@@ -12,15 +12,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
 /**
- * The settings below {@code thalweg}. What is null keeps the default of the client.
+ * The {@code thalweg.*} properties. A null value keeps the client's default.
  *
- * @param bootstrap Brokers to begin with, as HOST:PORT.
- * @param profile Name of a profile of the command line, or the path of its file.
- * @param clientId Name in tools, logs and metrics. Default: the name of the application.
- * @param failFast Whether the start fails while no broker answers.
- * @param connectTimeout How long the start waits with fail-fast.
- * @param requestTimeout How long one request may take, retries included.
- * @param closeTimeout How long the producer may deliver at the end.
+ * @param bootstrap Bootstrap brokers, as HOST:PORT.
+ * @param profile Name of a command-line profile, or the path of its file.
+ * @param clientId Client id in tools, logs and metrics. Default: the application name.
+ * @param failFast Whether startup fails if no broker responds.
+ * @param connectTimeout How long startup waits for a broker if fail-fast is enabled.
+ * @param requestTimeout Timeout of a request, including retries.
+ * @param closeTimeout How long shutdown waits for pending work, such as undelivered records.
  */
 @ConfigurationProperties(prefix = "thalweg", ignoreUnknownFields = false)
 record ThalwegProperties(
@@ -36,14 +36,14 @@ record ThalwegProperties(
         @DefaultValue Listening listener) {
 
     /**
-     * @param tls Whether to use TLS; with the CAs of the system, unless others are named.
-     * @param ca PEM file with the CAs to trust; switches TLS on.
-     * @param authorities Former name of ca, which takes precedence.
-     * @param certificate PEM file with the certificate of the client; switches TLS on.
-     * @param key PEM file with the key of that certificate.
+     * @param tls Whether to use TLS. The JVM's trust store is used unless ca is set.
+     * @param ca PEM file with the trusted CAs. Enables TLS.
+     * @param authorities Former name of ca. Ignored if ca is set.
+     * @param certificate PEM file with the client certificate. Enables TLS.
+     * @param key PEM file with the private key of the client certificate.
      * @param token API token or JWT.
      * @param tokenFile File with an API token or JWT.
-     * @param user User who logs in with a password.
+     * @param user User name for password authentication.
      * @param password Password of the user.
      * @param passwordFile File with the password of the user.
      */
@@ -65,12 +65,12 @@ record ThalwegProperties(
     }
 
     /**
-     * @param acks What a send waits for.
-     * @param compression How batches are compressed.
+     * @param acks When a record is acknowledged.
+     * @param compression Compression codec for batches.
      * @param linger How long a batch waits for more records.
      * @param batchSize Size at which a batch is full.
-     * @param bufferMemory Bytes that wait or are in flight.
-     * @param deliveryTimeout Time from a send to its outcome, retries included.
+     * @param bufferMemory Maximum size of the queued and in-flight records.
+     * @param deliveryTimeout Maximum time from a send to its outcome, including retries.
      */
     record Producing(
             @Nullable Acks acks,
@@ -82,19 +82,19 @@ record ThalwegProperties(
 
     /**
      * @param autoStartup Whether listeners start with the application.
-     * @param group Group of listeners that name none. Default: the name of the application.
-     * @param ordering Which records wait for each other.
-     * @param concurrency Worker threads of each listener.
-     * @param maxInFlight Records that a listener has taken and not finished.
-     * @param attempts Attempts for a record, the first one included.
-     * @param backoff First delay between attempts; it doubles.
-     * @param maxBackoff Longest delay between attempts.
-     * @param deadLetters Topic for records that are given up.
-     * @param drain How long running records may finish on revocation and at the end.
+     * @param group Consumer group of listeners that do not specify one. Default: the application name.
+     * @param ordering Which records are processed in order.
+     * @param concurrency Number of worker threads per listener.
+     * @param maxInFlight Maximum number of records per listener that are polled but not finished.
+     * @param attempts Maximum number of attempts for a record, including the first.
+     * @param backoff Initial delay between attempts. It doubles after each attempt.
+     * @param maxBackoff Maximum delay between attempts.
+     * @param deadLetters Dead-letter topic for records that cannot be processed.
+     * @param drain How long running handlers may take to finish on revocation and shutdown.
      * @param commitInterval How often finished records are committed.
      * @param reset Where to start without a committed offset.
-     * @param sessionTimeout Silence after which other members take over.
-     * @param staticId Name of this instance that survives restarts.
+     * @param sessionTimeout Time after which an unresponsive member is removed from its group.
+     * @param staticId Id of this instance for static group membership.
      */
     record Listening(
             @DefaultValue("true") boolean autoStartup,

@@ -1,4 +1,4 @@
-/** Makes client, template and listeners from the settings and beans of an application. Spring Boot loads it. */
+/** Auto-configuration of the client, the template and the listeners from an application's properties and beans. */
 @NullMarked
 package io.thalweg.spring.autoconfigure;
 

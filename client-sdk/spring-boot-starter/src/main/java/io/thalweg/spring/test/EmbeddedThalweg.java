@@ -9,8 +9,8 @@ import java.lang.annotation.Target;
 import org.springframework.context.annotation.Import;
 
 /**
- * On a Spring Boot test: starts a real broker with the context, and connects the application to it. For more brokers or
- * for security, declare a {@code ThalwegCluster} bean instead.
+ * Annotates a Spring Boot test to start a real broker with the application context, and to connect the application to
+ * it. For several brokers or for security, declare a {@code ThalwegCluster} bean instead.
  */
 @Documented
 @Inherited

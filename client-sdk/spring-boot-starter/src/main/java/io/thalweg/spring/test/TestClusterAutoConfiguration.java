@@ -9,7 +9,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 
-/** Connects the application to its {@link ThalwegCluster} bean, whatever brokers its settings name. */
+/** Connects the application to its {@link ThalwegCluster} bean, regardless of the brokers in its properties. */
 @AutoConfiguration(before = ThalwegAutoConfiguration.class)
 @ConditionalOnClass(ThalwegCluster.class)
 @ConditionalOnBean(ThalwegCluster.class)

@@ -8,25 +8,28 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Manages users, tokens, rules, quotas and the access mode. Thread-safe; retries, errors and callbacks are those of
- * {@code Admin}. Each call needs a super user, in every mode, unless it says otherwise. A client with an API token can
- * neither set passwords nor create tokens.
+ * Manages users, tokens, ACLs, quotas and the access mode. Thread-safe. Retries, errors and callbacks work as in
+ * {@code Admin}. Unless stated otherwise, every method requires a super user, in every access mode. A client that
+ * authenticates with an API token cannot set passwords or create tokens.
  *
- * <p>A change completes when all active brokers go by it, but waits at most 2 s for one that does not answer. Its
- * result says whether anything changed: false if all was as wanted, which an attempt whose answer got lost may have
- * brought about.
+ * <p>A change completes when all active brokers have applied it, but waits at most 2 s for an unresponsive broker. Its
+ * result is false if nothing had to change. This includes a retry after an attempt that succeeded but whose response
+ * was lost.
  */
 public interface AccessAdmin {
 
-    /** Whom the cluster takes this client for. Anybody may ask. */
+    /** Returns the identity under which this client is authenticated. Requires no permission. */
     CompletableFuture<Identity> whoAmI();
 
-    /** Fails with {@code USER_EXISTS} if the name has another entry. Hashes a password on the calling thread. */
+    /**
+     * Creates a user. Fails with {@code USER_EXISTS} if the user exists with different attributes. The password is
+     * hashed on the calling thread.
+     */
     CompletableFuture<Boolean> createUser(NewUser user);
 
     /**
-     * Sets a password, which is hashed on the calling thread. A user who logged in by password may set its own. Like
-     * the other changes of a user, it fails with {@code USER_NOT_FOUND} without an entry.
+     * Sets a user's password, which is hashed on the calling thread. Users who logged in with a password may change
+     * their own. Like all changes to a user, it fails with {@code USER_NOT_FOUND} if the user has not been created.
      */
     CompletableFuture<Boolean> setPassword(String user, String password);
 
@@ -34,52 +37,64 @@ public interface AccessAdmin {
 
     CompletableFuture<Boolean> setSuperUser(String user, boolean superUser);
 
-    /** No credential of a disabled user counts, of whatever kind. */
+    /** Disables or enables a user. A disabled user cannot authenticate with any kind of credential. */
     CompletableFuture<Boolean> setDisabled(String user, boolean disabled);
 
-    /** Removes the entry, the tokens, the quota and the rules that allow. Rules that deny stay. */
+    /** Deletes a user together with the user's tokens, quota and allow ACLs. Deny ACLs are kept. */
     CompletableFuture<Boolean> deleteUser(String user);
 
-    /** All entries in order of their names. */
+    /** Lists all users, sorted by name. */
     CompletableFuture<List<UserDescription>> listUsers();
 
-    /** Makes a token here and gives the cluster its hash. A user who logged in by password may create its own. */
+    /**
+     * Generates an API token locally and stores its hash in the cluster. Users who logged in with a password may create
+     * their own tokens.
+     */
     CompletableFuture<CreatedToken> createToken(NewToken token);
 
-    /** Ends a token and the streams that use it. Every user may revoke its own. */
+    /** Revokes a token and closes the streams that use it. All users may revoke their own tokens. */
     CompletableFuture<Boolean> revokeToken(String tokenId);
 
-    /** All tokens for a super user, else its own; expired ones too. */
+    /** Lists tokens, including expired ones. A super user sees all tokens; other users see their own. */
     CompletableFuture<List<TokenDescription>> listTokens();
 
     CompletableFuture<List<TokenDescription>> listTokens(String user);
 
     /**
-     * Adds all or none of at most 500 rules. Completes with those that were not there. Fails with {@code
-     * INVALID_REQUEST} if a rule {@linkplain Resource#whyUnmatchable can match no name}.
+     * Atomically adds up to 500 ACLs, and returns the ones that did not exist yet. Fails with {@code INVALID_REQUEST}
+     * if an ACL {@linkplain Resource#whyUnmatchable can match no name}.
      */
     CompletableFuture<List<AccessRule>> addRules(Collection<AccessRule> rules);
 
-    /** Removes exactly these rules, at most 500. Completes with those that were there. */
+    /** Removes up to 500 ACLs by exact match, and returns the ones that existed. */
     CompletableFuture<List<AccessRule>> removeRules(Collection<AccessRule> rules);
 
-    /** All rules in order of user and resource. */
+    /** Lists all ACLs, sorted by user and resource. */
     CompletableFuture<List<AccessRule>> listRules();
 
-    /** The rules that are written for exactly this name. */
+    /** Lists the ACLs whose user is exactly this name. */
     CompletableFuture<List<AccessRule>> listRules(String user);
 
-    /** What {@link AccessMode#ENFORCE} answers, whatever the mode is. The resource is a name, not a prefix. */
+    /**
+     * Returns the decision that {@link AccessMode#ENFORCE} would make, regardless of the current mode. The resource
+     * must be a name, not a prefix.
+     */
     CompletableFuture<AccessDecision> test(String user, Operation operation, Resource resource);
 
-    /** Replaces the quota of a user; one without any limit removes it. */
+    /** Replaces a user's quota. A quota without limits removes the existing quota. */
     CompletableFuture<Boolean> setQuota(Quota quota);
 
     CompletableFuture<List<Quota>> listQuotas();
 
-    /** {@link AccessMode#ENFORCE} fails with {@code BROKER_NOT_SECURED} unless all brokers require TLS. */
+    /**
+     * Sets the access mode. {@link AccessMode#ENFORCE} fails with {@code BROKER_NOT_SECURED} unless all brokers require
+     * TLS.
+     */
     CompletableFuture<Boolean> setMode(AccessMode mode);
 
-    /** Asks every broker, which takes some seconds if one does not answer. */
+    /**
+     * Returns the security status of the cluster. Queries every broker, which takes a few seconds if one does not
+     * respond.
+     */
     CompletableFuture<AccessStatus> status();
 }

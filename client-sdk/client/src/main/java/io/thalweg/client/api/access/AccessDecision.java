@@ -4,15 +4,15 @@ import io.thalweg.client.api.access.rule.AccessRule;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@link AccessMode#ENFORCE} answers, and why.
+ * The authorization decision that {@link AccessMode#ENFORCE} would make, and its reason.
  *
- * @param rule the deciding rule, or null if none decides
- * @param mode the mode of the cluster now
+ * @param rule the ACL that determined the decision, or null if none did
+ * @param mode the cluster's current access mode
  */
 public record AccessDecision(
         boolean allowed, DecidedBy decidedBy, @Nullable AccessRule rule, AccessMode mode) {
 
-    /** What decides. */
+    /** The basis of a decision. */
     public enum DecidedBy {
         RULE,
         NO_RULE,

@@ -1,11 +1,11 @@
 package io.thalweg.client.api.access;
 
-/** What the cluster does with credentials and rules. */
+/** Determines how the cluster applies authentication and ACLs. */
 public enum AccessMode {
-    /** Nothing is checked but the calls of {@link AccessAdmin}. */
+    /** Only the calls of {@link AccessAdmin} are checked. */
     OPEN,
-    /** Everything is checked and let through; what would be refused is recorded. */
+    /** All requests are checked but allowed. Requests that would be denied are recorded. */
     OBSERVE,
-    /** What no rule allows is refused. */
+    /** Requests that no ACL allows are denied. */
     ENFORCE
 }

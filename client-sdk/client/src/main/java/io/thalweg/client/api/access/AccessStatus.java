@@ -3,13 +3,14 @@ package io.thalweg.client.api.access;
 import java.util.List;
 
 /**
- * How the cluster is secured.
+ * The security status of the cluster.
  *
- * @param featureLevel the finalised one; users and rules need 2
- * @param brokers all registered brokers, in order of their ids
- * @param observed what the brokers have seen since each of them started, summed, the most frequent first
- * @param observedDropped refusals for which the brokers' tables had no room
- * @param unreached ids of the brokers that did not answer this client: {@code observed} lacks what they have seen
+ * @param featureLevel the finalised feature level; users and ACLs require level 2
+ * @param brokers all registered brokers, sorted by id
+ * @param observed the would-be denials since each broker started, summed over the brokers, most frequent first
+ * @param observedDropped the number of would-be denials that did not fit into the brokers' tables
+ * @param unreached the ids of the brokers that did not respond to this client, whose data is missing from
+ *     {@code observed}
  */
 public record AccessStatus(
         AccessMode mode,
@@ -20,7 +21,7 @@ public record AccessStatus(
         long observedDropped,
         List<Integer> unreached) {
 
-    /** How many of each the cluster has. */
+    /** The number of users, tokens, ACLs and quotas in the cluster. */
     public record Counts(int users, int tokens, int rules, int quotas) {}
 
     public AccessStatus {

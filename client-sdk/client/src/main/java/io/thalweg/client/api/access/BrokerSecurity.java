@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How one broker is secured.
+ * The security status of one broker.
  *
- * @param answered if not, no more than the TLS mode may be known
- * @param adminSecret whether it has one
- * @param exposed a port is bound beyond loopback, and its settings do not say {@code insecure = true}
- * @param certificates when they expire, by the setting that names the file
+ * @param answered whether the broker responded; if not, at most the TLS mode is known
+ * @param adminSecret whether the broker has an admin secret
+ * @param exposed whether a port is bound to a non-loopback address without {@code insecure = true}
+ * @param certificates the expiry time of each certificate, keyed by the setting that names its file
  */
 public record BrokerSecurity(
         int brokerId,

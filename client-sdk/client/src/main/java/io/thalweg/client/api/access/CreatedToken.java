@@ -4,11 +4,11 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A new API token. The cluster has only its hash, so it cannot be shown again.
+ * A newly created API token. The cluster stores only its hash, so the token cannot be retrieved again.
  *
- * @param id names it in lists and to revoke it; not secret
- * @param token the credential; secret
- * @param expires null for never
+ * @param id the identifier for listing and revoking the token; not secret
+ * @param token the secret credential
+ * @param expires the expiry time, or null if the token never expires
  */
 public record CreatedToken(
         String id, String token, @Nullable Instant expires) {

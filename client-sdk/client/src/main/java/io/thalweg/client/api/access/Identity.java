@@ -4,11 +4,11 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom a broker takes this client for.
+ * The identity under which a broker has authenticated this client.
  *
- * @param user empty for an anonymous client
- * @param expires when the credential ends, or null for never
- * @param mode the mode of the cluster now
+ * @param user the user name, or empty for an anonymous client
+ * @param expires the expiry time of the credential, or null if it never expires
+ * @param mode the cluster's current access mode
  */
 public record Identity(
         String user,
@@ -17,7 +17,7 @@ public record Identity(
         @Nullable Instant expires,
         AccessMode mode) {
 
-    /** What proved the user. */
+    /** The kind of credential with which the user authenticated. */
     public enum CredentialKind {
         NONE,
         ADMIN_SECRET,

@@ -21,12 +21,12 @@ public final class NewToken {
         this.description = description;
     }
 
-    /** A token that never expires. */
+    /** Returns a specification for a token of this user that never expires. */
     public static NewToken of(String user) {
         return new NewToken(user, null, "");
     }
 
-    /** Null for a token that never expires. */
+    /** Returns a copy with this lifetime. Null means that the token never expires. */
     public NewToken lifetime(@Nullable Duration value) {
         return new NewToken(user, value, description);
     }
@@ -35,17 +35,17 @@ public final class NewToken {
         return new NewToken(user, lifetime, value);
     }
 
-    /** Empty for the user of this client. */
+    /** Returns the token's owner. Empty means the user of this client. */
     public String user() {
         return user;
     }
 
-    /** Null for a token that never expires. */
+    /** Returns the lifetime, or null if the token never expires. */
     public @Nullable Duration lifetime() {
         return lifetime;
     }
 
-    /** What it is for. */
+    /** Returns the description of the token's purpose. */
     public String description() {
         return description;
     }

@@ -18,7 +18,7 @@ public final class NewUser {
         this.password = password;
     }
 
-    /** An ordinary user without a password. */
+    /** Returns a specification for a regular user without a password. */
     public static NewUser named(String name) {
         return new NewUser(name, false, false, null);
     }
@@ -27,7 +27,10 @@ public final class NewUser {
         return new NewUser(name, value, disabled, password);
     }
 
-    /** A disabled entry shuts out a user of certificates or JWTs. */
+    /**
+     * Returns a copy that is disabled or enabled. Creating a disabled user also blocks certificates and JWTs for that
+     * name.
+     */
     public NewUser disabled(boolean value) {
         return new NewUser(name, superUser, value, password);
     }
@@ -53,7 +56,7 @@ public final class NewUser {
         return disabled;
     }
 
-    /** Null for none; only SCRAM verifiers of it leave this process. */
+    /** Returns the password, or null if there is none. Only SCRAM verifiers derived from it are sent to the cluster. */
     public @Nullable String password() {
         return password;
     }

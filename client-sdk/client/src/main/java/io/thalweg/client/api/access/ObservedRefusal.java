@@ -6,13 +6,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Equal calls that {@link AccessMode#OBSERVE} let through and {@link AccessMode#ENFORCE} would refuse.
+ * A set of identical requests that {@link AccessMode#OBSERVE} allowed and {@link AccessMode#ENFORCE} would deny.
  *
  * @param user empty for callers without a valid credential
- * @param operation null if the calls needed no more than a valid credential
- * @param resource null likewise
- * @param last time of the last one
- * @param address where the last one came from
+ * @param operation the operation, or null if the requests required only a valid credential
+ * @param resource the resource, or null if the requests required only a valid credential
+ * @param last the time of the last request
+ * @param address the source address of the last request
  */
 public record ObservedRefusal(
         String user,

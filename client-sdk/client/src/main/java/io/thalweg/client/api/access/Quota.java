@@ -2,7 +2,7 @@ package io.thalweg.client.api.access;
 
 import java.util.Objects;
 
-/** The limits of a user on each broker; 0 is no limit. Immutable. */
+/** A user's limits, which each broker applies separately. 0 means unlimited. Immutable. */
 public final class Quota {
     private final String user;
     private final long produceBytesPerSecond;
@@ -17,7 +17,7 @@ public final class Quota {
         this.connections = connections;
     }
 
-    /** No limits. */
+    /** Returns a quota without limits for this user. */
     public static Quota of(String user) {
         return new Quota(user, 0, 0, 0);
     }
@@ -34,7 +34,7 @@ public final class Quota {
         return new Quota(user, produceBytesPerSecond, fetchBytesPerSecond, value);
     }
 
-    /** A name, or {@code *} for each user without a quota of its own. */
+    /** Returns the user name, or {@code *} for the default quota of users who have no quota of their own. */
     public String user() {
         return user;
     }

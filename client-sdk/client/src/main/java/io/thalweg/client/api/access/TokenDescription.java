@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An API token without its secret.
  *
- * @param expires null for never
+ * @param expires the expiry time, or null if the token never expires
  */
 public record TokenDescription(
         String id,

@@ -1,8 +1,8 @@
 package io.thalweg.client.api.access;
 
 /**
- * The entry of a user.
+ * A user as stored in the cluster.
  *
- * @param tokens how many API tokens it has
+ * @param tokens the number of API tokens that the user has
  */
 public record UserDescription(String name, boolean superUser, boolean disabled, boolean hasPassword, int tokens) {}

@@ -1,4 +1,4 @@
-/** Users, tokens, quotas and the access mode. Imports the rest of {@code api}; anyone may import it. */
+/** Users, tokens, quotas and the access mode. */
 @NullMarked
 package io.thalweg.client.api.access;
 

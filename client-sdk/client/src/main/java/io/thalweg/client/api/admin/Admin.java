@@ -26,57 +26,60 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Changes and inspects the cluster. Thread-safe. Every call retries temporary failures until the request timeout; the
- * future then fails with a {@link ThalwegException}. Callbacks run on the library's callback thread: they must not
- * block.
+ * Manages and inspects the cluster. Thread-safe. Every method retries transient failures until the request timeout
+ * expires, and its future then fails with a {@link ThalwegException}. Callbacks run on the library's callback thread
+ * and must not block.
  */
 public interface Admin {
     /**
-     * Creates a topic. Completes when the leaders of all its partitions serve. Fails with {@code TOPIC_EXISTS} if there
-     * is one of that name.
+     * Creates a topic. Completes when the leaders of all its partitions are ready. Fails with {@code TOPIC_EXISTS} if
+     * the name is in use.
      */
     CompletableFuture<CreatedTopic> createTopic(NewTopic topic);
 
-    /** Checks everything that {@link #createTopic} would, and creates nothing. */
+    /** Performs the validation of {@link #createTopic} without creating the topic. */
     CompletableFuture<CreatedTopic> validateTopic(NewTopic topic);
 
-    /** All topics in order of their names. */
+    /** Lists the topics, sorted by name. */
     CompletableFuture<List<TopicSummary>> listTopics(boolean includeInternal);
 
-    /** One topic with the log positions of every partition. Fails with {@code TOPIC_NOT_FOUND}. */
+    /**
+     * Describes a topic, including the offsets of each partition. Fails with {@code TOPIC_NOT_FOUND} if it does not
+     * exist.
+     */
     CompletableFuture<TopicDescription> describeTopic(String name);
 
     /**
-     * Changes settings of a topic, adds partitions to it, or both at once. Completes when the leaders of all its
-     * partitions go by the change. Fails with {@code TOPIC_NOT_FOUND}, or with {@code INVALID_CONFIG} that names the
-     * key.
+     * Changes a topic's settings, adds partitions, or both. Completes when the leaders of all its partitions have
+     * applied the change. Fails with {@code TOPIC_NOT_FOUND}, or with {@code INVALID_CONFIG} and the name of the
+     * invalid setting.
      */
     CompletableFuture<AlteredTopic> alterTopic(TopicAlteration change);
 
-    /** Checks everything that {@link #alterTopic} would, and changes nothing. */
+    /** Performs the validation of {@link #alterTopic} without changing the topic. */
     CompletableFuture<AlteredTopic> validateAlteration(TopicAlteration change);
 
-    /** Deletes a topic and all its records. Fails with {@code TOPIC_NOT_FOUND}. */
+    /** Deletes a topic and all its records. Fails with {@code TOPIC_NOT_FOUND} if it does not exist. */
     CompletableFuture<Void> deleteTopic(String name);
 
     /**
-     * Works out which records lie before a position in every partition of a topic, and changes nothing.
-     * {@link Position#latest()} means all of them. Fails with {@code TOPIC_NOT_FOUND}, with {@code OFFSET_OUT_OF_RANGE}
-     * for an offset above the high watermark, with {@code INVALID_CONFIG} if {@code cleanup.policy} is {@code compact}
-     * alone, and with {@code FEATURE_LEVEL_UNSUPPORTED} below level 2.
+     * Plans the deletion of the records before a position in every partition of a topic, without deleting them.
+     * {@link Position#latest()} selects all records. Fails with {@code TOPIC_NOT_FOUND}, with
+     * {@code OFFSET_OUT_OF_RANGE} for an offset above the high watermark, with {@code INVALID_CONFIG} if
+     * {@code cleanup.policy} is only {@code compact}, and with {@code FEATURE_LEVEL_UNSUPPORTED} below feature level 2.
      */
     default CompletableFuture<TrimPlan> planTrim(String topic, Position before) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("this Admin trims no topics"));
     }
 
-    /** As {@link #planTrim(String, Position)}, for the partitions of these numbers, each with its own position. */
+    /** Like {@link #planTrim(String, Position)}, but for the given partitions, each with its own position. */
     default CompletableFuture<TrimPlan> planTrim(String topic, Map<Integer, Position> before) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("this Admin trims no topics"));
     }
 
     /**
-     * Deletes the records of a plan <b>for good</b>, and completes with what was done. Each partition stands alone:
-     * after a failure some may be trimmed, and the same plan may be applied again.
+     * <b>Permanently</b> deletes the records in a plan, and returns what was deleted. Partitions are trimmed
+     * independently: after a failure some may have been trimmed, and it is safe to apply the plan again.
      */
     default CompletableFuture<TrimPlan> applyTrim(TrimPlan plan) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("this Admin trims no topics"));
@@ -85,169 +88,173 @@ public interface Admin {
     CompletableFuture<ClusterDescription> describeCluster();
 
     /**
-     * Describes the cluster and asks every broker how it is, which can take a few seconds. By itself it looks at the
-     * metadata only.
+     * Describes the cluster and queries the health of every broker, which can take a few seconds. The default
+     * implementation uses only the metadata.
      */
     default CompletableFuture<ClusterHealth> checkHealth() {
         return describeCluster().thenApply(cluster -> new ClusterHealth(cluster, List.of(), false));
     }
 
     /**
-     * Moves every leader away from a broker and gives it no new ones. Completes with the number of leaders that are
-     * left, 0 when done.
+     * Moves all partition leadership away from a broker, and prevents it from becoming a leader again. Returns the
+     * number of partitions that it still leads, which is 0 when the drain is complete.
      */
     CompletableFuture<Integer> drainBroker(int brokerId);
 
-    /** Lifts an earlier drain. */
+    /** Cancels the drain of a broker. */
     CompletableFuture<Void> undrainBroker(int brokerId);
 
-    /** The feature level that the cluster uses, and those that its brokers support. */
+    /** Returns the cluster's feature level and the level that each broker supports. */
     CompletableFuture<FeatureLevels> describeFeatures();
 
     /**
-     * Ends a rolling upgrade: from now on the cluster uses the feature level and takes in no broker that does not
-     * support it. That can't be taken back. Fails with {@code FEATURE_LEVEL_UNSUPPORTED} while a registered broker does
-     * not support it.
+     * Completes a rolling upgrade: the cluster enables the feature level, and rejects brokers that do not support it.
+     * This cannot be undone. Fails with {@code FEATURE_LEVEL_UNSUPPORTED} if a registered broker does not support the
+     * level.
      */
     CompletableFuture<FeatureLevels> finaliseFeatureLevel(int level);
 
-    /** The voters of the metadata, as the metadata leader sees them now. */
+    /** Describes the voters of the metadata quorum, as currently seen by the metadata leader. */
     CompletableFuture<QuorumDescription> describeVoters();
 
     /**
-     * Lets a broker vote. Completes when it does. Fails with {@code VOTER_UNREACHABLE}, {@code ALREADY_VOTER} or
-     * {@code VOTER_CHANGE_IN_PROGRESS}.
+     * Adds a broker to the metadata quorum, and completes when it is a voter. Fails with {@code VOTER_UNREACHABLE},
+     * {@code ALREADY_VOTER} or {@code VOTER_CHANGE_IN_PROGRESS}.
      */
     CompletableFuture<QuorumDescription> addVoter(int brokerId);
 
     /**
-     * Ends a broker's vote; it goes on serving. Fails with {@code WOULD_LOSE_QUORUM} if the voters that live would be
-     * no majority of the rest.
+     * Removes a broker from the metadata quorum. The broker continues to serve clients. Fails with
+     * {@code WOULD_LOSE_QUORUM} if the live voters would not be a majority of the remaining voters.
      */
     CompletableFuture<QuorumDescription> removeVoter(int brokerId);
 
     /**
-     * Lets a broker vote in another's place, in one step. With the same broker twice, it votes with a new Raft folder
-     * after its old one was lost.
+     * Replaces a voter with another broker in one step. Pass the same id twice to restore a voter that has lost its
+     * Raft directory.
      */
     CompletableFuture<QuorumDescription> replaceVoter(int oldBrokerId, int newBrokerId);
 
     /**
-     * Partitions of a topic with what each replica has, whether there is a leader or not.
+     * Describes the state of each replica of a topic's partitions, including partitions without a leader.
      *
-     * @param partitions their indexes; empty for all
+     * @param partitions the partition numbers, or empty for all partitions
      */
     CompletableFuture<List<PartitionReplicas>> describeReplicas(String topic, Collection<Integer> partitions);
 
-    /**
-     * Says what {@link #recoverPartition} would do and what may be lost by it, and does nothing. Fails as that would.
-     */
+    /** Performs a dry run of {@link #recoverPartition}, and reports what may be lost. Fails for the same reasons. */
     CompletableFuture<RecoveryOutcome> planRecovery(PartitionRecovery recovery);
 
     /**
-     * Makes a leader of a partition in which no replica may lead. <b>Acknowledged records may be lost.</b> Fails with
-     * {@code RECOVERY_NOT_NEEDED} while there is a leader, and with {@code WOULD_LOSE_DATA} while a replica did not
-     * tell what it has, unless forced.
+     * Forces the election of a leader for a partition that has no eligible replica. <b>Acknowledged records may be
+     * lost.</b> Fails with {@code RECOVERY_NOT_NEEDED} if the partition has a leader. Unless forced, it fails with
+     * {@code WOULD_LOSE_DATA} if a replica has not reported its state.
      */
     CompletableFuture<RecoveryOutcome> recoverPartition(PartitionRecovery recovery);
 
-    /** Says what {@link #reassign} would do, and does nothing. Fails as that would. */
+    /** Performs a dry run of {@link #reassign}. Fails for the same reasons. */
     CompletableFuture<ReassignmentOutcome> planReassignment(TopicPartition partition, List<Integer> replicas);
 
     /**
-     * Begins to move a partition to other brokers while it is in use. Completes when that is recorded;
-     * {@link #listReassignments} shows how far it is. The same again changes nothing. Fails with
-     * {@code BROKER_NOT_FOUND}, {@code BROKER_NOT_USABLE} or {@code REASSIGNMENT_IN_PROGRESS}.
+     * Starts an online reassignment of a partition to other brokers. Completes when the reassignment is recorded;
+     * {@link #listReassignments} shows its progress. The call is idempotent. Fails with {@code BROKER_NOT_FOUND},
+     * {@code BROKER_NOT_USABLE} or {@code REASSIGNMENT_IN_PROGRESS}.
      *
-     * @param replicas brokers in order of preference: the first one leads when it can
+     * @param replicas the target brokers; the first is the preferred leader
      */
     CompletableFuture<ReassignmentOutcome> reassign(TopicPartition partition, List<Integer> replicas);
 
-    /** Turns a move back: the partition keeps the replicas that it had before. Changes nothing if none is under way. */
+    /**
+     * Cancels a reassignment, so that the partition keeps its original replicas. Has no effect if none is in progress.
+     */
     CompletableFuture<ReassignmentOutcome> cancelReassignment(TopicPartition partition);
 
-    /** The moves that are under way, in order of topic and partition. */
+    /** Lists the reassignments in progress, sorted by topic and partition. */
     CompletableFuture<List<ReassignmentDescription>> listReassignments();
 
     /**
-     * Says what would move to take a broker out of the cluster, and does nothing. Fails as {@link #decommissionBroker}
-     * would.
+     * Returns the reassignments that decommissioning a broker would need, without starting them. Fails for the same
+     * reasons as {@link #decommissionBroker}.
      */
     CompletableFuture<DecommissionProgress> planDecommission(int brokerId);
 
     /**
-     * Takes the next step to take a broker out of the cluster for good: drains it, moves some replicas to other
-     * brokers, removes it when it has none. Waits a moment for progress. Call it again until
-     * {@link DecommissionProgress#removed}; a broker that stays behind then stops by itself. Fails with
-     * {@code BROKER_IN_USE} for a voter, and with {@code NOT_ENOUGH_BROKERS} if the other brokers are too few.
+     * Performs the next step of permanently removing a broker: drains it, reassigns some of its replicas, and removes
+     * it when it has none left. Each call waits briefly for progress. Repeat the call until
+     * {@link DecommissionProgress#removed} is true; the broker then shuts down if it is still running. Fails with
+     * {@code BROKER_IN_USE} for a voter, and with {@code NOT_ENOUGH_BROKERS} if too few brokers would remain.
      *
-     * @param mostMoving partitions that may be on their way off the broker at a time
+     * @param mostMoving the maximum number of partitions that move off the broker concurrently
      */
     CompletableFuture<DecommissionProgress> decommissionBroker(int brokerId, int mostMoving);
 
     /**
-     * As {@link #decommissionBroker(int, int)}, with a throttle on the moves that it begins.
+     * Like {@link #decommissionBroker(int, int)}, but throttles the reassignments that it starts.
      *
-     * @param throttle bytes per second that each broker sends to new replicas: 65536 or more, or 0 for no bound
+     * @param throttle the bytes per second that each broker sends to new replicas: at least 65536, or 0 for unlimited
      */
     default CompletableFuture<DecommissionProgress> decommissionBroker(int brokerId, int mostMoving, long throttle) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("this Admin knows no throttle"));
     }
 
     /**
-     * Says which moves would spread replicas and leaders evenly over brokers and racks, for {@link #reassignBatch}.
-     * Fails with {@code BROKER_NOT_USABLE} while a broker is down.
+     * Plans the reassignments that would balance replicas and leaders across brokers and racks. Pass them to
+     * {@link #reassignBatch}. Fails with {@code BROKER_NOT_USABLE} while a broker is down.
      */
     default CompletableFuture<RebalancePlan> planRebalance() {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("this Admin plans no rebalance"));
     }
 
     /**
-     * Begins as many of the moves as the batch allows at a time. Waits a moment for a move to end if there is no room
-     * for all, or the batch is empty. If one move is wrong it fails as {@link #reassign}, and none begins.
+     * Starts as many reassignments as the batch's concurrency limit allows. If the limit is reached or the batch is
+     * empty, the call waits briefly for a reassignment to complete. If any move is invalid, none starts, and the call
+     * fails like {@link #reassign}.
      */
     default CompletableFuture<MoveBatchOutcome> reassignBatch(MoveBatch batch) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("this Admin moves single partitions"));
     }
 
     /**
-     * All groups in order of their names. Waits for a coordinator that moves, and fails with {@code
-     * NOT_COORDINATOR} rather than leave its groups out.
+     * Lists all groups, sorted by name. Waits while a coordinator is moving, and fails with {@code NOT_COORDINATOR}
+     * instead of returning an incomplete list.
      */
     CompletableFuture<List<GroupSummary>> listGroups();
 
     /**
-     * The lag of many groups at once. Groups and topics that the user may not describe are left out; a query that
-     * names one fails with {@code FORBIDDEN}. A group that does not exist is missing in the report.
+     * Returns the lag of several groups. Groups and topics that the user may not describe are omitted, and a query that
+     * names one fails with {@code FORBIDDEN}. Groups that do not exist are omitted.
      */
     default CompletableFuture<LagReport> describeLag(LagQuery query) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("describeLag"));
     }
 
-    /** Disk and traffic of every broker. One that does not answer within two seconds is reported as unavailable. */
+    /**
+     * Returns the disk and traffic statistics of every broker. A broker that does not respond within 2 s is reported as
+     * unavailable.
+     */
     default CompletableFuture<ClusterStatistics> describeStatistics() {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("describeStatistics"));
     }
 
-    /** Fails with {@code GROUP_NOT_FOUND}. */
+    /** Describes a group. Fails with {@code GROUP_NOT_FOUND} if it does not exist. */
     CompletableFuture<GroupDescription> describeGroup(String group);
 
     /**
-     * Works out where the group's offsets of these topics would go. Changes nothing. With no topics, those that the
-     * group has committed offsets for.
+     * Plans a reset of the group's offsets for these topics, without applying it. If {@code topics} is empty, the plan
+     * covers all topics for which the group has committed offsets.
      */
     CompletableFuture<OffsetPlan> planReset(String group, Collection<String> topics, Position position);
 
     /** Commits the offsets of a plan. Fails with {@code GROUP_NOT_EMPTY} while the group has members. */
     CompletableFuture<Void> applyReset(OffsetPlan plan);
 
-    /** Forgets a group and its offsets. Fails with {@code GROUP_NOT_EMPTY} while it has members. */
+    /** Deletes a group and its committed offsets. Fails with {@code GROUP_NOT_EMPTY} while the group has members. */
     CompletableFuture<Void> deleteGroup(String group);
 
-    /** Where these positions are. */
+    /** Resolves each position to an offset. */
     CompletableFuture<Map<TopicPartition, ListedOffset>> listOffsets(Map<TopicPartition, Position> positions);
 
-    /** As {@link #listOffsets}, and how many records lie behind each position. */
+    /** Like {@link #listOffsets}, but also counts the records from each position to the end of the partition. */
     default CompletableFuture<Map<TopicPartition, Backlog>> backlog(Map<TopicPartition, Position> positions) {
         return listOffsets(positions)
                 .thenApply(listed -> listed.entrySet().stream()

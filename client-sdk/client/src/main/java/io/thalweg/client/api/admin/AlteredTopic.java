@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * A topic after a change, or as it would be after it.
+ * The state of a topic after an alteration, or after a dry run of one.
  *
- * @param topicId unique for all time
- * @param partitions how many partitions
+ * @param topicId the topic id, which is never reused
+ * @param partitions the number of partitions
  * @param config settings that differ from the default
- * @param changed false if the topic was as wanted before
- * @param warnings things worth saying aloud, such as that keys move to other partitions
+ * @param changed false if the topic already had the requested state
+ * @param warnings warnings for the operator, for example that keys now map to different partitions
  */
 public record AlteredTopic(
         UUID topicId, int partitions, Map<String, String> config, boolean changed, List<String> warnings) {

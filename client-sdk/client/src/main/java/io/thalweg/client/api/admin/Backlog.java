@@ -1,6 +1,6 @@
 package io.thalweg.client.api.admin;
 
-/** What there is to read behind a position in a partition. Immutable. */
+/** The records that remain to be read from a position in a partition. Immutable. */
 public final class Backlog {
     private final ListedOffset listed;
     private final long records;
@@ -14,19 +14,19 @@ public final class Backlog {
         return new Backlog(listed, records);
     }
 
-    /** For a broker that does not tell control records from others: all offsets count as records. */
+    /** Creates a backlog in which every offset counts as a record, for a broker that does not report record counts. */
     public static Backlog of(ListedOffset listed) {
         return of(listed, Math.max(0, listed.highWatermark() - Math.max(listed.offset(), listed.logStart())));
     }
 
-    /** The position, and the ends of the log. */
+    /** Returns the resolved position and the start and end offsets of the log. */
     public ListedOffset listed() {
         return listed;
     }
 
     /**
-     * How many records lie from the position to the high watermark: the lag of a group that stands there. Less than the
-     * difference of the offsets where control records of the brokers are between, which nobody reads.
+     * Returns the number of records from the position to the high watermark, which is the lag of a group at that
+     * position. Control records are excluded, so the number can be less than the difference between the offsets.
      */
     public long records() {
         return records;

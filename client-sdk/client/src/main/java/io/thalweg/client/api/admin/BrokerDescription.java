@@ -5,13 +5,13 @@ import io.thalweg.client.api.BrokerAddress;
 /**
  * A registered broker.
  *
- * @param id its id
- * @param epoch grows with every start of the broker
- * @param address where clients reach it
- * @param rack its failure domain, empty for none
- * @param state what it is up to
- * @param leaders how many partitions it leads
- * @param replicas how many replicas it holds
+ * @param id the broker id
+ * @param epoch the broker epoch, which increases with every start of the broker
+ * @param address the address for clients
+ * @param rack the rack, or empty if none is set
+ * @param state the current state
+ * @param leaders the number of partitions that the broker leads
+ * @param replicas the number of replicas on the broker
  */
 public record BrokerDescription(
         int id, long epoch, BrokerAddress address, String rack, BrokerState state, int leaders, int replicas) {}

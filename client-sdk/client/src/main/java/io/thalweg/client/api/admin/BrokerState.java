@@ -1,11 +1,11 @@
 package io.thalweg.client.api.admin;
 
-/** What a broker is up to. */
+/** The state of a broker. */
 public enum BrokerState {
-    /** Not heard from: it leads nothing. */
+    /** The broker has no active session, and leads no partitions. */
     FENCED,
     ACTIVE,
-    /** Giving up its leaders before it stops. */
+    /** The broker is transferring its partition leadership to other brokers. */
     DRAINING,
     /** A state that this version of the library does not know. */
     UNKNOWN

@@ -4,17 +4,17 @@ import io.thalweg.client.api.TopicPartition;
 import java.util.List;
 
 /**
- * The cluster as a whole.
+ * A description of the cluster.
  *
- * @param clusterId its id
+ * @param clusterId the cluster id
  * @param metadataLeader broker id of the metadata leader, 0 if none is known
- * @param metadataIndex grows with every change of the metadata
+ * @param metadataIndex the metadata version, which increases with every change
  * @param brokers all registered brokers
- * @param offlinePartitions how many partitions have no leader
- * @param underReplicatedPartitions how many partitions have fewer in-sync replicas than replicas
- * @param offline the first of the partitions without a leader
- * @param recoveredPartitions how many partitions were recovered once, so that they may have lost records
- * @param recovered the first of those
+ * @param offlinePartitions the number of partitions without a leader
+ * @param underReplicatedPartitions the number of partitions with fewer in-sync replicas than replicas
+ * @param offline up to 20 of the partitions without a leader
+ * @param recoveredPartitions the number of partitions that have been recovered, and may have lost records
+ * @param recovered up to 20 of the recovered partitions
  */
 public record ClusterDescription(
         String clusterId,

@@ -3,14 +3,14 @@ package io.thalweg.client.api.admin;
 import java.util.List;
 
 /**
- * What keeps clients from reading or writing, or soon will.
+ * The conditions that prevent clients from reading or writing, or soon will.
  *
- * @param cluster the cluster as its metadata has it: brokers that are not heard from, partitions without a leader
- * @param problems what the metadata alone does not show, a sentence with its remedy each: brokers that cannot be
- *     reached or have no room, leaders that serve nobody, and the like
- * @param brokersAsked whether the brokers were asked for that; one of an older release looks at the metadata only
- * @param warnings what needs an operator although clients are served, a sentence with its remedy each: brokers that
- *     anybody on the network can use, certificates that expire soon
+ * @param cluster the cluster according to its metadata, which shows fenced brokers and offline partitions
+ * @param problems the problems that the metadata does not show, such as unreachable brokers, full disks and stalled
+ *     leaders; each is a sentence that includes the remedy
+ * @param brokersAsked whether the brokers were queried; a broker of an older release checks only the metadata
+ * @param warnings the conditions that need attention but do not yet affect clients, such as unsecured brokers and
+ *     certificates that expire soon; each is a sentence that includes the remedy
  */
 public record ClusterHealth(
         ClusterDescription cluster, List<String> problems, boolean brokersAsked, List<String> warnings) {
@@ -19,7 +19,7 @@ public record ClusterHealth(
         warnings = List.copyOf(warnings);
     }
 
-    /** Without warnings. */
+    /** Creates a result without warnings. */
     public ClusterHealth(ClusterDescription cluster, List<String> problems, boolean brokersAsked) {
         this(cluster, problems, brokersAsked, List.of());
     }

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * What was created, or would be.
+ * The topic that was created, or that a dry run would create.
  *
- * @param topicId unique for all time
- * @param partitions how many partitions
- * @param replicas how many copies of each
- * @param warnings things worth saying aloud, such as fewer replicas than three
+ * @param topicId the topic id, which is never reused
+ * @param partitions the number of partitions
+ * @param replicas the replication factor
+ * @param warnings warnings for the operator, for example about a replication factor below three
  */
 public record CreatedTopic(UUID topicId, int partitions, int replicas, List<String> warnings) {
     public CreatedTopic {

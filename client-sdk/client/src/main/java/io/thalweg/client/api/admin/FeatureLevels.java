@@ -5,7 +5,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Feature levels: what brokers of different versions of the software agree to use. Immutable.
+ * The feature levels of a cluster. A feature level is the set of features that all brokers agree to use, even if they
+ * run different versions. Immutable.
  *
  * @param finalised the level that the cluster uses
  * @param supported the highest level that each registered broker supports, by broker id
@@ -15,7 +16,7 @@ public record FeatureLevels(int finalised, SortedMap<Integer, Integer> supported
         supported = Collections.unmodifiableSortedMap(new TreeMap<>(supported));
     }
 
-    /** The highest level that could be finalised now: what all registered brokers support. */
+    /** Returns the highest level that all registered brokers support, and that can therefore be finalised. */
     public int highest() {
         return supported.values().stream().mapToInt(level -> level).min().orElse(finalised);
     }

@@ -8,9 +8,10 @@ import java.util.Objects;
  * A topic to create.
  *
  * @param name 1 to 249 letters, digits, dots, underscores and dashes
- * @param partitions how many partitions; 0 for the cluster's default, 1
- * @param replicas how many copies; 0 for 3, or fewer if there are fewer brokers
- * @param config settings by name, as {@code retention.ms}; durations and sizes take units ({@code 7d}, {@code 10GB})
+ * @param partitions the number of partitions, or 0 for the default of 1
+ * @param replicas the replication factor, or 0 for the default of 3 (fewer if there are fewer active brokers)
+ * @param config settings by name, such as {@code retention.ms}; durations and sizes accept units ({@code 7d},
+ *     {@code 10GB})
  */
 public record NewTopic(String name, int partitions, int replicas, Map<String, String> config) {
     public NewTopic {
@@ -21,7 +22,7 @@ public record NewTopic(String name, int partitions, int replicas, Map<String, St
         config = Map.copyOf(config);
     }
 
-    /** With the cluster's defaults. */
+    /** Returns a specification for a topic with default settings. */
     public static NewTopic named(String name) {
         return new NewTopic(name, 0, 0, Map.of());
     }
@@ -34,7 +35,7 @@ public record NewTopic(String name, int partitions, int replicas, Map<String, St
         return new NewTopic(name, partitions, count, config);
     }
 
-    /** With one more setting. */
+    /** Returns a copy with this setting added. */
     public NewTopic config(String key, String value) {
         Objects.requireNonNull(key, "the name of a setting must not be null");
         Objects.requireNonNull(value, () -> "the value of " + key + " must not be null; leave it out for the default");

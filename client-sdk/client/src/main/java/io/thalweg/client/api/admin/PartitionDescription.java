@@ -3,15 +3,15 @@ package io.thalweg.client.api.admin;
 import java.util.List;
 
 /**
- * One partition.
+ * A description of a partition.
  *
- * @param partition its index
+ * @param partition the partition number
  * @param leader broker id of the leader, 0 if there is none now
- * @param leaderEpoch grows with every change of the leader
+ * @param leaderEpoch the leader epoch, which increases with every leader change
  * @param replicas broker ids, in order of preference
- * @param inSync broker ids of those that hold every committed record and are active
- * @param recoveryEpoch leader epoch of the last recovery, which may have lost acknowledged records; 0 for never
- * @param positions positions of the log
+ * @param inSync the ids of the active brokers that have every committed record
+ * @param recoveryEpoch identifies the last recovery, which may have lost acknowledged records; 0 if there was none
+ * @param positions the offsets of the log
  */
 public record PartitionDescription(
         int partition,

@@ -3,12 +3,12 @@ package io.thalweg.client.api.admin;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Positions of a partition's log; all -1 if the leader did not answer.
+ * The offsets of a partition's log. All are -1 if the leader did not respond.
  *
- * @param logStart offset of the first record that is still there
- * @param highWatermark all below it is committed and readable
- * @param logEnd offset that the next record gets
- * @param error why the positions are not known, or null
+ * @param logStart the offset of the oldest retained record
+ * @param highWatermark the offset below which all records are committed and readable
+ * @param logEnd the offset of the next record to be appended
+ * @param error the reason why the offsets are unknown, or null
  */
 public record PartitionPositions(
         long logStart,

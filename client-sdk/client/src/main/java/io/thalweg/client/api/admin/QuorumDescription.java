@@ -3,11 +3,11 @@ package io.thalweg.client.api.admin;
 import java.util.List;
 
 /**
- * The brokers that hold the metadata and decide about it.
+ * The metadata quorum: the brokers that replicate the cluster metadata with Raft.
  *
- * @param index grows with every change of the voters; -1 for those that formed the cluster
- * @param commitIndex how far the metadata is committed
- * @param voters in order of their brokers
+ * @param index the Raft index of the last change to the voters, or -1 for the initial voters
+ * @param commitIndex the Raft commit index
+ * @param voters the voters, sorted by broker id
  */
 public record QuorumDescription(long index, long commitIndex, List<VoterDescription> voters) {
     public QuorumDescription {

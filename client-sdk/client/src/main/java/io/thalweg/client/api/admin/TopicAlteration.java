@@ -7,12 +7,13 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * A change of a topic. What it does not name stays.
+ * A change to a topic. Settings that it does not mention keep their values.
  *
  * @param name the topic
- * @param config settings to change, as {@code retention.ms}; durations and sizes take units ({@code 7d}, {@code 10GB})
- * @param reset settings to set back to their defaults
- * @param partitions how many partitions it shall have, at least as many as now; 0 for as many as now
+ * @param config the settings to change, such as {@code retention.ms}; durations and sizes accept units ({@code 7d},
+ *     {@code 10GB})
+ * @param reset the settings to reset to their defaults
+ * @param partitions the new partition count, which cannot be less than the current count; 0 leaves it unchanged
  */
 public record TopicAlteration(String name, Map<String, String> config, Set<String> reset, int partitions) {
     public TopicAlteration {
@@ -24,12 +25,12 @@ public record TopicAlteration(String name, Map<String, String> config, Set<Strin
         reset = Set.copyOf(reset);
     }
 
-    /** A change of nothing yet. */
+    /** Returns an empty alteration of this topic. */
     public static TopicAlteration of(String topic) {
         return new TopicAlteration(topic, Map.of(), Set.of(), 0);
     }
 
-    /** With one more setting to change. */
+    /** Returns a copy that also changes this setting. */
     public TopicAlteration config(String key, String value) {
         Objects.requireNonNull(key, "the name of a setting must not be null");
         Objects.requireNonNull(value, () -> "the value of " + key + " must not be null; reset it for the default");
@@ -38,7 +39,7 @@ public record TopicAlteration(String name, Map<String, String> config, Set<Strin
         return new TopicAlteration(name, more, reset, partitions);
     }
 
-    /** With one more setting to set back to its default. */
+    /** Returns a copy that also resets this setting to its default. */
     public TopicAlteration reset(String key) {
         Objects.requireNonNull(key, "the name of a setting must not be null");
         Set<String> more = new HashSet<>(reset);
@@ -46,7 +47,9 @@ public record TopicAlteration(String name, Map<String, String> config, Set<Strin
         return new TopicAlteration(name, config, more, partitions);
     }
 
-    /** With new partitions, so that there are so many. Records of a key may go to another partition from then on. */
+    /**
+     * Returns a copy that increases the partition count to {@code count}. Keys may then map to different partitions.
+     */
     public TopicAlteration partitions(int count) {
         return new TopicAlteration(name, config, reset, count);
     }

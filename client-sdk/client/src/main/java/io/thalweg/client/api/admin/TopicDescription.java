@@ -7,9 +7,9 @@ import java.util.UUID;
 /**
  * A topic with all its partitions.
  *
- * @param name its name
- * @param topicId unique for all time
- * @param internal kept by the brokers for themselves
+ * @param name the topic name
+ * @param topicId the topic id, which is never reused
+ * @param internal whether the brokers maintain the topic for their own use
  * @param config settings that differ from the default
  * @param partitions the partitions in order
  */

@@ -3,12 +3,12 @@ package io.thalweg.client.api.admin;
 import java.util.UUID;
 
 /**
- * A topic of a list.
+ * An entry in a list of topics.
  *
- * @param name its name
- * @param topicId unique for all time
- * @param internal kept by the brokers for themselves
- * @param partitions how many partitions
- * @param replicas how many copies of each
+ * @param name the topic name
+ * @param topicId the topic id, which is never reused
+ * @param internal whether the brokers maintain the topic for their own use
+ * @param partitions the number of partitions
+ * @param replicas the replication factor
  */
 public record TopicSummary(String name, UUID topicId, boolean internal, int partitions, int replicas) {}

@@ -1,4 +1,4 @@
-/** The admin: its interface, its builder and its values. Imports the rest of {@code api}; anyone may import it. */
+/** The admin API, with its request and result types. */
 @NullMarked
 package io.thalweg.client.api.admin;
 

@@ -1,9 +1,11 @@
 package io.thalweg.client.api.consumer;
 
-/** How the partitions of a group are spread over its members. All members must ask for the same. */
+/** The strategy for assigning partitions to the members of a group. All members must use the same strategy. */
 public enum Assignor {
-    /** Evenly, and each member keeps what it has where possible. The default. */
+    /** Assigns partitions evenly, and preserves existing assignments where possible. This is the default. */
     UNIFORM_STICKY,
-    /** Contiguous ranges per topic, so that equal partition numbers of several topics meet at one member. */
+    /**
+     * Assigns a contiguous range of each topic, so that one member gets the same partition numbers of several topics.
+     */
     RANGE
 }

@@ -7,7 +7,7 @@ import java.util.Objects;
  *
  * @param offset offset of the next record to process
  * @param leaderEpoch leader epoch of the last processed record, -1 if unknown
- * @param metadata a note of the application, empty for none
+ * @param metadata application-defined metadata, or empty for none
  */
 public record CommittedOffset(long offset, long leaderEpoch, String metadata) {
     public CommittedOffset {
@@ -17,12 +17,12 @@ public record CommittedOffset(long offset, long leaderEpoch, String metadata) {
         }
     }
 
-    /** Without a note, the leader epoch unknown. */
+    /** Returns an offset without metadata and with an unknown leader epoch. */
     public static CommittedOffset of(long offset) {
         return new CommittedOffset(offset, -1, "");
     }
 
-    /** Behind this record. */
+    /** Returns the offset to commit after processing this record. */
     public static CommittedOffset after(ConsumerRecord<?, ?> record) {
         return new CommittedOffset(record.offset() + 1, record.leaderEpoch(), "");
     }

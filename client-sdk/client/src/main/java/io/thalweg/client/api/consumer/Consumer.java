@@ -12,141 +12,153 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
 /**
- * Reads committed records, either of partitions that the application assigns or of those that its group gives it. Use
- * it from one thread at a time: a call while another thread is in one throws {@code IllegalStateException}. Any thread
- * may call {@link #wakeup()}, {@link #assignment()}, {@link #paused()}, {@link #committed}, {@link #lag()}, the commits
- * of named offsets and {@link #close()}. A thread of the library keeps its session, however long processing takes.
+ * Reads committed records from partitions that are assigned manually or by a consumer group. A background thread keeps
+ * the group session alive, regardless of how long processing takes.
  *
- * <p>Calling {@link #poll} says that the application is done with what earlier polls returned. Offsets belong to the
- * topic that they were read from: when a topic is deleted and created again, the new one is read from its start.
+ * <p>The consumer is not thread-safe: concurrent access throws {@code IllegalStateException}. The exceptions are
+ * {@link #wakeup()}, {@link #assignment()}, {@link #paused()}, {@link #committed}, {@link #lag()}, commits of explicit
+ * offsets and {@link #close()}, which any thread may call.
+ *
+ * <p>Calling {@link #poll} marks the records of earlier polls as processed. Offsets belong to a topic, not to its name:
+ * if a topic is deleted and recreated, the consumer reads the new topic from its start.
  */
 public interface Consumer<K, V> extends AutoCloseable {
     /**
-     * Reads exactly these partitions from now on, without group management. They start at the group's committed offsets
-     * if it has a group, else as the reset policy says. If one does not exist, {@link #poll} says so.
+     * Manually assigns these partitions, replacing the previous assignment. The consumer starts at the committed
+     * offsets if it has a group, and otherwise according to the reset policy. If a partition does not exist,
+     * {@link #poll} fails.
      */
     void assign(Collection<TopicPartition> partitions);
 
     /**
-     * Joins the group and reads the partitions of these topics that it is given. A topic may be created later; the log
-     * says which ones are missing.
+     * Joins the group and subscribes to these topics. A topic does not have to exist yet; missing topics are logged.
      */
     default void subscribe(Collection<String> topics) {
         subscribe(topics, new RebalanceListener() {});
     }
 
-    /** As the other, with a listener. */
+    /** Like {@link #subscribe(Collection)}, with a listener that is notified of assignment changes. */
     void subscribe(Collection<String> topics, RebalanceListener listener);
 
     /**
-     * Joins the group and reads topics whose whole name matches, now and later. The pattern is evaluated by the broker
-     * as an RE2 expression; its flags count. Internal topics never match.
+     * Joins the group and subscribes to all current and future topics whose whole name matches the pattern. The broker
+     * evaluates the pattern, with its flags, as an RE2 expression. Internal topics never match.
      *
-     * @throws IllegalArgumentException if RE2 would read the pattern in another way, as with the flag {@code COMMENTS}
+     * @throws IllegalArgumentException if RE2 would interpret the pattern differently, for example with the flag
+     *     {@code COMMENTS}
      */
     void subscribe(Pattern topics, RebalanceListener listener);
 
-    /** Leaves the group, or drops the assigned partitions. */
+    /** Leaves the group, or clears the manual assignment. */
     void unsubscribe();
 
-    /** The partitions that are read now. */
+    /** Returns the partitions that are currently assigned to this consumer. */
     Set<TopicPartition> assignment();
 
     /**
-     * The next records, as soon as there are some, at most the maximum of records per poll. Empty when the timeout
-     * passed. Runs the rebalance listener and the automatic commit.
+     * Returns the next records as soon as any are available, up to {@code maxPollRecords}. Returns an empty result if
+     * the timeout expires. This method also runs the rebalance listener and the automatic commit.
      *
-     * @throws RecordDeserializationException at a poison record, after the records before it were returned; see
-     *     {@link #skip}
-     * @throws ThalwegException if the consumer cannot go on without the application: rejected, corrupt or fatal;
-     *     temporary failures are retried inside. The next poll throws again until the application has dealt with it, as
-     *     by a {@code seek} behind a corrupt batch
+     * @throws RecordDeserializationException if the next record cannot be deserialized; the records before it are
+     *     returned first. See {@link #skip}
+     * @throws ThalwegException on a failure that the application must handle; transient failures are retried
+     *     internally. Later polls throw again until the cause is resolved, for example by a {@code seek} past a corrupt
+     *     batch
      */
     ConsumerRecords<K, V> poll(Duration timeout);
 
-    /** Ends the running poll, or else the next one, at once; it returns what it has. Any thread may call it. */
+    /**
+     * Makes the current poll, or the next poll if none is running, return immediately with the records that it has. Any
+     * thread may call this method.
+     */
     void wakeup();
 
-    /** Continues at that position with the next poll. Earliest, latest and times are resolved then. */
+    /** Sets the position from which the next poll reads. Earliest, latest and timestamps are resolved lazily. */
     void seek(TopicPartition partition, Position position);
 
-    /** Continues at that offset with the next poll. */
+    /** Sets the offset from which the next poll reads. */
     default void seek(TopicPartition partition, long offset) {
         seek(partition, Position.offset(offset));
     }
 
-    /** Continues behind a poison record. */
+    /** Seeks past a poison record. */
     default void skip(RecordDeserializationException poison) {
         seek(poison.topicPartition(), poison.nextOffset());
     }
 
     /**
-     * Offset of the next record that poll will return. Waits for the cluster, at most the request timeout, if the start
-     * is not resolved yet.
+     * Returns the offset of the next record that a poll will return. If the position is not resolved yet, this method
+     * blocks for up to the request timeout.
      *
      * @throws IllegalStateException if the partition is not assigned
      */
     long position(TopicPartition partition);
 
-    /** Stops returning records of these partitions, until resumed; the assignment stays. */
+    /** Stops returning records from these partitions until they are resumed. The assignment does not change. */
     void pause(Collection<TopicPartition> partitions);
 
-    /** Undoes {@link #pause}. */
+    /** Resumes partitions that were paused with {@link #pause}. */
     void resume(Collection<TopicPartition> partitions);
 
     Set<TopicPartition> paused();
 
     /**
-     * Commits, for every assigned partition, what polls have returned so far, and waits for it; an interrupted thread
-     * for five more seconds at most. Within {@link #close()} and {@link #unsubscribe()}, and from another thread than
-     * the one that polled last, it takes only what is processed for certain: what the polls before the last one
-     * returned.
+     * Synchronously commits the offsets of the records returned so far, for all assigned partitions. If the thread is
+     * interrupted, it waits at most 5 s more.
      *
-     * @throws io.thalweg.client.api.PartitionsLostException if others own the partitions now: go on polling
-     * @throws ThalwegException if it failed otherwise
+     * <p>The records of the last poll are excluded if this method is called during {@link #close()} or
+     * {@link #unsubscribe()}, or by a thread other than the one that polled last, because they may not have been
+     * processed.
+     *
+     * @throws io.thalweg.client.api.PartitionsLostException if other members now own the partitions; continue polling
+     * @throws ThalwegException if the commit fails for another reason
      */
     void commit();
 
     /**
-     * Commits these offsets and waits, as {@link #commit()} does. Any thread may call it, such as workers that finish
-     * records in an order of their own.
+     * Synchronously commits these offsets. Any thread may call this method, for example a worker that finishes records
+     * out of order.
      */
     void commit(Map<TopicPartition, CommittedOffset> offsets);
 
-    /** As {@link #commit()}, in the background. Callbacks run on the library's callback thread: they must not block. */
+    /** Like {@link #commit()}, but asynchronous. Callbacks run on the library's callback thread and must not block. */
     CompletableFuture<Void> commitAsync();
 
-    /** As {@link #commit(Map)}, in the background. Any thread may call it. */
+    /** Like {@link #commit(Map)}, but asynchronous. Any thread may call this method. */
     CompletableFuture<Void> commitAsync(Map<TopicPartition, CommittedOffset> offsets);
 
-    /** The group's committed offsets of these partitions; those without one are missing. Any thread may call it. */
+    /**
+     * Returns the group's committed offsets for these partitions, omitting partitions that have none. Any thread may
+     * call this method.
+     */
     Map<TopicPartition, CommittedOffset> committed(Collection<TopicPartition> partitions);
 
     /**
-     * How many records of the assigned partitions no poll has returned yet: 0 when all is read, and while nothing is
-     * assigned. The sum of {@link #lagByPartition()}.
+     * Returns the number of records in the assigned partitions that no poll has returned yet, which is the sum of
+     * {@link #lagByPartition()}. It is 0 if no partitions are assigned.
      */
     default long lag() {
         return lagByPartition().values().stream().mapToLong(Long::longValue).sum();
     }
 
     /**
-     * For each assigned partition, paused or not, how many records no poll has returned yet. Asks the leaders, so every
-     * record counts that was committed before the call. Any thread may call it.
+     * Returns the number of records that no poll has returned yet for each assigned partition, including paused ones.
+     * This method queries the leaders, so it counts every record that was committed before the call. Any thread may
+     * call it.
      *
-     * @throws ThalwegException if a broker does not answer within the request timeout
+     * @throws ThalwegException if a broker does not respond within the request timeout
      */
     default Map<TopicPartition, Long> lagByPartition() {
         throw new UnsupportedOperationException(getClass().getName() + " does not know its lag");
     }
 
     /**
-     * Finishes the commits that are under way and leaves the group, so that others take over at once; waits at most
-     * this long, and frees everything. With automatic commit it commits what the polls before the last one returned;
-     * what the last one returned may have failed, and comes again unless the application has committed it.
+     * Completes pending commits, leaves the group so that other members take over immediately, and releases all
+     * resources. Waits at most {@code timeout}. The automatic commit excludes the records of the last poll, because
+     * their processing may have failed. They are redelivered unless the application has committed them.
      *
-     * <p>Any thread may call it, also again; it never throws. A poll of another thread ends with {@code CLOSED}. The
-     * rebalance listener runs on the thread that closes.
+     * <p>Any thread may call this method, and may call it again. It never throws. A poll in another thread fails with
+     * {@code CLOSED}. The rebalance listener runs on the closing thread.
      */
     default void close(Duration timeout) {
         close();

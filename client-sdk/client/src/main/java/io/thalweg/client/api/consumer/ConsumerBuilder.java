@@ -28,20 +28,20 @@ public final class ConsumerBuilder<K, V> {
         this.factory = factory;
     }
 
-    /** Upper bound on the records of one poll. Default 1000. */
+    /** Sets the maximum number of records that one poll returns. Default 1000. */
     public ConsumerBuilder<K, V> maxPollRecords(int records) {
         maxPollRecords = records;
         return this;
     }
 
-    /** Upper bound on the bytes fetched ahead of the polls. Default 32 MiB; one batch may exceed it. */
+    /** Sets the maximum number of bytes to prefetch. A single batch may exceed it. Default 32 MiB. */
     public ConsumerBuilder<K, V> bufferMemory(long bytes) {
         bufferMemory = bytes;
         return this;
     }
 
     /**
-     * Where to start without a committed offset, and when the offset no longer exists. Default
+     * Sets where to start if there is no committed offset, or if the offset no longer exists. Default
      * {@link OffsetReset#EARLIEST}.
      */
     public ConsumerBuilder<K, V> reset(OffsetReset value) {
@@ -49,15 +49,15 @@ public final class ConsumerBuilder<K, V> {
         return this;
     }
 
-    /** Name of the group; needed to subscribe and to commit. Default none. */
+    /** Sets the consumer group, which is required for subscribing and committing. Default none. */
     public ConsumerBuilder<K, V> group(String name) {
         group = name;
         return this;
     }
 
     /**
-     * A name of this member that survives restarts: whoever joins with it takes over its partitions at once. Default
-     * none.
+     * Enables static membership: a consumer that joins with the same id, for example after a restart, takes over this
+     * member's partitions immediately. Default none.
      */
     public ConsumerBuilder<K, V> staticId(String name) {
         staticId = name;
@@ -65,23 +65,23 @@ public final class ConsumerBuilder<K, V> {
     }
 
     /**
-     * The member is out when nothing was heard from it for this long. Slow processing does not count: a thread of the
-     * library keeps the session. Default 10 s.
+     * Sets how long the coordinator waits for an unresponsive member before removing it. A background thread keeps the
+     * session alive, so slow processing does not cause a timeout. Default 10 s.
      */
     public ConsumerBuilder<K, V> sessionTimeout(Duration value) {
         sessionTimeout = value;
         return this;
     }
 
-    /** How partitions are spread over the members. Default {@link Assignor#UNIFORM_STICKY}. */
+    /** Sets the partition assignment strategy. Default {@link Assignor#UNIFORM_STICKY}. */
     public ConsumerBuilder<K, V> assignor(Assignor value) {
         assignor = value;
         return this;
     }
 
     /**
-     * Lets {@code poll}, at most this often, and {@code close} commit what the polls before the last one returned.
-     * Default off: commit yourself after processing.
+     * Enables automatic commits, which {@code poll} performs at most once per interval and {@code close} performs once.
+     * They exclude the records of the last poll. Default off: the application commits after processing.
      */
     public ConsumerBuilder<K, V> autoCommit(Duration interval) {
         autoCommitInterval = interval;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A committed record.
  *
- * @param origin what it shares with the records of its batch
+ * @param origin the attributes that the record shares with the rest of its batch
  * @param offset its offset in the partition
  * @param timestamp create time in milliseconds since the epoch, by the producer's clock
  * @param key the key, or null if it has none
@@ -22,24 +22,24 @@ public record ConsumerRecord<K, V>(
         @Nullable K key,
         @Nullable V value,
         Headers headers) {
-    /** A record for a test: without headers, its times 0, its leader epoch unknown. */
+    /** Creates a record for tests, with no headers, timestamps of 0 and an unknown leader epoch. */
     public static <K, V> ConsumerRecord<K, V> of(
             String topic, int partition, long offset, @Nullable K key, @Nullable V value) {
         RecordOrigin origin = new RecordOrigin(new TopicPartition(topic, partition), -1, 0);
         return new ConsumerRecord<>(origin, offset, 0, key, value, Headers.empty());
     }
 
-    /** This record with one more header, its value as UTF-8. */
+    /** Returns a copy with this header appended. The value is encoded as UTF-8. */
     public ConsumerRecord<K, V> header(String name, String text) {
         return headers(headers.with(name, text));
     }
 
-    /** This record with these headers instead. */
+    /** Returns a copy whose headers are replaced by these. */
     public ConsumerRecord<K, V> headers(Headers others) {
         return new ConsumerRecord<>(origin, offset, timestamp, key, value, others);
     }
 
-    /** This record with that create time. */
+    /** Returns a copy with this create time. */
     public ConsumerRecord<K, V> createdAt(Instant time) {
         return new ConsumerRecord<>(origin, offset, time.toEpochMilli(), key, value, headers);
     }
@@ -61,7 +61,7 @@ public record ConsumerRecord<K, V>(
         return origin.topicPartition().partition();
     }
 
-    /** When the leader appended it, in milliseconds since the epoch, by the leader's clock. */
+    /** Returns the append time in milliseconds since the epoch, by the leader's clock. */
     public long appendTimestamp() {
         return origin.appendTimestamp();
     }

@@ -19,7 +19,7 @@ public final class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V
         this.count = byPartition.values().stream().mapToInt(List::size).sum();
     }
 
-    /** The result of a poll for a test; each partition keeps the order of the list. */
+    /** Creates a poll result for tests. The records of each partition keep their order in the list. */
     public static <K, V> ConsumerRecords<K, V> of(List<ConsumerRecord<K, V>> records) {
         Map<TopicPartition, List<ConsumerRecord<K, V>>> grouped = new LinkedHashMap<>();
         records.forEach(record -> grouped.computeIfAbsent(record.topicPartition(), first -> new ArrayList<>())
@@ -44,7 +44,7 @@ public final class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V
         return Collections.unmodifiableList(byPartition.getOrDefault(partition, List.of()));
     }
 
-    /** All records, partition after partition. */
+    /** Iterates over all records, one partition at a time. */
     @Override
     public Iterator<ConsumerRecord<K, V>> iterator() {
         return byPartition.values().stream().flatMap(List::stream).iterator();

@@ -5,12 +5,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything about a consumer.
+ * The settings of a consumer.
  *
- * @param keyDeserializer reads keys
- * @param valueDeserializer reads values
- * @param fetch how it reads
- * @param group its membership, or null without a group
+ * @param keyDeserializer the deserializer for keys
+ * @param valueDeserializer the deserializer for values
+ * @param fetch the fetch settings
+ * @param group the group settings, or null if the consumer has no group
  */
 public record ConsumerSettings<K, V>(
         Deserializer<? extends K> keyDeserializer,

@@ -3,10 +3,10 @@ package io.thalweg.client.api.consumer;
 import java.util.Objects;
 
 /**
- * How a consumer reads.
+ * The fetch settings of a consumer.
  *
- * @param maxPollRecords upper bound on the records of one poll
- * @param bufferMemory upper bound on the compressed bytes that were fetched ahead of the polls
+ * @param maxPollRecords the maximum number of records that one poll returns
+ * @param bufferMemory the maximum number of compressed bytes to prefetch
  * @param reset where to start without an offset
  */
 public record FetchSettings(int maxPollRecords, long bufferMemory, OffsetReset reset) {

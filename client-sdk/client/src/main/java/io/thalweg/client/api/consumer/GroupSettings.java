@@ -4,13 +4,14 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * Membership of a consumer in a group.
+ * The group settings of a consumer.
  *
  * @param group name of the group
- * @param staticId a name of this member that survives restarts of the process, empty for none
- * @param sessionTimeout the member is out when nothing was heard from it for this long, 1 s to 5 min
- * @param assignor how partitions are spread
- * @param autoCommitInterval how often {@code poll} commits what earlier polls returned; zero for never
+ * @param staticId the id for static membership, or empty for none
+ * @param sessionTimeout the time after which an unresponsive member is removed, from 1 s to 5 min
+ * @param assignor the partition assignment strategy
+ * @param autoCommitInterval how often {@code poll} commits the records of earlier polls; zero disables automatic
+ *     commits
  */
 public record GroupSettings(
         String group, String staticId, Duration sessionTimeout, Assignor assignor, Duration autoCommitInterval) {

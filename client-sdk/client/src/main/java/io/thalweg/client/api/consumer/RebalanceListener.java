@@ -4,23 +4,26 @@ import io.thalweg.client.api.TopicPartition;
 import java.util.Set;
 
 /**
- * Told about partitions that come and go. Called within {@code poll} and {@code close}, by the polling thread; it may
- * use the consumer, as for committing.
+ * A callback for changes to a consumer's assignment. It runs on the thread that calls {@code poll}, {@code unsubscribe}
+ * or {@code close}, and may use the consumer, for example to commit.
  */
 public interface RebalanceListener {
-    /** The member now owns these as well; it starts at their committed offsets. The place to seek elsewhere. */
+    /**
+     * Called when these partitions are added to the assignment. The consumer starts at their committed offsets, unless
+     * this method seeks to another position.
+     */
     default void onAssigned(Set<TopicPartition> partitions) {}
 
     /**
-     * The member is about to give these up and still owns them: the place to finish and to commit. Within {@code close}
-     * and {@code unsubscribe}, {@code commit()} leaves out what the last poll returned, because it may be a failure
-     * that ends the consumer; commit named offsets for what is done.
+     * Called before these partitions are removed from the assignment. The member still owns them, so it can finish
+     * processing and commit. During {@code close} and {@code unsubscribe}, {@code commit()} excludes the records of the
+     * last poll, because their processing may have failed. To include them, commit explicit offsets.
      */
     default void onRevoked(Set<TopicPartition> partitions) {}
 
     /**
-     * The membership ended, others may own these already: commits for them are refused, so drop their work. The next
-     * {@code poll} joins again, unless it says why not.
+     * Called when the membership has ended, and other members may already own these partitions. Commits for them are
+     * rejected, so discard their pending work. The next {@code poll} rejoins the group, or throws if it cannot.
      */
     default void onLost(Set<TopicPartition> partitions) {}
 }

@@ -3,7 +3,7 @@ package io.thalweg.client.api.consumer;
 import io.thalweg.client.api.TopicPartition;
 
 /**
- * What all records of one batch have in common.
+ * The attributes that all records of a batch share.
  *
  * @param topicPartition the partition
  * @param leaderEpoch epoch of the leader that appended the batch

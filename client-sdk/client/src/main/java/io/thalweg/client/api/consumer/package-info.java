@@ -1,4 +1,4 @@
-/** The consumer: its interface, its builder and its values. Imports the rest of {@code api}; anyone may import it. */
+/** The consumer API: its interface, builder and value types. */
 @NullMarked
 package io.thalweg.client.api.consumer;
 

@@ -8,35 +8,48 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** All that is needed to copy a cluster, beside its admin service. Calls behave as those of {@link StoredLogs}. */
+/**
+ * The operations that a tool needs to copy a cluster, in addition to the admin API. Calls block, retry and fail as
+ * described in {@link StoredLogs}.
+ */
 public interface Copying extends StoredLogs {
 
-    /** The batches of that log which lie one after the other in these bytes. Fails with {@code CORRUPT_BATCH}. */
+    /** Splits a concatenation of this log's batches. Fails with {@code CORRUPT_BATCH} if a batch is invalid. */
     List<StoredBatch> split(LogName log, byte[] batches);
 
-    /** The topics of applications, with every one that was created before the call. */
+    /** Lists the non-internal topics, including every topic that was created before the call. */
     List<TopicSummary> topics();
 
-    /** The names of all groups. While a coordinator is missing it fails rather than leave some out. */
+    /** Lists the names of all groups. Fails instead of returning an incomplete list if a coordinator is unavailable. */
     List<String> groups();
 
-    /** The positions of a group in these topics, given as name and id; none if there is no such group. */
+    /**
+     * Returns a group's committed offsets in these topics, which are given as a map from name to id. The result is
+     * empty if the group does not exist.
+     */
     Map<TopicPartition, CommittedOffset> positions(String group, Map<String, UUID> topics);
 
-    /** Sets positions with their metadata. Fails with {@code GROUP_NOT_EMPTY} while the group has members. */
+    /**
+     * Sets a group's committed offsets and their metadata. Fails with {@code GROUP_NOT_EMPTY} while the group has
+     * members.
+     */
     void place(String group, Map<TopicPartition, CommittedOffset> positions, Map<String, UUID> topics);
 
-    /** Needs a super user who does not come with an API token, unless there is nothing to export. */
+    /**
+     * Exports users, tokens, ACLs and quotas. Unless there is nothing to export, this requires a super user who did not
+     * authenticate with an API token.
+     */
     ExportedAccess exportAccess();
 
     /**
-     * Adds rules, quotas, users and their tokens that have not expired. The access mode stays. May be repeated.
+     * Imports ACLs, quotas, users and their unexpired tokens. The access mode does not change. The call is idempotent.
      *
-     * @return users who exist here with another password or standing; they stay as they are, and get no tokens
+     * @return the users that already exist with a different password or status; they are not changed, and their tokens
+     *     are not imported
      */
     List<String> importAccess(ExportedAccess access);
 
-    /** Returns the rules that {@link #importAccess} skips: they can match no valid name, and so have no effect. */
+    /** Returns the ACLs that {@link #importAccess} skips because they can match no valid name. */
     default List<AccessRule> skippedRules(ExportedAccess access) {
         return List.of();
     }

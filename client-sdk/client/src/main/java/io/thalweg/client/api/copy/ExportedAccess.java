@@ -3,14 +3,15 @@ package io.thalweg.client.api.copy;
 import io.thalweg.client.api.access.AccessMode;
 
 /**
- * Users, tokens, rules and quotas of a cluster.
+ * The users, tokens, ACLs and quotas of a cluster.
  *
- * @param mode its access mode
- * @param encoded all entries, with password verifiers and hashes of tokens: keep it secret. Empty if there are none
+ * @param mode the cluster's access mode
+ * @param encoded all entries, or empty if there are none. It contains password verifiers and token hashes, so keep it
+ *     secret
  */
 public record ExportedAccess(AccessMode mode, String encoded) {
 
-    /** Of a cluster in which nobody has set up anything. */
+    /** The export of a cluster without any access configuration. */
     public static final ExportedAccess NONE = new ExportedAccess(AccessMode.OPEN, "");
 
     @Override

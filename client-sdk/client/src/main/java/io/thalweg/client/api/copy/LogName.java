@@ -4,9 +4,9 @@ import io.thalweg.client.api.TopicPartition;
 import java.util.UUID;
 
 /**
- * A partition of one topic, not of a later one with the same name.
+ * Identifies a partition by topic id, which distinguishes a topic from a recreated topic with the same name.
  *
- * @param partition name of the topic, and index
+ * @param partition the topic name and partition number
  * @param topicId id of the topic
  */
 public record LogName(TopicPartition partition, UUID topicId) {

@@ -3,16 +3,16 @@ package io.thalweg.client.api.copy;
 import java.nio.ByteBuffer;
 
 /**
- * A batch as a broker has stored it.
+ * A batch in the form in which a broker stores it.
  *
- * @param offset that of its first record
+ * @param offset the offset of the first record
  * @param nextOffset the offset after its last record
- * @param records how many it has; fewer than its offsets after compaction
- * @param leaderEpoch of the leader that appended it
- * @param appendTime milliseconds since the epoch
- * @param control whether brokers wrote it for themselves
- * @param sourceOffset for a copy, its offset in the log that it came from; else -1
- * @param bytes all of it, the header too
+ * @param records the number of records, which after compaction can be less than the number of offsets
+ * @param leaderEpoch the epoch of the leader that appended the batch
+ * @param appendTime the append time in milliseconds since the epoch
+ * @param control whether this is a control batch
+ * @param sourceOffset the offset in the source log if the batch is a copy, otherwise -1
+ * @param bytes the whole batch, including its header
  */
 public record StoredBatch(
         long offset,
@@ -24,18 +24,21 @@ public record StoredBatch(
         long sourceOffset,
         ByteBuffer bytes) {
 
-    /** A new view for each caller. */
+    /** Returns a new view of the bytes on each call. */
     @Override
     public ByteBuffer bytes() {
         return bytes.asReadOnlyBuffer();
     }
 
-    /** How many bytes it has. */
+    /** Returns the size in bytes. */
     public int length() {
         return bytes.remaining();
     }
 
-    /** This batch without its records below an offset. The bytes stay whole: the broker that appends it cuts them. */
+    /**
+     * Returns this batch without the records below an offset. The bytes are unchanged: the broker removes those records
+     * when it appends the batch.
+     */
     public StoredBatch from(long firstOffset) {
         long cut = firstOffset - offset;
         return cut <= 0 || firstOffset >= nextOffset
@@ -56,7 +59,7 @@ public record StoredBatch(
         return offset > expectedOffset || records < count();
     }
 
-    /** How many offsets it takes. */
+    /** Returns the number of offsets that the batch occupies. */
     public long count() {
         return nextOffset - offset;
     }

@@ -6,53 +6,57 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Reads and writes logs batch by batch, without unpacking them. Thread-safe. Calls block, retry temporary failures
- * until the request timeout, and then throw a {@code ThalwegException}.
+ * Reads and writes logs as raw batches, without decompressing them. Thread-safe. Calls block, retry transient failures
+ * until the request timeout expires, and then throw a {@code ThalwegException}.
  */
 public interface StoredLogs {
 
     /**
-     * What an append has stored.
+     * The result of an append.
      *
-     * @param batches how many of the given ones, from the first on
-     * @param logEnd where the log ends behind them and behind gaps
+     * @param batches the number of batches that were stored, counted from the first
+     * @param logEnd the log end offset after those batches and any gaps
      */
     record Appended(int batches, long logEnd) {}
 
-    /** Log start, high watermark and log end, from a leader that surely leads. */
+    /** Returns the log start offset, high watermark and log end offset, from a leader whose leadership is confirmed. */
     ListedOffset ends(LogName log);
 
     /**
-     * Committed batches from the one that holds the offset, with checksums verified; none at the high watermark. A
-     * compacted log has holes between them, and before the first.
+     * Reads committed batches, starting with the batch that contains the offset, and verifies their checksums. The
+     * result is empty at the high watermark. In a compacted log, offsets may be missing before and between the batches.
      *
-     * @param epochBefore leader epoch of the batch before the offset, or -1. If the log has another one there, the call
-     *     fails with {@code OFFSET_OUT_OF_RANGE}
+     * @param epochBefore the expected leader epoch of the batch before the offset, or -1. If the log has a different
+     *     epoch there, the call fails with {@code OFFSET_OUT_OF_RANGE}
      */
     List<StoredBatch> read(LogName log, long offset, long epochBefore);
 
-    /** Returns when this offset is committed or outside the log, or when the leader has waited that long for it. */
+    /** Blocks until this offset is committed or out of range, or until the leader has waited for {@code atMost}. */
     void awaitCommit(LogName log, long offset, Duration atMost);
 
     /**
-     * Appends batches of the same partition of another topic, with their append times. Each goes to its own offset, or
-     * to the log end if that is higher. After a failure any prefix of them may be stored.
+     * Appends batches from the same partition of another topic, preserving their append times. Each batch is stored at
+     * its original offset, or at the log end if that is higher. After a failure, any prefix of the batches may have
+     * been stored.
      *
-     * @param logEnd the call fails with {@code LOG_END_MISMATCH} unless the log ends here
-     * @param batches no control batches, and at most 8 MiB
-     * @param fillTo offsets below this one are used up behind the batches
+     * @param logEnd the expected log end offset; the call fails with {@code LOG_END_MISMATCH} if it differs
+     * @param batches the batches, at most 8 MiB and without control batches
+     * @param fillTo the offset up to which the log is filled with gaps after the batches
      */
     Appended append(LogName log, long logEnd, UUID sourceTopicId, List<StoredBatch> batches, long fillTo);
 
-    /** Asks the leader to <b>drop all that the log has</b>, if it ends there. {@link #ends} shows when it has. */
+    /**
+     * Asks the leader to <b>delete all records of the log</b> if it ends at {@code logEnd}. The deletion is
+     * asynchronous; {@link #ends} shows when it is complete.
+     */
     void startAtEnd(LogName log, long logEnd);
 
     /**
-     * Asks the leader to compact a log that ends with copied batches, which it never does by itself. A cleaning appends
-     * control batches. Repeat the call with the same arguments to learn when it has ended.
+     * Asks the leader to compact a log that ends with copied batches, which is never compacted automatically.
+     * Compaction appends control batches. Repeat the call with the same arguments to find out when it has finished.
      *
-     * @param logEnd where the log ended at the first call
-     * @return whether the cleaning has yet to end; always false from brokers of 0.2.0
+     * @param logEnd the log end offset at the time of the first call
+     * @return whether compaction is still in progress; always false for brokers of version 0.2.0
      */
     default boolean compact(LogName log, long logEnd) {
         return false;

@@ -1,4 +1,6 @@
-/** Logs, group positions and users as they are stored, for tools that copy a cluster. Applications need none of it. */
+/**
+ * Low-level access to logs, committed offsets and users, for tools that copy a cluster. Applications do not need it.
+ */
 @NullMarked
 package io.thalweg.client.api.copy;
 

@@ -10,7 +10,7 @@ public interface BatchHandler<K, V> {
      * Handles one batch. The thread is interrupted if the partition goes to another member before this returns.
      *
      * @param records one or more records of one partition, in offset order
-     * @param out takes the records that result from the batch
+     * @param out collects the output records of the batch
      * @throws Exception to fail this attempt: the batch is retried, and after the last attempt each of its records is
      *     handled as a batch of its own
      */

@@ -18,12 +18,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record that a listener gave up, as it lies in the dead-letter topic: key, value and headers as they came, followed
- * by headers that say where it came from and why it failed. Their names start with {@code thalweg.dead.} and never
- * change; their values are UTF-8 text. Immutable.
+ * A record that a listener could not process, as stored in the dead-letter topic. It has the original key, value and
+ * headers, followed by headers that describe its origin and the failure. The names of these headers start with
+ * {@code thalweg.dead.} and are stable, and their values are UTF-8 text. Immutable.
  */
 public final class DeadLetter {
-    /** The handler threw, and no attempt was left. */
+    /** The handler threw an exception, and no retries remained. */
     public static final String HANDLER = "handler";
     /** The key or the value could not be deserialized. */
     public static final String DESERIALIZATION = "deserialization";
@@ -31,7 +31,7 @@ public final class DeadLetter {
     public static final String OUTPUT = "output";
 
     private static final String PREFIX = "thalweg.dead.";
-    /** Its value is {@code TOPIC/GROUP}, so that it means nothing where somebody copies it into another topic. */
+    /** The value is {@code TOPIC/GROUP}, so the header has no effect if it is copied to another topic. */
     private static final String REDELIVERY = "thalweg.redelivery";
 
     private static final String DIGEST = PREFIX + "digest";
@@ -89,9 +89,9 @@ public final class DeadLetter {
     }
 
     /**
-     * A smaller form of a letter from {@link #write} that its topic has rejected. The first step removes the stack
-     * trace and shortens the messages. The second makes it a {@linkplain #isReference reference}, which always has a
-     * key. Empty if the letter is a reference already.
+     * Returns a smaller form of a dead letter from {@link #write} that the topic has rejected. The first call removes
+     * the stack trace and shortens the messages. The second call makes it a {@linkplain #isReference reference}, which
+     * always has a key. Empty if the dead letter is already a reference.
      */
     public static Optional<ProducerRecord<byte[], byte[]>> shrink(ProducerRecord<byte[], byte[]> letter) {
         List<Header> headers = letter.headers().asList();
@@ -124,13 +124,13 @@ public final class DeadLetter {
                 header.name(), FailureText.truncate(header.text(), maxChars).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Whether the record is a {@link #redelivery()} on its way to the topic that it came from. */
+    /** Returns whether the record is a {@link #redelivery()} addressed to its original topic. */
     public static boolean isRedelivery(ProducerRecord<?, ?> record) {
         Header mark = record.headers().last(REDELIVERY);
         return mark != null && mark.text().startsWith(record.topic() + "/");
     }
 
-    /** Whether this record was sent back for another group than this one, which has had it before. */
+    /** Returns whether the record is a redelivery for a different group, which this group should skip. */
     public static boolean isForOtherGroup(ConsumerRecord<?, ?> record, String group) {
         Header mark = record.headers().last(REDELIVERY);
         return mark != null
@@ -138,7 +138,7 @@ public final class DeadLetter {
                 && !mark.text().equals(record.topic() + "/" + group);
     }
 
-    /** These headers without the one that marks a {@link #redelivery()}. */
+    /** Returns the headers without the {@link #redelivery()} marker. */
     public static Headers withoutRedelivery(Headers headers) {
         return headers.last(REDELIVERY) == null
                 ? headers
@@ -203,7 +203,7 @@ public final class DeadLetter {
         return !ownText("digest").isEmpty();
     }
 
-    /** The record in the dead-letter topic, with the original key and value unless it is a reference. */
+    /** Returns the record in the dead-letter topic. It has the original key and value unless it is a reference. */
     public ConsumerRecord<byte[], byte[]> stored() {
         return stored;
     }
@@ -221,7 +221,7 @@ public final class DeadLetter {
         return sourceOffset;
     }
 
-    /** The group that gave it up. */
+    /** Returns the group that failed to process the record. */
     public String group() {
         return text("group");
     }
@@ -244,17 +244,21 @@ public final class DeadLetter {
         return text("exception");
     }
 
-    /** Its message, up to 1,000 characters. */
+    /** Returns the message of the last exception, truncated to 1,000 characters. */
     public String message() {
         return text("message");
     }
 
-    /** Class name and message of its root cause, up to 1,000 characters; empty if it has no cause. */
+    /**
+     * Returns the class name and message of the root cause, truncated to 1,000 characters. Empty if there is no cause.
+     */
     public String cause() {
         return ownText("cause");
     }
 
-    /** Its stack trace, up to 8,000 characters; empty if the letter would have been too large with it. */
+    /**
+     * Returns the stack trace, truncated to 8,000 characters. Empty if it would have made the dead letter too large.
+     */
     public String trace() {
         return text("trace");
     }

@@ -11,16 +11,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Ranges of offsets in one partition whose records are finished, although an earlier one is not. They travel in the
- * metadata of a commit, so that the next owner skips them. For listeners and tools. Not thread-safe.
+ * The offset ranges of a partition whose records are finished although an earlier record is not. They are stored in the
+ * commit metadata, so that the next owner of the partition skips them. Intended for listeners and tools. Not
+ * thread-safe.
  *
- * <p>The metadata is {@code finished:OFFSET:EPOCH:RUNS}. It counts only for a commit of that offset, and only for
- * records of that leader epoch or older: after a recovery, other records may have the same offsets. The runs are Base64
- * of varints: the length of a gap, the length of a finished range, and so on.
+ * <p>The metadata has the form {@code finished:OFFSET:EPOCH:RUNS}. It applies only to a commit of that offset, and only
+ * to records of that leader epoch or older, because a recovery can reuse offsets for other records. The runs are
+ * Base64-encoded varints that alternate between the length of a gap and the length of a finished range.
  */
 public final class FinishedOffsets {
     private static final Pattern METADATA = Pattern.compile("finished:(\\d{1,18}):(-1|\\d{1,18}):([A-Za-z0-9+/]+)");
-    /** In Base64 and behind the numbers, they fit into the 4,096 characters that a coordinator accepts. */
+    /** With Base64 encoding and the prefix, this fits into the 4,096 characters that a coordinator accepts. */
     private static final int MOST_BYTES = 3_000;
 
     private static final int LONGEST_VARINT = 9;
@@ -34,7 +35,7 @@ public final class FinishedOffsets {
         return new FinishedOffsets();
     }
 
-    /** What a commit has finished above its offset; nothing if its metadata is something else. */
+    /** Parses the finished ranges of a commit. The result is empty if the metadata has a different format. */
     public static FinishedOffsets of(CommittedOffset commit) {
         Matcher parts = METADATA.matcher(commit.metadata());
         if (!parts.matches() || Long.parseLong(parts.group(1)) != commit.offset()) {
@@ -80,7 +81,7 @@ public final class FinishedOffsets {
         return range != null && offset < range.getValue() && epoch <= leaderEpoch;
     }
 
-    /** A copy with what still counts for a reader that has come to this offset, and has seen this leader epoch. */
+    /** Returns a copy with the ranges that still apply to a reader at this offset and leader epoch. */
     public FinishedOffsets from(long offset, long epoch) {
         FinishedOffsets rest = none();
         if (epoch <= leaderEpoch) {
@@ -89,7 +90,10 @@ public final class FinishedOffsets {
         return rest;
     }
 
-    /** A commit of this position with the ranges above it. If they do not all fit, the highest are left out. */
+    /**
+     * Returns a commit of this offset with the ranges above it. If the metadata is too large, the highest ranges are
+     * omitted.
+     */
     public CommittedOffset commitAt(long offset, long epoch) {
         ByteBuffer runs = ByteBuffer.allocate(MOST_BYTES);
         long end = offset;

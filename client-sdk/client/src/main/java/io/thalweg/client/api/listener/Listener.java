@@ -5,35 +5,40 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A running member of a group that hands records to a handler. Thread-safe. It keeps the virtual machine alive until it
- * has stopped. Implemented by the library only.
+ * A running group member that passes records to a handler. Thread-safe. It keeps the JVM alive until it stops.
+ * Applications must not implement this interface.
  */
 public interface Listener extends AutoCloseable {
-    /** How it is now. Never waits for the cluster. */
+    /** Returns the current state, last error and assigned partitions. Never waits for the cluster. */
     ListenerHealth health();
 
     /**
-     * Completes when the listener has ended: normally after a close, else with the {@link ThalwegException} that says
-     * why it could not go on. Completing or cancelling the future does nothing to the listener.
+     * Returns a future that completes when the listener has stopped: normally after a close, or exceptionally with the
+     * {@link ThalwegException} that stopped it. Completing or cancelling the future does not affect the listener.
      */
     CompletableFuture<Void> stopped();
 
-    /** Starts no more records until {@link #resume}. Those that run finish. It keeps its partitions, however long. */
+    /**
+     * Stops dispatching records until {@link #resume} is called. Running handlers finish, and the listener keeps its
+     * partitions for as long as it is paused.
+     */
     void pause();
 
-    /** Undoes {@link #pause}. */
+    /** Resumes dispatching after {@link #pause}. */
     void resume();
 
-    /** Begins to {@link #close()} and returns {@link #stopped()}. */
+    /** Starts to {@link #close()} the listener without waiting, and returns {@link #stopped()}. */
     CompletableFuture<Void> closeAsync();
 
-    /** As {@link #close()}, but waits at most this long. Running records get up to three quarters of the time. */
+    /**
+     * Like {@link #close()}, but waits at most {@code timeout}. Running handlers get up to three quarters of that time.
+     */
     void close(Duration timeout);
 
     /**
-     * Starts no more records, lets those that run finish within the drain time, commits and leaves the group. Waits at
-     * most the drain time and 10 s, or the client's close timeout if one is set; called by a handler, it does not wait.
-     * Never throws.
+     * Stops dispatching records, waits up to the drain timeout for running handlers, commits, and leaves the group.
+     * Blocks for at most the drain timeout plus 10 s, or for the client's close timeout if one is set. It does not
+     * block when called from a handler, and never throws.
      */
     @Override
     void close();

@@ -5,50 +5,68 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 
-/** Builds a listener. It needs a group and topics. Not thread-safe. Implemented by the library only. */
+/**
+ * Builds a listener. The group and the topics are required. Not thread-safe. Applications must not implement this
+ * interface.
+ */
 public interface ListenerBuilder<K, V> {
-    /** Name of the group. */
+    /** Sets the consumer group. */
     ListenerBuilder<K, V> group(String name);
 
-    /** The topics to read. They may be created later. */
+    /** Sets the topics to consume. They do not have to exist yet. */
     ListenerBuilder<K, V> topics(Collection<String> names);
 
-    /** The topics to read. They may be created later. */
+    /** Sets the topics to consume. They do not have to exist yet. */
     default ListenerBuilder<K, V> topics(String... names) {
         return topics(Arrays.asList(names));
     }
 
-    /** Which records wait for each other. Default {@link Ordering#BY_KEY}. */
+    /** Sets the ordering guarantee. Default {@link Ordering#BY_KEY}. */
     ListenerBuilder<K, V> ordered(Ordering value);
 
-    /** Worker threads, 1 to 10,000, however many partitions there are. Default 16. */
+    /** Sets the number of worker threads, from 1 to 10,000, independently of the number of partitions. Default 16. */
     ListenerBuilder<K, V> concurrency(int workers);
 
-    /** Records that are taken and not finished. Each partition has an equal share, at least one. Default 10,000. */
+    /**
+     * Sets the maximum number of records that are polled but not finished. Each partition gets an equal share, of at
+     * least one record. Default 10,000.
+     */
     ListenerBuilder<K, V> maxInFlight(int records);
 
-    /** What follows when the handler throws. Default 5 attempts, with a first delay of 100 ms. */
+    /** Sets the retry policy for handler exceptions. Default 5 attempts, with an initial delay of 100 ms. */
     ListenerBuilder<K, V> retry(Retry value);
 
     /**
-     * The topic for records that cannot be deserialized or have used up their attempts. It is created if it is missing.
-     * Default none: such a record ends the listener, and comes again after the next start.
+     * Sets the dead-letter topic for records that cannot be deserialized or have exhausted their attempts. The topic is
+     * created if it does not exist. Default none: such a record stops the listener, and is redelivered after a restart.
      */
     ListenerBuilder<K, V> deadLetters(String topic);
 
-    /** How long running records may take to finish when their partition is revoked, and on close. Default 20 s. */
+    /**
+     * Sets how long running handlers may take to finish when their partition is revoked or the listener is closed.
+     * Default 20 s.
+     */
     ListenerBuilder<K, V> drain(Duration timeout);
 
-    /** How often finished records are committed. After a crash, those since then come again. Default 200 ms. */
+    /**
+     * Sets how often finished records are committed. After a crash, records finished since the last commit are
+     * redelivered. Default 200 ms.
+     */
     ListenerBuilder<K, V> commitInterval(Duration interval);
 
-    /** Where to start without a committed offset, or when it is deleted. Default {@link OffsetReset#EARLIEST}. */
+    /**
+     * Sets where to start if there is no committed offset, or if the offset no longer exists. Default
+     * {@link OffsetReset#EARLIEST}.
+     */
     ListenerBuilder<K, V> reset(OffsetReset value);
 
-    /** Others take over when nothing was heard from this member for so long, 1 s to 5 min. Default 10 s. */
+    /** Sets the time after which an unresponsive member is removed from the group, from 1 s to 5 min. Default 10 s. */
     ListenerBuilder<K, V> sessionTimeout(Duration timeout);
 
-    /** A name that survives restarts: whoever joins with it takes over the partitions at once. Default none. */
+    /**
+     * Enables static membership: a listener that joins with the same id, for example after a restart, takes over this
+     * member's partitions immediately. Default none.
+     */
     ListenerBuilder<K, V> staticId(String name);
 
     /**

@@ -6,48 +6,50 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 
-/** How a listener was at one moment. Implemented by the library only. */
+/** A snapshot of a listener's health. Applications must not implement this interface. */
 public interface ListenerHealth {
-    /** What a listener is doing. Later versions may add states. */
+    /** The state of a listener. Later versions may add states. */
     enum State {
-        /** It has not joined its group yet. */
+        /** The listener has not joined its group yet. */
         STARTING,
-        /** It handles records, or waits for some. */
+        /** The listener is handling records or waiting for them. */
         RUNNING,
-        /** The application has paused it. */
+        /** The application has paused the listener. */
         PAUSED,
-        /** It cannot reach its coordinator, authenticate, commit or send. It continues by itself when it can. */
+        /** The listener cannot reach its coordinator, authenticate, commit or send. It recovers automatically. */
         DISCONNECTED,
-        /** It lets running records finish, and then ends. */
+        /** The listener is waiting for running handlers before it stops. */
         STOPPING,
-        /** It was closed. */
+        /** The listener was closed. */
         STOPPED,
-        /** It has ended because it could not go on. */
+        /** The listener stopped because of an unrecoverable error. */
         FAILED,
-        /** One of its topics does not exist. It reads the others, and that topic too once it is created. */
+        /** A topic does not exist. The listener consumes the other topics, and adds this one when it is created. */
         WAITING_FOR_TOPIC
     }
 
     State state();
 
-    /** When the state began. */
+    /** Returns the time at which the listener entered this state. */
     Instant since();
 
-    /** Why it has failed, is disconnected or waits for a topic. Empty if the listener is healthy. */
+    /**
+     * Returns the reason why the listener failed, is disconnected or is waiting for a topic. Empty if it is healthy.
+     */
     Optional<ThalwegException> problem();
 
-    /** The partitions that it owns. */
+    /** Returns the assigned partitions. */
     Set<TopicPartition> assignment();
 
-    /** Records that it has taken and not finished. */
+    /** Returns the number of records that are polled but not finished. */
     int inFlight();
 
-    /** Those of them that wait for their next attempt. */
+    /** Returns the number of in-flight records that are waiting for a retry. */
     int retrying();
 
-    /** Records that were handled since the start, with their output acknowledged. */
+    /** Returns the number of records that were handled, and whose output was acknowledged, since the start. */
     long handled();
 
-    /** Dead letters that were stored since the start. */
+    /** Returns the number of dead letters stored since the start. */
     long deadLetters();
 }

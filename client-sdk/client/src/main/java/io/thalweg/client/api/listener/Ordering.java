@@ -1,11 +1,16 @@
 package io.thalweg.client.api.listener;
 
-/** Which records wait for each other. One that waits starts when the one before it is finished, output included. */
+/**
+ * Determines which records are processed sequentially. Such a record starts only after the previous one is finished and
+ * its output is acknowledged.
+ */
 public enum Ordering {
-    /** Records of a partition whose keys have the same bytes. Records without a key wait for nothing. */
+    /**
+     * Records with the same serialized key in a partition are processed in order. Records without a key are unordered.
+     */
     BY_KEY,
-    /** All records of a partition. */
+    /** All records of a partition are processed in order. */
     BY_PARTITION,
-    /** None. */
+    /** Records are processed in any order. */
     NONE
 }

@@ -5,19 +5,20 @@ import io.thalweg.client.api.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes what a handler sends. The listener sends it, in order, after the handler has returned; an attempt that throws
- * sends nothing. The input counts as finished when all of it is acknowledged. Valid until the handler returns.
+ * Collects the output records of a handler. The listener sends them in order after the handler returns, and discards
+ * them if the handler throws. The input record is finished when all its output is acknowledged. An instance is valid
+ * only until the handler returns.
  */
 public interface Output {
     /** Adds a record. It is serialized after the handler has returned, so do not change its key or value. */
     <K, V> void send(Producer<K, V> producer, ProducerRecord<K, V> record);
 
-    /** Adds a record whose key chooses the partition. */
+    /** Adds a record whose partition is determined by its key. */
     default <K, V> void send(Producer<K, V> producer, String topic, @Nullable K key, @Nullable V value) {
         send(producer, ProducerRecord.of(topic, key, value));
     }
 
-    /** An output that sends at once and waits, for a test that calls a handler without a listener. */
+    /** Returns an output that sends synchronously, for tests that call a handler without a listener. */
     static Output direct() {
         return Producer::sendAndWait;
     }

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** How often a record is tried, and the pauses between the attempts. Immutable. */
+/** A retry policy: the number of attempts for a record, and the delays between them. Immutable. */
 public final class Retry {
     private static final Duration DEFAULT_MAX_DELAY = Duration.ofSeconds(30);
     private static final int MOST_CAUSES = 32;
@@ -32,34 +32,40 @@ public final class Retry {
         this.nonRetriable = List.copyOf(nonRetriable);
     }
 
-    /** One attempt. */
+    /** Returns a policy with a single attempt. */
     public static Retry none() {
         return backoff(1, Duration.ZERO);
     }
 
-    /** So many attempts, the first one included. The delay doubles up to 30 s; a longer one stays as it is. */
+    /**
+     * Returns a policy with exponential backoff. {@code attempts} includes the first attempt. The delay doubles up to
+     * 30 s; a first delay above 30 s stays constant.
+     */
     public static Retry backoff(int attempts, Duration firstDelay) {
         return new Retry(attempts, firstDelay, Collections.max(List.of(firstDelay, DEFAULT_MAX_DELAY)), List.of());
     }
 
-    /** As {@link #backoff}, until an attempt succeeds. */
+    /** Like {@link #backoff}, but retries until an attempt succeeds. */
     public static Retry forever(Duration firstDelay) {
         return backoff(Integer.MAX_VALUE, firstDelay);
     }
 
-    /** The same, with delays no longer than this. */
+    /** Returns a copy with this maximum delay. */
     public Retry maxDelay(Duration delay) {
         return new Retry(attempts, firstDelay, delay, nonRetriable);
     }
 
-    /** The same, but no attempt follows an exception of this type, or one that is caused by it. May be repeated. */
+    /**
+     * Returns a copy that does not retry if the exception, or one of its causes, has this type. Call it once for each
+     * type.
+     */
     public Retry unless(Class<? extends Throwable> type) {
         List<Class<? extends Throwable>> more = new ArrayList<>(nonRetriable);
         more.add(Objects.requireNonNull(type, "the type of the exception must not be null"));
         return new Retry(attempts, firstDelay, maxDelay, more);
     }
 
-    /** The pause after this attempt, counted from 1, has failed so; empty if it was the last one. */
+    /** Returns the delay after the given attempt, counted from 1, has failed. Empty if no attempt follows. */
     public Optional<Duration> delayAfter(int attempt, Throwable failure) {
         if (attempt >= attempts || isNonRetriable(failure)) {
             return Optional.empty();

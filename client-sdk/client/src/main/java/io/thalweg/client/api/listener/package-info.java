@@ -1,4 +1,4 @@
-/** Listeners: a handler for each record, with order, retries, dead letters and commits done by the library. */
+/** Listeners, which call a handler for each record and take care of ordering, retries, dead letters and commits. */
 @NullMarked
 package io.thalweg.client.api.listener;
 

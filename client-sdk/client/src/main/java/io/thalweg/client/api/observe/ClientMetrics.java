@@ -2,14 +2,17 @@ package io.thalweg.client.api.observe;
 
 import java.util.List;
 
-/** The metrics of a client and of all that came from it. Thread-safe. Only the library implements it. */
+/**
+ * The metrics of a client and of everything created from it. Thread-safe. Applications must not implement this
+ * interface.
+ */
 public interface ClientMetrics {
-    /** The metrics that exist now, by name. */
+    /** Returns the current metrics, sorted by name. */
     List<Metric> all();
 
-    /** Tells the listener the metrics that exist, and from then on every change. */
+    /** Registers a listener, which is notified of the existing metrics and then of every change. */
     void addListener(MetricListener listener);
 
-    /** Tells the listener that all metrics are removed, and nothing more. */
+    /** Unregisters a listener, after notifying it of the removal of every metric. */
     void removeListener(MetricListener listener);
 }

@@ -1,14 +1,14 @@
 package io.thalweg.client.api.observe;
 
-/** Whether a client reaches its cluster. In every state but the last it keeps trying by itself. */
+/** The connection state of a client. The client keeps trying to connect in every state except {@link #CLOSED}. */
 public enum ClientState {
-    /** The addresses are being tried for the first time. */
+    /** The client is trying the bootstrap addresses for the first time. */
     CONNECTING,
-    /** At least one broker answers. Single partitions may still be without a leader. */
+    /** At least one broker responds. Individual partitions may still have no leader. */
     CONNECTED,
-    /** Every known broker was tried and none answers. Calls wait, each until its own deadline. */
+    /** No known broker responds. Calls wait for a connection, each until its own deadline. */
     DISCONNECTED,
-    /** The brokers refuse the credential, or TLS fails with all of them. Calls fail without waiting for a deadline. */
+    /** The brokers reject the credential, or TLS fails with all of them. Calls fail immediately. */
     REFUSED,
     CLOSED
 }

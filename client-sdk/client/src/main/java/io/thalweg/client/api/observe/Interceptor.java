@@ -10,22 +10,25 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Sees the records of all producers, consumers and listeners of a client. It must be thread-safe. Interceptors run in
- * the order in which they were added. If {@link #onSend} throws, the send fails and nothing is stored; what the other
- * methods throw is logged and changes nothing.
+ * Intercepts the records of all producers, consumers and listeners of a client. Implementations must be thread-safe.
+ * Interceptors run in the order in which they were added. If {@link #onSend} throws, the send fails and nothing is
+ * stored. Exceptions from the other methods are logged and ignored.
  */
 public interface Interceptor {
     /**
-     * Called once for each send, by the thread that sends, before the serializers.
+     * Called once for each send, on the sending thread, before serialization.
      *
      * @param outcome completes just before the future of the send, with the same result or {@link ThalwegException}
-     * @return the record to send in its place
+     * @return the record to send instead of {@code record}
      */
     default <K, V> ProducerRecord<K, V> onSend(ProducerRecord<K, V> record, CompletionStage<RecordMetadata> outcome) {
         return record;
     }
 
-    /** Called by the thread that polls, for each record that the poll returns. A listener polls byte arrays. */
+    /**
+     * Called on the polling thread for each record that a poll returns. For a listener, the key and value are byte
+     * arrays.
+     */
     default void onReceive(ConsumerRecord<?, ?> record) {}
 
     /** Called on the library's callback thread after a commit has succeeded, also an automatic one. */
@@ -36,10 +39,10 @@ public interface Interceptor {
         return () -> {};
     }
 
-    /** The processing of one record. The thread that opened it closes it. */
+    /** The processing of one record. It is closed by the thread that opened it. */
     @FunctionalInterface
     interface Scope extends AutoCloseable {
-        /** The handler has thrown this; {@link #close} follows. */
+        /** Called before {@link #close} if the handler threw an exception. */
         default void failed(Throwable cause) {}
 
         @Override

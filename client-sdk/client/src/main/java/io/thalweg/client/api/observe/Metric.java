@@ -2,21 +2,24 @@ package io.thalweg.client.api.observe;
 
 import java.util.Map;
 
-/** One time series of a client; its values are live. Thread-safe. Only the library implements it. */
+/**
+ * One time series of a client. Its methods return current values. Thread-safe. Applications must not implement this
+ * interface.
+ */
 public interface Metric {
-    /** What the value means. */
+    /** The type of a metric. */
     enum Kind {
-        /** A total that only grows. */
+        /** A monotonically increasing total. */
         COUNTER,
-        /** What holds now; NaN while that is unknown. */
+        /** A current value, or NaN if it is unknown. */
         GAUGE,
-        /** The sum of samples that are durations, in seconds. */
+        /** The sum of duration samples, in seconds. */
         TIMER,
-        /** The sum of other samples. */
+        /** The sum of samples that are not durations. */
         SUMMARY
     }
 
-    /** Such as {@code thalweg.producer.records}. */
+    /** Returns the name, such as {@code thalweg.producer.records}. */
     String name();
 
     String description();
@@ -27,6 +30,6 @@ public interface Metric {
 
     double value();
 
-    /** How many samples a timer or summary has; 0 for the other kinds. */
+    /** Returns the number of samples of a timer or summary, and 0 for other kinds. */
     long count();
 }

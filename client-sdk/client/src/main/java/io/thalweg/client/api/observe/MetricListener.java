@@ -1,13 +1,18 @@
 package io.thalweg.client.api.observe;
 
-/** The bridge to a metrics library. Called by threads of the client: it must be thread-safe and return at once. */
+/**
+ * Exports metrics to a metrics library. It is called on the client's threads, so it must be thread-safe and must not
+ * block.
+ */
 public interface MetricListener {
-    /** There is one more metric. Its first samples may be told a moment earlier, by another thread. */
+    /** Called when a metric is added. Another thread may report the first samples shortly before this call. */
     default void onAdded(Metric metric) {}
 
-    /** A metric is gone: the lag of a partition that another member reads now, or each one of a closed client. */
+    /**
+     * Called when a metric is removed, for example the lag of a revoked partition, or any metric of a closed client.
+     */
     default void onRemoved(Metric metric) {}
 
-    /** A timer, in seconds, or a summary has one more sample. */
+    /** Called for each sample of a summary or a timer. Timer samples are in seconds. */
     default void onSample(Metric metric, double value) {}
 }

@@ -1,4 +1,4 @@
-/** What a client tells about itself: its state, its metrics, the records that pass. Anyone may import it. */
+/** Client observability: connection state, metrics and interceptors. */
 @NullMarked
 package io.thalweg.client.api.observe;
 

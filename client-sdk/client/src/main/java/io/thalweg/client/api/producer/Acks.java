@@ -1,14 +1,14 @@
 package io.thalweg.client.api.producer;
 
-/** What a send waits for. */
+/** Determines when a record is acknowledged. */
 public enum Acks {
     /**
-     * Every holder of the partition has the record durably: the default, and the only one that survives the loss of a
-     * broker.
+     * Every in-sync replica has stored the record durably. This is the default, and the only level at which an
+     * acknowledged record is guaranteed to survive the loss of a broker.
      */
     ALL,
-    /** The leader has the record durably. */
+    /** The leader has stored the record durably. */
     LEADER,
-    /** The leader took the record; nothing is promised, not even that it keeps its offset. */
+    /** The leader has accepted the record. Neither its durability nor its offset is guaranteed. */
     NONE
 }

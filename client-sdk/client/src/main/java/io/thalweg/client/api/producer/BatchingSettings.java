@@ -4,18 +4,19 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * How a producer collects records.
+ * The batching settings of a producer.
  *
  * @param linger how long a batch waits for more records when the connection is idle; zero sends as soon as possible
- * @param batchSize a batch is full at this many bytes; with compression, by what it made of the batches before
- * @param bufferMemory upper bound on the bytes of records that wait or are on their way; sends that may wait also
- *     respect an in-flight limit, which is smaller
- * @param bufferFull what to do when that is used up
- * @param compression how batches are compressed
+ * @param batchSize the size in bytes at which a batch is full; with compression, it is estimated from the ratio of
+ *     earlier batches
+ * @param bufferMemory the maximum size in bytes of the queued and in-flight records; sends that may block are also
+ *     subject to a smaller in-flight limit
+ * @param bufferFull the policy for a full buffer
+ * @param compression the compression codec
  */
 public record BatchingSettings(
         Duration linger, int batchSize, long bufferMemory, BufferFull bufferFull, Compression compression) {
-    /** Largest batch that the wire protocol carries. */
+    /** The maximum batch size of the wire protocol. */
     public static final int MAX_BATCH_SIZE = 8 << 20;
 
     public BatchingSettings {

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * What {@code send} does when the producer's memory is used up.
+ * Determines what {@code send} does when the producer's buffer is full.
  *
- * @param maxWait how long the caller waits for room; zero fails at once
+ * @param maxWait how long the caller blocks for buffer space; zero fails immediately
  */
 public record BufferFull(Duration maxWait) {
     public BufferFull {
@@ -16,12 +16,12 @@ public record BufferFull(Duration maxWait) {
         }
     }
 
-    /** Waits for room up to this long, then fails the send with {@code BUFFER_FULL}. */
+    /** Returns a policy that blocks for up to {@code maxWait}, and then fails the send with {@code BUFFER_FULL}. */
     public static BufferFull block(Duration maxWait) {
         return new BufferFull(maxWait);
     }
 
-    /** Fails the send with {@code BUFFER_FULL} at once. */
+    /** Returns a policy that immediately fails the send with {@code BUFFER_FULL}. */
     public static BufferFull failFast() {
         return new BufferFull(Duration.ZERO);
     }

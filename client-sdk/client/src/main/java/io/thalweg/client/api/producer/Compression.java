@@ -1,6 +1,6 @@
 package io.thalweg.client.api.producer;
 
-/** How batches are compressed. Consumers read every kind. */
+/** The compression codec for batches. Consumers can read all codecs. */
 public enum Compression {
     NONE,
     GZIP,

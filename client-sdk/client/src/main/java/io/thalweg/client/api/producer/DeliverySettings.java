@@ -4,11 +4,12 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * What a producer promises.
+ * The delivery guarantees of a producer.
  *
- * @param acks what a send waits for
- * @param deliveryTimeout from the call to {@code send} to its outcome, over queueing, retries and changes of the leader
- * @param idempotent retries never store a record twice and never reorder
+ * @param acks when a record is acknowledged
+ * @param deliveryTimeout the maximum time from {@code send} to its outcome, including queueing, retries and leader
+ *     changes
+ * @param idempotent whether retries are guaranteed not to duplicate or reorder records
  */
 public record DeliverySettings(Acks acks, Duration deliveryTimeout, boolean idempotent) {
     public DeliverySettings {

@@ -3,22 +3,19 @@ package io.thalweg.client.api.producer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the partition of a record that names none. Called by the thread that sends, or by the library's own thread
- * for records sent before the topic is known; it must be thread-safe and must not block.
+ * Chooses the partition for a record that does not specify one. It runs on the sending thread, or on a library thread
+ * if the topic's metadata is not available yet. Implementations must be thread-safe and must not block.
  */
 @FunctionalInterface
 public interface Partitioner {
-    /**
-     * Answer of a partitioner that leaves the choice to the producer, which then fills one partition's batch after the
-     * other.
-     */
+    /** A result that leaves the choice to the producer, which fills a batch for one partition at a time. */
     int STICKY = -1;
 
     /**
-     * The partition, from 0 to {@code partitions - 1}, or {@link #STICKY}.
+     * Returns the partition, from 0 to {@code partitions - 1}, or {@link #STICKY}.
      *
      * @param key the serialized key, or null
-     * @param partitions how many partitions the topic has
+     * @param partitions the number of partitions of the topic
      */
     int partition(String topic, byte @Nullable [] key, int partitions);
 }

@@ -6,46 +6,53 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends records. Thread-safe; share one. Records of one partition are stored in the order of their calls to
- * {@code send}, once each, through retries and changes of the leader.
+ * Sends records to the cluster. The producer is thread-safe, and threads should share one instance. With the default
+ * settings, the records of a partition are stored once each and in the order of their {@code send} calls, even across
+ * retries and leader changes.
  */
 public interface Producer<K, V> extends AutoCloseable {
     /**
-     * Sends a record in the background. Never waits for the cluster; it waits for memory only as the {@link BufferFull}
-     * policy says. The future fails with a {@link ThalwegException} and nothing else;
-     * {@link ThalwegException#outcomeUnknown()} tells whether the record may be stored all the same. Callbacks run on
-     * the library's callback thread: they must not block. Cancelling or completing the future does not take the record
-     * back.
+     * Sends a record asynchronously. This method never waits for the cluster, and blocks for buffer space only as the
+     * {@link BufferFull} policy allows.
+     *
+     * <p>The future fails only with a {@link ThalwegException}, whose {@link ThalwegException#outcomeUnknown()}
+     * indicates whether the record may nevertheless have been stored. Callbacks run on the library's callback thread
+     * and must not block. Cancelling or completing the future does not cancel the send.
      */
     CompletableFuture<RecordMetadata> send(ProducerRecord<K, V> record);
 
-    /** Sends a record whose key chooses the partition. */
+    /** Asynchronously sends a record whose partition is determined by its key. */
     default CompletableFuture<RecordMetadata> send(String topic, @Nullable K key, @Nullable V value) {
         return send(ProducerRecord.of(topic, key, value));
     }
 
     /**
-     * Sends a record and waits until it is acknowledged, at most the delivery timeout.
+     * Sends a record and waits up to the delivery timeout for its acknowledgement.
      *
-     * @throws ThalwegException if it could not be delivered
+     * @throws ThalwegException if the record could not be delivered
      */
     RecordMetadata sendAndWait(ProducerRecord<K, V> record);
 
     /**
-     * Sends at once what is waiting for its batch to fill. The future completes when every record sent before the call
-     * has succeeded or failed.
+     * Sends all queued records immediately, without waiting for their batches to fill. The future completes when every
+     * record sent before this call has succeeded or failed.
      */
     CompletableFuture<Void> flush();
 
     /**
-     * Delivers what was sent, at most for this long; then fails the rest and frees everything: with {@code CLOSED} what
-     * was never sent, with {@code CONNECTION_LOST} what may be stored. Later sends fail. Never throws. An interrupted
-     * thread waits for five more seconds at most. While another thread closes it, a call waits for that one, at most
-     * for this long; else, and in a callback, calling it again does nothing.
+     * Waits up to {@code timeout} for pending records to be delivered, and releases all resources. The remaining
+     * records fail with {@code CLOSED} if they were never sent, and with {@code CONNECTION_LOST} if they may have been
+     * stored. Later sends fail.
+     *
+     * <p>This method never throws. If the thread is interrupted, it waits at most 5 s more. If another thread is
+     * already closing the producer, it waits up to {@code timeout} for that thread, except in a callback. Closing a
+     * closed producer has no effect.
      */
     void close(Duration timeout);
 
-    /** Closes within the client's close timeout if one is set, else within the delivery timeout. */
+    /**
+     * Closes the producer within the client's close timeout if one is set, and otherwise within the delivery timeout.
+     */
     @Override
     void close();
 }

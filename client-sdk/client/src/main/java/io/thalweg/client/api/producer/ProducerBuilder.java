@@ -32,21 +32,21 @@ public final class ProducerBuilder<K, V> {
         this.factory = factory;
     }
 
-    /** What a send waits for. Default {@link Acks#ALL}. */
+    /** Sets when a record is acknowledged. Default {@link Acks#ALL}. */
     public ProducerBuilder<K, V> acks(Acks value) {
         acks = value;
         return this;
     }
 
-    /** How batches are compressed. Default {@link Compression#NONE}. */
+    /** Sets the compression codec. Default {@link Compression#NONE}. */
     public ProducerBuilder<K, V> compression(Compression value) {
         compression = value;
         return this;
     }
 
     /**
-     * How long a batch waits for more records. Default 0: a batch leaves as soon as its partition has a free slot, so
-     * batches grow under load by themselves.
+     * Sets how long a batch waits for more records. Default 0: a batch is sent as soon as the in-flight limits allow,
+     * so batches grow automatically under load.
      */
     public ProducerBuilder<K, V> linger(Duration value) {
         linger = value;
@@ -54,43 +54,51 @@ public final class ProducerBuilder<K, V> {
     }
 
     /**
-     * A batch is full at this many bytes. Default 256 KiB, at most 8 MiB; a larger record travels in a batch of its
-     * own. With compression that is what is sent, estimated by what it made of the batches before: up to four times as
-     * many bytes of records, but no more than the topic's {@code max.message.bytes}, nor, beyond the batch size, a
-     * 128th of the buffer memory.
+     * Sets the size in bytes at which a batch is full. Default 256 KiB, maximum 8 MiB. A larger record is sent in a
+     * batch of its own.
+     *
+     * <p>With compression, this is the compressed size, estimated from the ratio of earlier batches. The uncompressed
+     * records may be up to four times the batch size. They never exceed the topic's {@code max.message.bytes}, or the
+     * larger of the batch size and 1/128 of the buffer memory.
      */
     public ProducerBuilder<K, V> batchSize(int bytes) {
         batchSize = bytes;
         return this;
     }
 
-    /** Upper bound on the bytes of records that wait or are on their way. Default 32 MiB. */
+    /** Sets the maximum size in bytes of the queued and in-flight records. Default 32 MiB. */
     public ProducerBuilder<K, V> bufferMemory(long bytes) {
         bufferMemory = bytes;
         return this;
     }
 
-    /** What {@code send} does when the memory is used up. Default: wait up to 60 s. */
+    /** Sets what {@code send} does when the buffer is full. Default: block for up to 60 s. */
     public ProducerBuilder<K, V> bufferFull(BufferFull value) {
         bufferFull = value;
         return this;
     }
 
-    /** One deadline over queueing, retries and changes of the leader. Default 120 s. */
+    /**
+     * Sets the maximum time from {@code send} to its outcome, including queueing, retries and leader changes. Default
+     * 120 s.
+     */
     public ProducerBuilder<K, V> deliveryTimeout(Duration value) {
         deliveryTimeout = value;
         return this;
     }
 
-    /** Whether retries may neither double nor reorder records. Default true, but with {@link Acks#NONE} it is false. */
+    /**
+     * Enables idempotence, which prevents retries from duplicating or reordering records. Default true, or false with
+     * {@link Acks#NONE}.
+     */
     public ProducerBuilder<K, V> idempotent(boolean value) {
         idempotent = value;
         return this;
     }
 
     /**
-     * Chooses partitions. Default: the murmur2 hash of the key, as Kafka's clients do; batch by batch for records
-     * without a key.
+     * Sets the partitioner. The default uses the murmur2 hash of the key, like Kafka's clients, and sticky partitioning
+     * for records without a key.
      */
     public ProducerBuilder<K, V> partitioner(Partitioner value) {
         partitioner = value;

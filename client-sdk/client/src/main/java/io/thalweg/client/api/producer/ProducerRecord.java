@@ -24,7 +24,7 @@ public record ProducerRecord<K, V>(
         long timestamp) {
     /** Lets the partitioner choose. */
     public static final int ANY_PARTITION = -1;
-    /** Takes the time of the call to {@code send}. */
+    /** Uses the time of the {@code send} call as the create time. */
     public static final long NOW = -1;
 
     public ProducerRecord {
@@ -38,32 +38,32 @@ public record ProducerRecord<K, V>(
         }
     }
 
-    /** A record without a key. */
+    /** Creates a record without a key. */
     public static <K, V> ProducerRecord<K, V> of(String topic, @Nullable V value) {
         return new ProducerRecord<>(topic, ANY_PARTITION, null, value, Headers.empty(), NOW);
     }
 
-    /** A record whose key chooses the partition. */
+    /** Creates a record whose partition is determined by its key. */
     public static <K, V> ProducerRecord<K, V> of(String topic, @Nullable K key, @Nullable V value) {
         return new ProducerRecord<>(topic, ANY_PARTITION, key, value, Headers.empty(), NOW);
     }
 
-    /** This record for that partition. */
+    /** Returns a copy that is sent to this partition. */
     public ProducerRecord<K, V> toPartition(int index) {
         return new ProducerRecord<>(topic, index, key, value, headers, timestamp);
     }
 
-    /** This record with one more header, its value as UTF-8. */
+    /** Returns a copy with this header appended. The value is encoded as UTF-8. */
     public ProducerRecord<K, V> header(String name, String text) {
         return new ProducerRecord<>(topic, partition, key, value, headers.with(name, text), timestamp);
     }
 
-    /** This record with these headers instead. */
+    /** Returns a copy whose headers are replaced by these. */
     public ProducerRecord<K, V> headers(Headers others) {
         return new ProducerRecord<>(topic, partition, key, value, others, timestamp);
     }
 
-    /** This record with that create time. */
+    /** Returns a copy with this create time. */
     public ProducerRecord<K, V> createdAt(Instant time) {
         return new ProducerRecord<>(topic, partition, key, value, headers, time.toEpochMilli());
     }

@@ -4,13 +4,13 @@ import io.thalweg.client.api.serde.Serializer;
 import java.util.Objects;
 
 /**
- * Everything about a producer.
+ * The settings of a producer.
  *
  * @param keySerializer turns keys into bytes
  * @param valueSerializer turns values into bytes
  * @param partitioner chooses partitions
- * @param batching how records are collected
- * @param delivery what is promised
+ * @param batching the batching settings
+ * @param delivery the delivery guarantees
  */
 public record ProducerSettings<K, V>(
         Serializer<? super K> keySerializer,

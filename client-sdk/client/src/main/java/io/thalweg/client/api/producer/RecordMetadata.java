@@ -4,14 +4,14 @@ import io.thalweg.client.api.TopicPartition;
 import java.time.Instant;
 
 /**
- * Where a record went.
+ * The metadata of an acknowledged record.
  *
  * @param topicPartition the partition
- * @param offset the offset, or -1 if it is not known: for a repeat of a batch that the broker has long since stored
+ * @param offset the offset, or -1 if the batch was a duplicate whose original offset the broker no longer knows
  * @param timestamp create time of the record in milliseconds since the epoch
  */
 public record RecordMetadata(TopicPartition topicPartition, long offset, long timestamp) {
-    /** An acknowledgement for a test; its time is 0. */
+    /** Creates metadata for tests, with a timestamp of 0. */
     public static RecordMetadata of(String topic, int partition, long offset) {
         return new RecordMetadata(new TopicPartition(topic, partition), offset, 0);
     }

@@ -1,4 +1,4 @@
-/** The producer: its interface, its builder and its values. Imports the rest of {@code api}; anyone may import it. */
+/** The producer API: its interface, builder and value types. */
 @NullMarked
 package io.thalweg.client.api.producer;
 

@@ -6,17 +6,17 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
- * What a client proves its user with. Immutable; {@code toString} shows no secret. Credentials are sent only over TLS
- * or to a loopback address.
+ * The credentials with which a client authenticates. Immutable. {@code toString} reveals no secrets. Credentials are
+ * sent only over TLS or to a loopback address.
  */
 public final class Credentials {
 
     private final String description;
     private final Kind kind;
 
-    /** What the library does with each kind. The suppliers may block and throw. */
+    /** A visitor with one method for each kind of credentials. The suppliers may block and may throw. */
     public interface Handler<R> {
-        /** @param reuse how long a token is used for new calls before the supplier is asked again */
+        /** @param reuse how long a token is cached before the supplier is called again */
         R onToken(Supplier<String> token, Duration reuse);
 
         R onPassword(String user, Supplier<String> password);
@@ -54,15 +54,15 @@ public final class Credentials {
         this.kind = kind;
     }
 
-    /** An API token, a JWT or the admin secret. */
+    /** Authenticates with an API token, a JWT or the admin secret. */
     public static Credentials token(String token) {
         requireText("token", token);
         return new Credentials("a token", new Token(() -> token, Duration.ofDays(1)));
     }
 
     /**
-     * A file that holds an API token, a JWT or the admin secret. It is read again for calls that begin more than 10 s
-     * later, and at once when a broker refuses the token.
+     * Authenticates with the API token, JWT or admin secret in a file. The content is cached for 10 s, and is reloaded
+     * immediately if a broker rejects the token.
      */
     public static Credentials tokenFile(Path file) {
         Objects.requireNonNull(file, "the token file must not be null");
@@ -70,30 +70,33 @@ public final class Credentials {
     }
 
     /**
-     * Tokens from code, such as a client of an identity provider. The supplier runs on a thread of the library and may
-     * block. It is asked again for calls that begin more than a minute later, and at once when a broker refuses the
-     * token. While it fails, the last token stays in use.
+     * Authenticates with tokens from a supplier, such as the client of an identity provider. The supplier runs on a
+     * library thread and may block. A token is cached for one minute, and is refreshed immediately if a broker rejects
+     * it. While the supplier fails, the last token remains in use.
      */
     public static Credentials tokenSupplier(Supplier<String> tokens) {
         Objects.requireNonNull(tokens, "the supplier of tokens must not be null");
         return new Credentials("the token of a supplier", new Token(tokens, Duration.ofMinutes(1)));
     }
 
-    /** A password. The client logs in at each broker by SCRAM, so the password never leaves this process. */
+    /** Authenticates with a password. The client logs in to each broker with SCRAM, so the password is never sent. */
     public static Credentials password(String user, String password) {
         requireText("user", user);
         requireText("password", password);
         return new Credentials("the password of " + user, new Password(user, () -> password));
     }
 
-    /** As {@link #password}, from a file that is read for each log-in. A line break at its end is left out. */
+    /** Like {@link #password}, but reads the password from a file at each login. A trailing line break is ignored. */
     public static Credentials passwordFile(String user, Path file) {
         requireText("user", user);
         Objects.requireNonNull(file, "the password file must not be null");
         return new Credentials("the password of " + user + " in " + file, new Password(user, new SecretFile(file)));
     }
 
-    /** A client certificate with its chain, and its key, as PEM files. They are read again when they change. */
+    /**
+     * Authenticates with a client certificate chain and its private key, as PEM files. The files are reloaded when they
+     * change.
+     */
     public static Credentials certificate(Path certificate, Path key) {
         Objects.requireNonNull(certificate, "the certificate file must not be null");
         Objects.requireNonNull(key, "the key file must not be null");

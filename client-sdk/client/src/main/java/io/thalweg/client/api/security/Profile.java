@@ -21,13 +21,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The brokers of one cluster, whom to trust and a credential, as a properties file (UTF-8) has them. It holds paths and
- * no secrets. Immutable.
+ * The connection settings for one cluster: bootstrap brokers, trusted CAs and credentials. A profile is stored as a
+ * UTF-8 properties file, and contains file paths instead of secrets. Immutable.
  *
- * <p>Keys: {@code bootstrap}; {@code tls = true} or {@code tls.ca}; and at most one of {@code token.file}, {@code user}
- * with {@code password.file}, and {@code tls.certificate} with {@code tls.key}. Any other key is an error, since a
- * misspelt one could switch encryption off. Values may be quoted. A relative path is resolved against the directory of
- * the file, and {@code ~/} is the home directory.
+ * <p>The keys are {@code bootstrap}; {@code tls = true} or {@code tls.ca}; and at most one of {@code token.file},
+ * {@code user} with {@code password.file}, and {@code tls.certificate} with {@code tls.key}. Any other key is an error,
+ * because a misspelled key could disable encryption. Values may be quoted. A relative path is resolved against the
+ * directory of the file, and {@code ~/} is the home directory.
  */
 public final class Profile {
 
@@ -84,7 +84,9 @@ public final class Profile {
                 "only one of token.file, user and tls.certificate may be given");
     }
 
-    /** Where named profiles are: {@code THALWEG_PROFILE_DIR}, by default {@code ~/.thalweg/profiles}. */
+    /**
+     * Returns the directory of named profiles: {@code THALWEG_PROFILE_DIR}, or {@code ~/.thalweg/profiles} by default.
+     */
     public static Path defaultFolder() {
         return ProfileText.expand(variable("THALWEG_PROFILE_DIR").orElse("~/.thalweg/profiles"));
     }
@@ -94,9 +96,9 @@ public final class Profile {
     }
 
     /**
-     * The file of the profile of that name, whether it exists or not.
+     * Returns the path of the profile with this name. The file does not have to exist.
      *
-     * @throws IllegalArgumentException if no profile can have the name
+     * @throws IllegalArgumentException if the name is not a valid profile name
      */
     public static Path fileOf(Path folder, String name) {
         require(
@@ -105,15 +107,15 @@ public final class Profile {
         return folder.resolve(name + ".properties");
     }
 
-    /** Reads the profile of that name from the {@link #defaultFolder}; fails as {@link #read} does. */
+    /** Reads the profile with this name from the {@link #defaultFolder}. Fails like {@link #read}. */
     public static Profile named(String name) {
         return read(fileOf(defaultFolder(), name));
     }
 
     /**
-     * Reads a profile. The files that it names are not opened yet.
+     * Reads a profile, without opening the files that it refers to.
      *
-     * @throws ThalwegException with {@code INVALID_CONFIG} if the file is missing or wrong
+     * @throws ThalwegException with {@code INVALID_CONFIG} if the file is missing or invalid
      */
     public static Profile read(Path file) {
         try (Reader text = new StringReader(SecretFile.decode(Files.readAllBytes(file)))) {
@@ -133,9 +135,9 @@ public final class Profile {
     }
 
     /**
-     * A profile of these keys and values. Relative paths begin at the working directory.
+     * Creates a profile from these settings. Relative paths are resolved against the working directory.
      *
-     * @throws IllegalArgumentException if they are wrong
+     * @throws IllegalArgumentException if the settings are invalid
      */
     public static Profile of(Map<String, String> values) {
         return new Profile(values, Path.of("").toAbsolutePath());
@@ -146,12 +148,12 @@ public final class Profile {
         return values;
     }
 
-    /** Empty if it names no brokers. */
+    /** Returns the bootstrap brokers, or an empty list if the profile has none. */
     public List<BrokerAddress> bootstrap() {
         return bootstrap;
     }
 
-    /** Empty for plaintext. */
+    /** Returns the TLS settings. Empty for plaintext. */
     public Optional<Tls> tls() {
         if (has(TLS_AUTHORITIES)) {
             return Optional.of(Tls.trusting(path(TLS_AUTHORITIES)));
@@ -159,7 +161,7 @@ public final class Profile {
         return hasTlsFiles() || "true".equals(values.get(TLS)) ? Optional.of(Tls.trustingSystem()) : Optional.empty();
     }
 
-    /** Empty if it has none, or a user whose password must be asked for. */
+    /** Returns the credentials. Empty if the profile has none, or if the user must be prompted for a password. */
     public Optional<Credentials> credentials() {
         String user = values.get(USER);
         if (user != null && has(PASSWORD_FILE)) {

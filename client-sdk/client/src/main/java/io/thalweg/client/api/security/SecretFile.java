@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 /** Reads a token or a password, without line breaks at its end. No error shows what the file holds. */
 record SecretFile(Path file) implements Supplier<String> {
 
-    /** Brokers take no larger headers. */
+    /** Brokers reject larger headers. */
     private static final int MOST_BYTES = 16 << 10;
 
     @Override

@@ -5,8 +5,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encrypts all connections with TLS 1.3. The certificate of a broker must be signed by a trusted CA and cover
- * the name under which the broker is called. Neither check can be switched off, and plaintext is never tried instead.
+ * Encrypts all connections with TLS 1.3. A broker's certificate must be signed by a trusted CA, and must match the host
+ * name to which the client connects. Neither check can be disabled, and the client never falls back to plaintext.
  */
 public final class Tls {
     private final @Nullable Path authorities;
@@ -20,7 +20,7 @@ public final class Tls {
         return new Tls(Objects.requireNonNull(ca, "the CA file must not be null"));
     }
 
-    /** Trusts the CAs of the JVM's trust store: for brokers with certificates of a public CA. */
+    /** Trusts the CAs in the JVM's trust store. Use this for brokers whose certificates are issued by a public CA. */
     public static Tls trustingSystem() {
         return new Tls(null);
     }

@@ -1,4 +1,4 @@
-/** How a client proves who it is and whom it trusts. Imports the rest of {@code api}; anyone may import it. */
+/** Client authentication, TLS settings and connection profiles. */
 @NullMarked
 package io.thalweg.client.api.security;
 

@@ -3,15 +3,15 @@ package io.thalweg.client.api.serde;
 import java.nio.ByteBuffer;
 
 /**
- * Turns bytes into keys or values. Called by the thread that polls. It is never called for a missing key or value:
- * those are null. An exception is handed to the poller as a
+ * Converts bytes to keys or values. A consumer calls it on the polling thread, and a listener on its worker threads. It
+ * is never called for a null key or value. If it throws, {@code poll} throws a
  * {@link io.thalweg.client.api.RecordDeserializationException}.
  */
 @FunctionalInterface
 public interface Deserializer<T> {
     /**
-     * Reads the bytes between position and limit. The buffer belongs to the client and is valid only during the call:
-     * copy what must stay, change nothing.
+     * Deserializes the bytes between the buffer's position and limit. The buffer belongs to the client and is valid
+     * only during the call. Do not modify its content, and copy any bytes that you need later.
      */
     T deserialize(String topic, ByteBuffer data);
 }

@@ -2,9 +2,9 @@ package io.thalweg.client.api.serde;
 
 import java.nio.ByteBuffer;
 
-/** Both directions of one format; fits wherever a serializer or a deserializer is asked for. */
+/** A serializer and a deserializer for the same format. */
 public interface Serde<T> extends Serializer<T>, Deserializer<T> {
-    /** Joins the two directions. */
+    /** Combines a serializer and a deserializer. */
     static <T> Serde<T> of(Serializer<T> serializer, Deserializer<T> deserializer) {
         return new Serde<>() {
             @Override

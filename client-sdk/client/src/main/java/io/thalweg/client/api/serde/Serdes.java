@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
-/** The formats that need no further library. All are thread-safe and have no state. */
+/** Built-in serdes, which need no additional library. All are stateless and thread-safe. */
 public final class Serdes {
     private static final Serde<String> STRING =
             Serde.of((topic, text) -> text.getBytes(StandardCharsets.UTF_8), (topic, data) -> readText(data));
@@ -31,12 +31,12 @@ public final class Serdes {
         return STRING;
     }
 
-    /** Bytes as they are. */
+    /** Byte arrays, passed through unchanged. */
     public static Serde<byte[]> bytes() {
         return BYTES;
     }
 
-    /** The bytes between position and limit; read as a new buffer of its own. */
+    /** The bytes between position and limit. Deserialization returns a new buffer. */
     public static Serde<ByteBuffer> byteBuffer() {
         return BYTE_BUFFER;
     }

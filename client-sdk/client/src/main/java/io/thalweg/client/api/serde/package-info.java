@@ -1,7 +1,4 @@
-/**
- * How keys and values become bytes and back, with the formats that need no further library. Imports nothing of the
- * library; anyone may import it.
- */
+/** The serializer and deserializer interfaces, and the built-in serdes. */
 @NullMarked
 package io.thalweg.client.api.serde;
 

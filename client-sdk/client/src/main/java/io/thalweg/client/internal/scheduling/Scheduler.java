@@ -19,11 +19,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which record of a listener starts next. No thread and no clock; not thread-safe.
+ * Decides which record a listener processes next. It uses no threads and no clock, and is not thread-safe.
  *
- * <p>Records that wait for each other form a queue, of which only the first is ready, active or delayed. A task is
- * active from {@link #next} until {@link #finish} or {@link #retryAt}. An active task stays first in its queue even
- * when its partition is dropped, so a key never runs twice at a time when the partition comes back.
+ * <p>Records that must be processed in order form a queue, in which only the head is ready, active or delayed. A task
+ * is active from {@link #next} until {@link #finish} or {@link #retryAt}. An active task remains the head of its queue
+ * even if its partition is dropped, so a key is never processed concurrently when the partition is reassigned to this
+ * member.
  */
 public final class Scheduler<T> {
     private final Ordering ordering;

@@ -3,7 +3,7 @@ package io.thalweg.client.api.access.rule;
 import java.util.Objects;
 
 /**
- * Allows or denies one operation on a resource.
+ * An ACL, which allows or denies one operation on a resource.
  *
  * @param user a name without Kafka's {@code User:}, or {@link #ANY_USER}
  */

@@ -1,6 +1,6 @@
 package io.thalweg.client.api.access.rule;
 
-/** What a rule allows or denies. To allow READ, WRITE, DELETE or ALTER allows DESCRIBE too. */
+/** The operation that an ACL allows or denies. Allowing READ, WRITE, DELETE or ALTER also allows DESCRIBE. */
 public enum Operation {
     ALL,
     READ,

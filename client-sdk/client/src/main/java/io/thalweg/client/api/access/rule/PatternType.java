@@ -1,9 +1,9 @@
 package io.thalweg.client.api.access.rule;
 
-/** How the name in a rule is matched. */
+/** Determines how the resource name in an ACL is matched. */
 public enum PatternType {
-    /** The name itself; {@code *} is every name. */
+    /** Matches the exact name. {@code *} matches every name. */
     LITERAL,
-    /** Every name that begins so. */
+    /** Matches every name that starts with this prefix. */
     PREFIXED
 }

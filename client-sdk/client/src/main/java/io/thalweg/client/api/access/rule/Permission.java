@@ -1,6 +1,6 @@
 package io.thalweg.client.api.access.rule;
 
-/** A rule that denies wins over all that allow. Without a rule that allows, the answer is no. */
+/** Whether an ACL allows or denies. A deny ACL takes precedence, and a request that no ACL allows is denied. */
 public enum Permission {
     ALLOW,
     DENY

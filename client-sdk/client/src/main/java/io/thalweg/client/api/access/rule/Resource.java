@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** One topic, group or transactional id, all whose names have a prefix, or the cluster. */
+/** The subject of an ACL: the cluster, or topics, groups or transactional ids selected by name or by prefix. */
 public record Resource(ResourceType type, PatternType pattern, String name) {
 
     /** The literal name that matches every name. */

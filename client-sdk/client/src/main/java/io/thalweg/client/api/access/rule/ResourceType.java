@@ -1,6 +1,6 @@
 package io.thalweg.client.api.access.rule;
 
-/** What a rule is about. */
+/** The type of resource to which an ACL applies. */
 public enum ResourceType {
     TOPIC,
     GROUP,

@@ -1,4 +1,4 @@
-/** Access rules, with the words and the meaning of Kafka's ACLs. Anyone may import it. */
+/** ACLs, with the same terms and semantics as in Kafka. */
 @NullMarked
 package io.thalweg.client.api.access.rule;
 

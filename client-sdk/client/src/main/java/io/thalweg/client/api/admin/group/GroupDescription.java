@@ -8,10 +8,10 @@ import java.util.Map;
 /**
  * A group with its members and committed offsets.
  *
- * @param group its name
- * @param state what it is up to
- * @param coordinator broker id of its coordinator
- * @param members its members
+ * @param group the group name
+ * @param state the current state
+ * @param coordinator the broker id of the coordinator
+ * @param members the current members
  * @param committed committed offsets by partition
  */
 public record GroupDescription(

@@ -6,11 +6,11 @@ import java.util.Set;
 /**
  * A member of a group.
  *
- * @param memberId given by the coordinator
- * @param staticId the name it chose, empty for none
- * @param clientId name of its client
- * @param host where it connects from
- * @param memberEpoch grows with every assignment
+ * @param memberId the id assigned by the coordinator
+ * @param staticId the static id, or empty if the member has none
+ * @param clientId the client id
+ * @param host the host from which the member connects
+ * @param memberEpoch the member epoch, which increases with every assignment
  * @param owned the partitions that it owns
  */
 public record GroupMember(

@@ -1,12 +1,12 @@
 package io.thalweg.client.api.admin.group;
 
-/** What a group is up to. */
+/** The state of a consumer group. */
 public enum GroupState {
-    /** Offsets but no members. */
+    /** The group has committed offsets but no members. */
     EMPTY,
     /** Every member has confirmed its assignment. */
     STABLE,
-    /** Partitions are on their way between members. */
+    /** A rebalance is in progress. */
     ASSIGNING,
     /** A state that this version of the library does not know. */
     UNKNOWN

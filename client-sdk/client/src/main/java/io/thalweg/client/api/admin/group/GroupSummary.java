@@ -1,10 +1,10 @@
 package io.thalweg.client.api.admin.group;
 
 /**
- * A group of a list.
+ * An entry in a list of groups.
  *
- * @param group its name
- * @param state what it is up to
- * @param members how many members it has
+ * @param group the group name
+ * @param state the current state
+ * @param members the number of members
  */
 public record GroupSummary(String group, GroupState state, int members) {}

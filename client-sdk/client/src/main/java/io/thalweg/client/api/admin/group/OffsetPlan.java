@@ -4,10 +4,10 @@ import io.thalweg.client.api.TopicPartition;
 import java.util.Map;
 
 /**
- * A change of a group's committed offsets that has not happened yet: look at it, then apply it.
+ * A planned change to a group's committed offsets, which can be reviewed before it is applied.
  *
  * @param group the group
- * @param from the committed offsets now; partitions without one are missing
+ * @param from the current committed offsets; partitions without one are omitted
  * @param to the offsets that applying the plan commits
  */
 public record OffsetPlan(String group, Map<TopicPartition, Long> from, Map<TopicPartition, Long> to) {

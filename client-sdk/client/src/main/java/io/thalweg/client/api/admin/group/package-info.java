@@ -1,7 +1,4 @@
-/**
- * What the admin service tells about consumer groups. Imports {@code api} and {@code api.consumer}; anyone may import
- * it.
- */
+/** The admin API's descriptions of consumer groups. */
 @NullMarked
 package io.thalweg.client.api.admin.group;
 

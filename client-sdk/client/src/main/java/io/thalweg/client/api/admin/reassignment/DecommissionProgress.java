@@ -3,13 +3,13 @@ package io.thalweg.client.api.admin.reassignment;
 import java.util.List;
 
 /**
- * How far the decommission of a broker has come.
+ * The progress of a broker's decommission.
  *
- * @param moves those that this call began; of a plan, all that would be needed
+ * @param moves the reassignments that this call started; for a plan, all that are needed
  * @param replicasLeft replicas that are still on the broker
- * @param moving how many of these are on their way off it
- * @param removed the broker is out of the cluster
- * @param warnings what the operator should know, as sentences
+ * @param moving the number of those replicas that are being reassigned
+ * @param removed whether the broker has been removed from the cluster
+ * @param warnings warnings for the operator
  */
 public record DecommissionProgress(
         List<PartitionMove> moves, int replicasLeft, int moving, boolean removed, List<String> warnings) {

@@ -4,22 +4,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves that are offered to the cluster together.
+ * A set of reassignments that are submitted together.
  *
- * @param moves at most {@link #MOST_MOVES}, each of another partition. One whose {@code from} is not empty begins only
- *     if the partition has those replicas
- * @param mostMoving partitions of the cluster that may be moving at a time
- * @param throttle bytes per second that each broker sends to new replicas, also of moves under way: 65536 or more, or 0
- *     for no bound. With null these moves have no bound, and others keep theirs
- * @param dryRun check all moves and change nothing
+ * @param moves at most {@link #MOST_MOVES} moves, each for a different partition. A move with a non-empty {@code from}
+ *     starts only if the partition has those replicas
+ * @param mostMoving the maximum number of concurrent reassignments in the cluster
+ * @param throttle the bytes per second that each broker sends to new replicas: at least 65536, or 0 for unlimited. It
+ *     also applies to reassignments in progress. If null, these moves are not throttled, and other moves keep their
+ *     throttle
+ * @param dryRun whether to validate the moves without starting them
  */
 public record MoveBatch(
         List<PartitionMove> moves, int mostMoving, @Nullable Long throttle, boolean dryRun) {
 
-    /** How many moves a batch may have. */
+    /** The maximum number of moves in a batch. */
     public static final int MOST_MOVES = 1_000;
 
-    /** Copies the list; throws {@code IllegalArgumentException} unless at least one partition may move. */
+    /** Copies the list. Throws {@code IllegalArgumentException} if {@code mostMoving} is less than 1. */
     public MoveBatch {
         moves = List.copyOf(moves);
         if (mostMoving < 1) {

@@ -3,13 +3,14 @@ package io.thalweg.client.api.admin.reassignment;
 import java.util.List;
 
 /**
- * What became of a {@link MoveBatch}. Moves that are in none of the lists have to be offered again.
+ * The result of a {@link MoveBatch}. Moves that appear in none of the lists must be submitted again.
  *
- * @param begun by this call; for a dry run all that would begin
- * @param unchanged the partition has these replicas already, or is on its way there
- * @param outdated left out: the partition is gone, moves elsewhere, or has other replicas than {@code from}
- * @param moving partitions of the cluster that are moving
- * @param warnings what the operator should know, as sentences
+ * @param begun the moves that this call started; for a dry run, all that would start
+ * @param unchanged the moves whose partition already has the target replicas, or is being reassigned to them
+ * @param outdated the moves that were skipped because the partition was deleted, is being reassigned elsewhere, or has
+ *     replicas other than {@code from}
+ * @param moving the number of reassignments in progress in the cluster
+ * @param warnings warnings for the operator
  */
 public record MoveBatchOutcome(
         List<PartitionMove> begun,

@@ -7,8 +7,8 @@ import java.util.List;
  * A change of a partition's replicas.
  *
  * @param partition the partition
- * @param from brokers of its replicas before, in order of preference
- * @param to brokers of its replicas afterwards, in order of preference
+ * @param from the original replicas, in order of preference
+ * @param to the target replicas, in order of preference
  */
 public record PartitionMove(TopicPartition partition, List<Integer> from, List<Integer> to) {
     public PartitionMove {
@@ -16,12 +16,12 @@ public record PartitionMove(TopicPartition partition, List<Integer> from, List<I
         to = List.copyOf(to);
     }
 
-    /** Brokers that get a replica. */
+    /** Returns the brokers that gain a replica. */
     public List<Integer> adding() {
         return to.stream().filter(broker -> !from.contains(broker)).toList();
     }
 
-    /** Brokers that lose theirs when it ends. */
+    /** Returns the brokers that lose their replica when the move completes. */
     public List<Integer> removing() {
         return from.stream().filter(broker -> !to.contains(broker)).toList();
     }

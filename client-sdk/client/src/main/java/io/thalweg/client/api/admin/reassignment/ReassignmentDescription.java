@@ -3,10 +3,10 @@ package io.thalweg.client.api.admin.reassignment;
 import java.util.List;
 
 /**
- * A move that is under way.
+ * A reassignment in progress.
  *
- * @param move from the replicas before it to those that were asked for
- * @param cancelled it goes back to those before it
+ * @param move the original and the requested replicas
+ * @param cancelled whether the partition is returning to its original replicas
  * @param leader the broker that leads the partition, 0 for none
  * @param inSync brokers whose replicas are in sync
  */
@@ -15,7 +15,7 @@ public record ReassignmentDescription(PartitionMove move, boolean cancelled, int
         inSync = List.copyOf(inSync);
     }
 
-    /** The replicas that the partition has when it ends. */
+    /** Returns the replicas that the partition will have when the reassignment ends. */
     public List<Integer> goal() {
         return cancelled ? move.from() : move.to();
     }

@@ -3,11 +3,11 @@ package io.thalweg.client.api.admin.reassignment;
 import java.util.List;
 
 /**
- * A move that was begun or turned back, or what it would be.
+ * The result of starting or cancelling a reassignment, or of a dry run.
  *
- * @param move from what to what
- * @param changed false if all was so already
- * @param warnings what the operator should know, as sentences
+ * @param move the original and the target replicas
+ * @param changed false if the partition already had the requested state
+ * @param warnings warnings for the operator
  */
 public record ReassignmentOutcome(PartitionMove move, boolean changed, List<String> warnings) {
     public ReassignmentOutcome {

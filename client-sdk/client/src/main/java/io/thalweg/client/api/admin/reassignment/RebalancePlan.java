@@ -3,14 +3,14 @@ package io.thalweg.client.api.admin.reassignment;
 import java.util.List;
 
 /**
- * What would spread replicas and leaders evenly.
+ * The reassignments that would balance replicas and leaders.
  *
- * @param moves none if all is even, or on its way there
- * @param movesLeftOut those that did not fit into the answer; a later plan has them
- * @param brokers in order of id
- * @param moving partitions that are moving already; the plan counts them as moved
- * @param handingOver partitions whose leader is about to hand over to the preferred one
- * @param warnings what the operator should know, as sentences
+ * @param moves the moves; empty if the cluster is balanced, or will be when the current reassignments complete
+ * @param movesLeftOut the number of moves that did not fit into the response; a later plan includes them
+ * @param brokers the load of each broker, sorted by id
+ * @param moving the number of reassignments in progress, which the plan treats as complete
+ * @param handingOver the number of partitions whose leadership is about to move to the preferred leader
+ * @param warnings warnings for the operator
  */
 public record RebalancePlan(
         List<PartitionMove> moves,
@@ -28,14 +28,14 @@ public record RebalancePlan(
     }
 
     /**
-     * What a broker has.
+     * The load of a broker before and after the plan.
      *
-     * @param broker its id
-     * @param rack empty for none
-     * @param replicas now
-     * @param replicasAfter after all moves
-     * @param leaders partitions that it leads now
-     * @param leadersAfter partitions that prefer it as leader after all moves
+     * @param broker the broker id
+     * @param rack the rack, or empty if none is set
+     * @param replicas the current number of replicas
+     * @param replicasAfter the number of replicas after all moves
+     * @param leaders the number of partitions that the broker currently leads
+     * @param leadersAfter the number of partitions whose preferred leader it is after all moves
      */
     public record Load(int broker, String rack, int replicas, int replicasAfter, int leaders, int leadersAfter) {}
 }

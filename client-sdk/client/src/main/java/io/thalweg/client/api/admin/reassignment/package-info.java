@@ -1,4 +1,4 @@
-/** Moving replicas between brokers, and taking a broker out of the cluster. */
+/** Replica reassignment and broker decommissioning. */
 @NullMarked
 package io.thalweg.client.api.admin.reassignment;
 

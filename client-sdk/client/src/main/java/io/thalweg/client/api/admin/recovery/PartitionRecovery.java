@@ -3,14 +3,14 @@ package io.thalweg.client.api.admin.recovery;
 import java.util.Objects;
 
 /**
- * The request to make a leader of a partition in which no replica may lead.
+ * A request to force the election of a leader for a partition that has no eligible replica.
  *
  * @param topic the topic
- * @param partition its index
- * @param reason why, for the record; must not be blank
- * @param broker whose replica shall lead, 0 for the one with the longest log of the newest epoch
- * @param forced go without replicas that do not tell what they have
- * @param version the {@link PartitionReplicas#version} that the decision rests on; 0 for any
+ * @param partition the partition number
+ * @param reason the reason, which is stored in the metadata; must not be blank
+ * @param broker the broker to elect, or 0 for the replica with the longest log in the latest epoch
+ * @param forced whether to proceed without the replicas that do not report their state
+ * @param version the {@link PartitionReplicas#version} on which the decision is based, or 0 for any version
  */
 public record PartitionRecovery(String topic, int partition, String reason, int broker, boolean forced, long version) {
     public PartitionRecovery {
@@ -21,22 +21,22 @@ public record PartitionRecovery(String topic, int partition, String reason, int 
         }
     }
 
-    /** A recovery with the longest log of the newest epoch, on the evidence of all replicas. */
+    /** Returns a request that elects the longest log of the latest epoch, and requires all replicas to report. */
     public static PartitionRecovery of(String topic, int partition, String reason) {
         return new PartitionRecovery(topic, partition, reason, 0, false, 0);
     }
 
-    /** With the replica of this broker as leader, 0 for the one with most. */
+    /** Returns a copy that elects this broker. 0 selects the replica with the longest log in the latest epoch. */
     public PartitionRecovery leader(int brokerId) {
         return new PartitionRecovery(topic, partition, reason, brokerId, forced, version);
     }
 
-    /** Without replicas that do not tell what they have, if {@code force}. */
+    /** Returns a copy that, if {@code force} is true, proceeds without the replicas that do not report their state. */
     public PartitionRecovery forced(boolean force) {
         return new PartitionRecovery(topic, partition, reason, broker, force, version);
     }
 
-    /** Only if the partition has not changed since this version; else it fails with {@code STALE_VERSION}. */
+    /** Returns a copy that fails with {@code STALE_VERSION} if the partition has changed since this version. */
     public PartitionRecovery at(long shownVersion) {
         return new PartitionRecovery(topic, partition, reason, broker, forced, shownVersion);
     }

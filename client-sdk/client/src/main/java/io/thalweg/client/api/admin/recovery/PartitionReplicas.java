@@ -3,14 +3,14 @@ package io.thalweg.client.api.admin.recovery;
 import java.util.List;
 
 /**
- * A partition with what each of its replicas has.
+ * A partition with the state of each of its replicas.
  *
- * @param partition its index
+ * @param partition the partition number
  * @param leader broker id of the leader, 0 if there is none
- * @param leaderEpoch grows with every change of the leader
- * @param version grows with every change of the partition in the metadata
- * @param replicas in order of preference
- * @param recoveries the last five, oldest first
+ * @param leaderEpoch the leader epoch, which increases with every leader change
+ * @param version the version of the partition's metadata, which increases with every change
+ * @param replicas the replicas, in order of preference
+ * @param recoveries the last five recoveries, oldest first
  */
 public record PartitionReplicas(
         int partition,

@@ -3,11 +3,11 @@ package io.thalweg.client.api.admin.recovery;
 import java.util.List;
 
 /**
- * A recovery that was made, or what it would be.
+ * The result of a recovery, or of a dry run.
  *
- * @param evidence what the decision rests on
- * @param leader the broker that leads, or would
- * @param losses what is or may be lost, as sentences; never empty
+ * @param evidence the replica states on which the decision is based
+ * @param leader the broker that was elected, or would be
+ * @param losses descriptions of the data that is or may be lost; never empty
  */
 public record RecoveryOutcome(PartitionReplicas evidence, int leader, List<String> losses) {
     public RecoveryOutcome {

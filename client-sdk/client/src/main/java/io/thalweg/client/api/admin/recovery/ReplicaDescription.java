@@ -5,11 +5,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * One replica of a partition.
  *
- * @param broker its broker
- * @param active the broker is up
- * @param standing what the metadata thinks of it
- * @param log what it has; null if the broker did not answer
- * @param error why there is no log; empty if there is one
+ * @param broker the broker id
+ * @param active whether the broker is active
+ * @param standing the replica's status in the metadata
+ * @param log the state of the replica's log, or null if the broker did not respond
+ * @param error the reason why {@code log} is null; otherwise empty
  */
 public record ReplicaDescription(
         int broker,

@@ -1,15 +1,15 @@
 package io.thalweg.client.api.admin.recovery;
 
 /**
- * What a replica has.
+ * The state of a replica's log.
  *
- * @param brokerEpoch the life of the broker that told
+ * @param brokerEpoch the epoch of the reporting broker
  * @param lastEpoch leader epoch of the last record, 0 for an empty log and for one that is {@link #incomplete}
- * @param logStart first offset that is kept
- * @param highWatermark everything below is committed, as far as the replica heard
+ * @param logStart the first retained offset
+ * @param highWatermark the high watermark as known to the replica
  * @param logEnd offset after the last record
- * @param damaged it holds damaged bytes or stopped, so it does not serve
- * @param fault why it stopped; empty if it did not
+ * @param damaged whether the replica has corrupt data or has stopped, and therefore serves no requests
+ * @param fault the reason why the replica stopped, or empty if it has not
  */
 public record ReplicaLog(
         long brokerEpoch,

@@ -1,13 +1,13 @@
 package io.thalweg.client.api.admin.recovery;
 
-/** What the metadata thinks of a replica. */
+/** The status of a replica in the metadata. */
 public enum ReplicaStanding {
-    /** It need not have every committed record. */
+    /** The replica is out of sync, and may lack committed records. */
     OUTSIDE,
-    /** A holder: it has every committed record. */
+    /** The replica is in sync: it has every committed record. */
     VALIDATED,
-    /** A holder that may have lost records since: it neither leads nor counts. */
+    /** The replica was in sync, but may have lost records since. It cannot lead, and does not count as in sync. */
     SUSPECT,
-    /** Of a newer version of the cluster. */
+    /** A status that this version of the library does not know. */
     UNKNOWN
 }

@@ -1,4 +1,4 @@
-/** What the admin service tells about replicas and recoveries of partitions. Imports nothing; anyone may import it. */
+/** The admin API's descriptions of replicas and partition recoveries. */
 @NullMarked
 package io.thalweg.client.api.admin.recovery;
 

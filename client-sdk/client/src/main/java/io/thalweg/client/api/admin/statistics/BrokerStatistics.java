@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One broker's disk, and its traffic since it started. A rate is the difference of two answers with the same
- * {@code startedAt}, divided by the difference of their {@code uptime}.
+ * A broker's disk usage, and its traffic since it started. To compute a rate, take two samples with the same
+ * {@code startedAt}, and divide their difference by the difference in {@code uptime}.
  */
 public final class BrokerStatistics {
 
@@ -23,7 +23,7 @@ public final class BrokerStatistics {
     private final LatencyBuckets produceLatency;
     private final @Nullable StoreStatistics store;
 
-    /** Takes the figures that the methods of the same names return. */
+    /** Creates the statistics. The accessors of the same names describe the parameters. */
     public BrokerStatistics(
             int brokerId,
             Instant startedAt,
@@ -72,27 +72,27 @@ public final class BrokerStatistics {
         return Optional.ofNullable(store);
     }
 
-    /** Which broker. */
+    /** Returns the broker id. */
     public int brokerId() {
         return brokerId;
     }
 
-    /** When the counts were 0, by the broker's clock. */
+    /** Returns the time at which the counters were 0, by the broker's clock. */
     public Instant startedAt() {
         return startedAt;
     }
 
-    /** Time since the start, by a steady clock. */
+    /** Returns the time since the broker started, measured with a monotonic clock. */
     public Duration uptime() {
         return uptime;
     }
 
-    /** Free space of the data folder's file system. */
+    /** Returns the free space of the data directory's file system. */
     public long diskFreeBytes() {
         return diskFreeBytes;
     }
 
-    /** Size of the data folder's file system. */
+    /** Returns the size of the data directory's file system. */
     public long diskTotalBytes() {
         return diskTotalBytes;
     }
@@ -102,7 +102,7 @@ public final class BrokerStatistics {
         return recordsIn;
     }
 
-    /** Bytes of batches acknowledged to producers, as compressed. */
+    /** Compressed size of the batches acknowledged to producers. */
     public long bytesIn() {
         return bytesIn;
     }
@@ -112,12 +112,12 @@ public final class BrokerStatistics {
         return recordsOut;
     }
 
-    /** Bytes of batches sent to consumers, as compressed. */
+    /** Compressed size of the batches sent to consumers. */
     public long bytesOut() {
         return bytesOut;
     }
 
-    /** From the arrival of a batch to its acknowledgement. */
+    /** Returns the histogram of the time from the arrival of a batch to its acknowledgement. */
     public LatencyBuckets produceLatency() {
         return produceLatency;
     }

@@ -6,8 +6,8 @@ import java.util.Map;
 /**
  * The statistics of all registered brokers.
  *
- * @param brokers those that answered, in order of id
- * @param unavailable why the others did not, by broker id
+ * @param brokers the brokers that responded, sorted by id
+ * @param unavailable the error for each other broker, by broker id
  */
 public record ClusterStatistics(List<BrokerStatistics> brokers, Map<Integer, String> unavailable) {
 

@@ -4,15 +4,15 @@ import io.thalweg.client.api.admin.group.GroupState;
 import java.util.List;
 
 /**
- * How far a group is behind, in all partitions of the topics in which it has committed an offset or owns a partition.
- * In a partition without a committed offset, all records count.
+ * The lag of a group, over all partitions of the topics in which it has committed an offset or owns a partition. In a
+ * partition without a committed offset, all records count as lag.
  *
- * @param group its name
- * @param state what it is up to
- * @param members how many members it has
- * @param lag records that it has still to read, as far as known
- * @param unknownPartitions partitions that are missing in {@code lag}, because no leader answered
- * @param topics in order of name
+ * @param group the group name
+ * @param state the current state
+ * @param members the number of members
+ * @param lag the number of unread records in the partitions whose lag is known
+ * @param unknownPartitions the number of partitions excluded from {@code lag} because no leader responded
+ * @param topics the lag per topic, sorted by name
  */
 public record GroupLag(
         String group, GroupState state, int members, long lag, int unknownPartitions, List<TopicLag> topics) {

@@ -3,9 +3,7 @@ package io.thalweg.client.api.admin.statistics;
 import java.util.Objects;
 import java.util.Set;
 
-/**
- * Whose lag is asked for.
- */
+/** Selects the groups and topics of a lag report. */
 public final class LagQuery {
 
     private final Set<String> groups;
@@ -18,42 +16,42 @@ public final class LagQuery {
         this.partitions = partitions;
     }
 
-    /** All groups that the user may describe. */
+    /** Selects all groups that the user may describe. */
     public static LagQuery all() {
         return new LagQuery(Set.of(), "", false);
     }
 
-    /** One group. */
+    /** Selects one group. */
     public static LagQuery ofGroup(String group) {
         return new LagQuery(Set.of(group), "", false);
     }
 
-    /** These groups; all, if there is none. */
+    /** Selects these groups, or all groups if the set is empty. */
     public static LagQuery ofGroups(Set<String> groups) {
         return new LagQuery(groups, "", false);
     }
 
-    /** The groups that read a topic. */
+    /** Selects the groups that consume a topic. */
     public static LagQuery ofTopic(String topic) {
         return new LagQuery(Set.of(), topic, false);
     }
 
-    /** The same, with the lag in each partition. */
+    /** Returns a copy that also requests the lag of each partition. */
     public LagQuery withPartitions() {
         return new LagQuery(groups, topic, true);
     }
 
-    /** The names of the groups; empty for all. */
+    /** Returns the selected groups. An empty set means all groups. */
     public Set<String> groups() {
         return groups;
     }
 
-    /** Only this topic, and only the groups that read it; empty for all. */
+    /** Returns the topic to which the report is restricted. An empty string means all topics. */
     public String topic() {
         return topic;
     }
 
-    /** Whether the answer has the lag in each partition too. */
+    /** Returns whether the report includes the lag of each partition. */
     public boolean partitions() {
         return partitions;
     }

@@ -3,10 +3,10 @@ package io.thalweg.client.api.admin.statistics;
 import java.util.List;
 
 /**
- * How far groups are behind.
+ * The lag of consumer groups.
  *
- * @param groups in order of name
- * @param complete false if groups may be missing, because a coordinator does not answer or is being elected
+ * @param groups the groups, sorted by name
+ * @param complete false if groups may be missing because a coordinator did not respond or is being elected
  */
 public record LagReport(List<GroupLag> groups, boolean complete) {
 

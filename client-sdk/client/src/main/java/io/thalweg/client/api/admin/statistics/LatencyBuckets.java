@@ -10,8 +10,8 @@ import java.util.TreeMap;
 /**
  * A histogram of durations.
  *
- * @param count all events, also those beyond the highest bound
- * @param atMost for each bound, the events that took no longer
+ * @param count the total number of events, including those above the highest bound
+ * @param atMost the cumulative number of events for each upper bound
  */
 public record LatencyBuckets(long count, SortedMap<Duration, Long> atMost) {
 
@@ -20,7 +20,7 @@ public record LatencyBuckets(long count, SortedMap<Duration, Long> atMost) {
         atMost = Collections.unmodifiableSortedMap(new TreeMap<>(atMost));
     }
 
-    /** The events since an earlier answer of the same broker, which has not restarted in between. */
+    /** Subtracts an earlier sample of the same broker. The broker must not have restarted between the samples. */
     public LatencyBuckets minus(LatencyBuckets earlier) {
         SortedMap<Duration, Long> since = new TreeMap<>(atMost);
         since.replaceAll((bound, events) -> events - earlier.atMost.getOrDefault(bound, 0L));

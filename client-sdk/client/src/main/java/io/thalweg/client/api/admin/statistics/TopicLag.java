@@ -3,12 +3,12 @@ package io.thalweg.client.api.admin.statistics;
 import java.util.List;
 
 /**
- * How far a group is behind in one topic.
+ * The lag of a group in one topic.
  *
- * @param topic its name
- * @param lag records that the group has still to read, as far as known
- * @param unknownPartitions partitions that are missing in {@code lag}, because no leader answered
- * @param partitions ascending; empty without {@link LagQuery#withPartitions}
+ * @param topic the topic name
+ * @param lag the number of unread records in the partitions whose lag is known
+ * @param unknownPartitions the number of partitions excluded from {@code lag} because no leader responded
+ * @param partitions the lag per partition, in ascending order; empty without {@link LagQuery#withPartitions}
  */
 public record TopicLag(String topic, long lag, int unknownPartitions, List<PartitionLag> partitions) {
 

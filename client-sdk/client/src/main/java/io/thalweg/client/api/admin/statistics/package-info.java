@@ -1,4 +1,4 @@
-/** Figures for consoles and monitors: the disks and traffic of brokers, and the lag of groups. */
+/** Statistics for consoles and monitoring: broker disk usage and traffic, and consumer group lag. */
 @NullMarked
 package io.thalweg.client.api.admin.statistics;
 

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A deletion of the oldest records of a topic: look at it, then apply it. It names offsets, so records that are written
- * meanwhile stay.
+ * A planned deletion of a topic's oldest records, which can be reviewed before it is applied. The plan contains
+ * offsets, so it does not affect records that are written later.
  *
  * @param topic the topic's name
- * @param topicId its id: the plan is not applied to a later topic of that name
- * @param partitions in order
+ * @param topicId the topic id, which prevents applying the plan to a recreated topic with the same name
+ * @param partitions the partitions, in ascending order
  */
 public record TrimPlan(String topic, UUID topicId, List<PartitionTrim> partitions) {
     public TrimPlan {

@@ -1,4 +1,4 @@
-/** Plans to delete the oldest records of a topic. Imports nothing; anyone may import it. */
+/** Plans for deleting the oldest records of a topic. */
 @NullMarked
 package io.thalweg.client.api.admin.trim;
 

@@ -23,8 +23,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns what was fetched into records, and keeps the cursors. Used by the polling thread, but for
- * {@link #assignment()}, {@link #paused()}, {@link #committed} and {@link #commitFailed}.
+ * Decodes fetched batches into records, and tracks the position in each partition. Only the polling thread uses it,
+ * except for {@link #assignment()}, {@link #paused()}, {@link #committed} and {@link #commitFailed}.
  */
 final class RecordReader<K, V> {
     private final FetchSession session;

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The polling thread of a listener: takes records in, commits, and hands partitions over. */
+/** The polling thread of a listener. It polls records, commits offsets and handles rebalances. */
 final class PollLoop implements RebalanceListener {
     private static final Logger LOG = LoggerFactory.getLogger(PollLoop.class);
     private static final Duration TICK = Duration.ofMillis(100);

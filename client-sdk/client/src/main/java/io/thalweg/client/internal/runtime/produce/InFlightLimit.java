@@ -3,12 +3,14 @@ package io.thalweg.client.internal.runtime.produce;
 import java.util.Arrays;
 
 /**
- * How many bytes a producer has in flight at most: what brokers acknowledge within twice the smallest delay, or within
- * {@link #TARGET_NANOS} if that is longer, but at most within {@link #MAX_NANOS}. More would not arrive sooner, it
- * would only wait. As in BBR (Cardwell et al., "BBR: Congestion-Based Congestion Control", 2016) the rate is the
- * largest of the last seconds, since a smaller one may be due to this very limit, and the delay is the smallest of the
- * last minute, since a larger one includes waiting. Every six seconds the queues are drained for a moment: otherwise,
- * after a minute, the smallest delay would include waiting, too. Belongs to the send loop.
+ * Limits the bytes that a producer has in flight. The limit is the amount that brokers acknowledge in twice the minimum
+ * latency, with that period clamped between {@link #TARGET_NANOS} and {@link #MAX_NANOS}. A higher limit would add
+ * queueing delay but no throughput.
+ *
+ * <p>As in BBR (Cardwell et al., "BBR: Congestion-Based Congestion Control", 2016), the rate is the maximum over the
+ * last seconds, because this limit may itself cause lower rates. The latency is the minimum over the last minute,
+ * because higher samples include queueing. The queues are drained briefly every six seconds, so that the window always
+ * contains a sample without queueing. Confined to the send loop.
  */
 final class InFlightLimit {
     /** Never less than this: enough for some hundred small batches, and so little that nobody waits long for it. */

@@ -16,23 +16,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the batches of one partition, in order. A batch fills, waits until it may leave, is in flight, and is
- * acknowledged or failed. After a failed attempt nothing new leaves until all batches in flight were sent again. They
- * keep their bytes, so that the leader recognises those that it has stored.
+ * Sends the batches of one partition in order. A batch is filled, waits until the limits allow it to be sent, is in
+ * flight, and is then acknowledged or failed. After a failed attempt, no new batch is sent until all in-flight batches
+ * have been resent. Retries use identical bytes, so that the leader can detect duplicates.
  *
- * <p>Limits, and who keeps them:
+ * <p>These limits apply:
  *
  * <ul>
- *   <li>in flight per partition: 16 batches, and 1 MiB but always two batches ({@link Outstanding});
- *   <li>in flight per broker: 32 batches that left before they were full ({@link PartialBatchLimiter});
- *   <li>held per producer: what brokers acknowledge in 25 ms, or more if they are far away, and at least 2 MiB
- *       ({@link InFlightLimit});
- *   <li>held per producer in any case: {@code bufferMemory} ({@link MemoryBudget}).
+ *   <li>in flight per partition: 16 batches and 1 MiB, but at least two batches ({@link Outstanding});
+ *   <li>in flight per broker: 32 batches that were sent before they were full ({@link PartialBatchLimiter});
+ *   <li>buffered per producer: the amount that brokers acknowledge in 25 ms, or more if latency is high, and at least 2
+ *       MiB ({@link InFlightLimit});
+ *   <li>buffered per producer, as a hard limit: {@code bufferMemory} ({@link MemoryBudget}).
  * </ul>
  *
- * <p>This class decides which batch may leave now. {@link SequenceRecovery} decides how to go on after a failure,
- * {@link DeliveryDeadline} when to give up, {@link DeliveryErrors} what the application is told. Belongs to the send
- * loop.
+ * <p>This class decides which batch to send next. {@link SequenceRecovery} decides how to continue after a failure,
+ * {@link DeliveryDeadline} when to give up, and {@link DeliveryErrors} which error the application receives. Confined
+ * to the send loop.
  */
 final class PartitionSender implements PartialBatchLimiter.Sender {
     /** A partial batch waits for the answer to the one before, but no longer than this. */
