@@ -55,7 +55,7 @@ test("a schema that does not fit says so", () => {
   assert.throws(() => protobufDecoder(PROTO, "")(ORDER), /sku is no string/);
   assert.throws(() => protobufDecoder(PROTO, "Bill"), /no message Bill/);
   assert.throws(() => protobufDecoder("message A { int32 a 1; }", ""), /where `=` belongs/);
-  assert.throws(() => avroDecoder(AVRO_SCHEMA.replace("city", "town"))(AVRO), /another schema wrote it/);
+  assert.throws(() => avroDecoder(AVRO_SCHEMA.replace("city", "town"))(AVRO), /the writer schema is unknown/);
   assert.throws(() => avroDecoder('"int"')(Uint8Array.of(2, 2)), /bytes are left/);
 });
 

@@ -56,14 +56,14 @@ test("the admin makes a user with rules, and logs out for good", async () => {
   await user.submit("Set password of ana", { "New password": ANA.Password }, "Set password");
   await user.sees("has a new password");
   for (const [Name, operation] of Object.entries({ "ord*": "read", salaries: "read", listed: "describe" })) {
-    await user.press("Add rule");
+    await user.press("Add ACL");
     await user.fill({ User: ANA.User, Name });
     await user.choose("Operation", operation);
-    await user.press("Add rule");
-    await user.seesIn("Rules", `topic:${Name}`);
+    await user.press("Add ACL");
+    await user.seesIn("ACLs", `topic:${Name}`);
   }
-  await user.submit("Remove rule: allow ana read topic:salaries", {}, "Remove");
-  await user.sees("The rule is removed");
+  await user.submit("Remove ACL: allow ana read topic:salaries", {}, "Remove");
+  await user.sees("ACL removed");
   await user.findsAccessible();
   const key = await sessionKey();
   assert.equal(await refusal(key), undefined);

@@ -59,7 +59,7 @@ test("the overview tells of health, brokers, voters and traffic, and does not ju
   await user.seesIn("Records per second", /in0out0/);
   assert.ok((await user.layoutShift()) < 0.02);
   await produce("traffic", "a record");
-  for (const chart of ["Records per second", "Bytes per second", "Time to acknowledge"])
+  for (const chart of ["Records per second", "Bytes per second", "Produce latency"])
     await user.seesIn(chart, /peak [0.]*[1-9]/);
 
   await user.seesColumn("Brokers", 2, ["active", "active", "active"]);
@@ -126,10 +126,10 @@ test("records are found by text, key, offset and time", async () => {
     return (await user.column("Records", 4)).sort();
   };
 
-  assert.deepEqual(await found({ [TEXT]: "needle" }, "that is all: 30,000 looked at"), ["order-7"]);
-  assert.deepEqual(await found({ "Exact key": "order-12" }, "that is all"), ["order-12"]);
+  assert.deepEqual(await found({ [TEXT]: "needle" }, "search complete: 30,000 scanned"), ["order-7"]);
+  assert.deepEqual(await found({ "Exact key": "order-12" }, "search complete"), ["order-12"]);
   const [offset = ""] = await user.column("Records", 3);
-  assert.deepEqual(await found({ Partition: "0", "From offset": offset }, "that is all"), [
+  assert.deepEqual(await found({ Partition: "0", "From offset": offset }, "search complete"), [
     "order-0",
     "order-12",
     "order-3",
@@ -137,7 +137,7 @@ test("records are found by text, key, offset and time", async () => {
     "order-9",
   ]);
   assert.deepEqual(
-    await found({ "Created since": "2026-01-01T09:00:10", "Created before": "2026-01-01T09:00:12" }, "that is all"),
+    await found({ "Created since": "2026-01-01T09:00:10", "Created before": "2026-01-01T09:00:12" }, "search complete"),
     ["order-10", "order-11"],
   );
   assert.deepEqual(await found({ [TEXT]: "nowhere" }, "No record matches"), []);
@@ -152,9 +152,9 @@ test("a long search shows how far it is, stops, and goes on", async () => {
   assert.ok(Number(await user.page.getByRole("progressbar").getAttribute("value")) > 0);
   await user.press("Stop");
   await user.sees(/Stopped at/);
-  await user.press("Go on");
+  await user.press("Continue");
 
-  await user.sees("1 record, and that is all: 30,000 looked at");
+  await user.sees("1 record, search complete: 30,000 scanned");
   await user.page.unrouteAll();
 });
 
@@ -178,7 +178,7 @@ test("a record is readable, stays text, and has a permanent link", async () => {
   await user.open(path, cluster.url(2));
   await user.seesIn("Key", MARKUP);
   await user.open(path.replace(/id=\w+/, "id=00"));
-  await user.sees("the one of that name is new");
+  await user.sees("the current topic of that name is a new one");
 });
 
 test("Protobuf and Avro are read by the schemas that one gives", async () => {
@@ -203,7 +203,7 @@ test("Protobuf and Avro are read by the schemas that one gives", async () => {
 
 test("a download has whole records, as the command line writes them", async () => {
   await user.open("topics/odd?order=Oldest");
-  await user.sees("4 records, and that is all");
+  await user.sees("4 records, search complete");
   const [download] = await Promise.all([user.page.waitForEvent("download"), user.press("Download")]);
 
   const lines = (text: string) =>
@@ -245,14 +245,14 @@ test("a topic is created, written to, altered, emptied and deleted, each after i
 
   await user.seesIn("Settings", /max.compaction.lag.msno limit/);
   await user.submit("Empty topic", { "Type the name of the topic": "bills" });
-  await user.sees("Topic bills is emptied");
+  await user.sees("Topic bills emptied");
   assert.equal(await cluster.run("consume bills --until-end"), "");
 
   await user.submit("Delete topic", { "Type the name of the topic": "bill" });
   await user.sees("not the name of this topic");
   await user.fill({ "Type the name of the topic": "bills" });
   await user.press("Delete topic");
-  await user.sees("Topic bills is deleted");
+  await user.sees("Topic bills deleted");
   await soon(async () => assert.equal(await stored(), undefined));
 });
 
@@ -353,9 +353,9 @@ test("with a dead broker, the health says what the command line says, and a sear
   await user.findsAccessible();
 
   await user.open("topics/orders?text=needle");
-  await user.sees("1 record, and that is all: 30,000 looked at");
+  await user.sees("1 record, search complete: 30,000 scanned");
   await user.open("topics/single");
-  await user.sees("leaves out 1 partition whose leader does not answer");
+  await user.sees("skipped 1 partition whose leader does not respond");
 });
 
 test("a move that cannot end is cancelled", async () => {

@@ -74,7 +74,7 @@ export function AccessPage() {
   );
   return (
     <>
-      <Heading title="Access" about="Who may do what" />
+      <Heading title="Access" about="Users and ACLs" />
       <Loaded from={lists}>
         {([users, rules]) => (
           <>
@@ -89,14 +89,14 @@ export function AccessPage() {
                 empty={<Empty title="No users yet">Create one for each person and each application.</Empty>}
               />
             </Card>
-            <Card title="Rules" actions={<AddRule />}>
+            <Card title="ACLs" actions={<AddRule />}>
               <Table
-                label="Rules"
+                label="ACLs"
                 rows={rules}
                 columns={RULES}
                 name={said}
                 filter
-                empty={<Empty title="No rules yet">Add one to let a user read or write.</Empty>}
+                empty={<Empty title="No ACLs yet">Add one to let a user read or write.</Empty>}
               />
             </Card>
           </>
@@ -111,7 +111,7 @@ const CreateUser = () => (
     label="Create user"
     apply={(values) =>
       call("ConsoleService/CreateUser", { user: values("name"), secret: values("password") }).then(
-        () => `User ${values("name")} is created`,
+        () => `User ${values("name")} created`,
       )
     }
   >
@@ -137,10 +137,10 @@ const UserChanges = ({ name }: { name: string }) => (
       label="Delete"
       title={`Delete user ${name}`}
       kind="danger"
-      apply={() => call("AccessService/DeleteUser", { name }).then(() => `User ${name} is deleted`)}
+      apply={() => call("AccessService/DeleteUser", { name }).then(() => `User ${name} deleted`)}
     >
       <p>
-        This removes <b>{name}</b> with its tokens, its quota and the rules that allow. Rules that deny stay.
+        This removes <b>{name}</b> with its tokens, quota and allow ACLs. Deny ACLs are kept.
       </p>
     </Change>
   </>
@@ -158,12 +158,12 @@ function AddRule() {
       resourceName: prefixed ? values("name").slice(0, -1) : values("name"),
     };
     await call("AccessService/AddRules", { rules: [rule] });
-    return `Rule added: ${said(rule)}`;
+    return `ACL added: ${said(rule)}`;
   };
   return (
-    <Change label="Add rule" apply={apply}>
+    <Change label="Add ACL" apply={apply}>
       <div class="wide">
-        <Field label="User" name="user" required hint="* for everybody who is logged in" />
+        <Field label="User" name="user" required hint="* for all authenticated users" />
       </div>
       <Choice label="Permission" name="permission" options={options(PERMISSIONS, "PERMISSION")} />
       <Choice label="Operation" name="operation" options={options(OPERATIONS, "OPERATION")} />
@@ -176,10 +176,10 @@ function AddRule() {
 const RemoveRule = ({ rule }: { rule: AccessRule }) => (
   <Change
     label="Remove"
-    title={`Remove rule: ${said(rule)}`}
+    title={`Remove ACL: ${said(rule)}`}
     kind="danger"
-    apply={() => call("AccessService/RemoveRules", { rules: [rule] }).then(() => "The rule is removed")}
+    apply={() => call("AccessService/RemoveRules", { rules: [rule] }).then(() => "ACL removed")}
   >
-    <p>That counts at once, also for clients that are connected.</p>
+    <p>This takes effect immediately, including for connected clients.</p>
   </Change>
 );

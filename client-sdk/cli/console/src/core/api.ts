@@ -17,7 +17,7 @@ export class Failure extends Error {
   static of(thrown: unknown): Failure {
     return thrown instanceof Failure
       ? thrown
-      : new Failure("BROKEN", String(thrown), "load the page again; if it stays so, report it");
+      : new Failure("BROKEN", String(thrown), "reload the page; report the error if it persists");
   }
 }
 
@@ -62,8 +62,8 @@ async function post(method: string, request: object, key: string | null, signal?
   } catch {
     throw new Failure(
       "NO_ANSWER",
-      `the broker at ${location.host} does not answer`,
-      "see whether it runs, or open the console of another broker",
+      `the broker at ${location.host} does not respond`,
+      "check that it is running, or open the console of another broker",
     );
   }
 }
@@ -73,7 +73,7 @@ function failureOf(status: number, text: string): Failure {
     const { error } = JSON.parse(text);
     return new Failure(error.reason, error.message, error.remedy);
   } catch {
-    const message = text.trim().slice(0, 200) || `the answer has the status ${status}`;
+    const message = text.trim().slice(0, 200) || `the response has status ${status}`;
     return status === 503
       ? new Failure("BUSY", message, "try again in a moment")
       : new Failure(`HTTP_${status}`, message, "use the command line for this");

@@ -47,7 +47,7 @@ class Decoding {
   }
 
   private count = () => Number(zigzag(this.reader.varint()));
-  private text = () => JSON.stringify(utf8(this.reader.take(this.count())) ?? fail("a string is no UTF-8"));
+  private text = () => JSON.stringify(utf8(this.reader.take(this.count())) ?? fail("a string is not UTF-8"));
 
   private value(type: AvroType, depth: number) {
     if (depth > DEEPEST || this.json.length > this.mostParts) fail("it has too many parts");
@@ -113,7 +113,7 @@ export function avroDecoder(text: string): Decode {
   return (bytes, cut) => {
     if (isSingleObject(bytes)) {
       const writer = byPrint.get(viewOf(bytes).getBigUint64(2, true));
-      return new Decoding(bytes.subarray(10)).whole(writer ?? fail("another schema wrote it; add that version"), cut);
+      return new Decoding(bytes.subarray(10)).whole(writer ?? fail("the writer schema is unknown; add it"), cut);
     }
     // Confluent's serializer puts a zero and the schema's id first, but a bare value may begin with a zero too.
     try {

@@ -49,14 +49,14 @@ class Parser {
         scope = "";
         this.skip(word);
       } else if (SKIPPED.includes(word)) this.skip(word);
-      else fail(`\`${word}\` begins nothing in a .proto file`);
+      else fail(`\`${word}\` is unexpected in a .proto file`);
     }
     return this.types;
   }
 
   private next(expected?: string): string {
     const token = this.tokens.pop() ?? fail("the schema ends too early");
-    return expected && token !== expected ? fail(`\`${token}\` stands where \`${expected}\` belongs`) : token;
+    return expected && token !== expected ? fail(`expected \`${expected}\`, but found \`${token}\``) : token;
   }
 
   /** To the end of the statement or block that begins so. */

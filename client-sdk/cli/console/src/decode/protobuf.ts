@@ -31,7 +31,7 @@ const SCALARS = new Map<string, Scalar>(
     fixed64: [FIXED_64, ({ bytes }) => `${viewOf(bytes).getBigUint64(0, true)}`],
     sfixed64: [FIXED_64, ({ bytes }) => `${viewOf(bytes).getBigInt64(0, true)}`],
     double: [FIXED_64, ({ bytes }) => numberText(viewOf(bytes).getFloat64(0, true))],
-    string: [SIZED, ({ bytes }) => JSON.stringify(utf8(bytes) ?? fail("a string is no UTF-8"))],
+    string: [SIZED, ({ bytes }) => JSON.stringify(utf8(bytes) ?? fail("a string is not UTF-8"))],
     bytes: [SIZED, ({ bytes }) => `"${toBase64(bytes)}"`],
     "google.protobuf.Timestamp": [SIZED, ({ bytes }) => timestamp(bytes)],
   }),
@@ -94,7 +94,7 @@ function scalarOf(types: ProtoTypes, owner: ProtoType, field: ProtoField, depth:
 
 function unpacked(item: Item, wire: number, field: ProtoField): Item[] {
   if (item.wire === wire) return [item];
-  if (item.wire !== SIZED || !field.repeated) fail(`the field ${field.name} is no ${field.type}`);
+  if (item.wire !== SIZED || !field.repeated) fail(`the field ${field.name} is not of type ${field.type}`);
   const reader = new Reader(item.bytes);
   const items = [];
   while (reader.left()) items.push(itemOf(reader, wire));
@@ -102,7 +102,7 @@ function unpacked(item: Item, wire: number, field: ProtoField): Item[] {
 }
 
 function message(types: ProtoTypes, type: ProtoType | undefined, fields: Map<number, Item[]>, depth: number): string {
-  if (depth > DEEPEST) fail("the messages are nested too deep");
+  if (depth > DEEPEST) fail("the messages are nested too deeply");
   const members = [...fields].map(([number, items]) => {
     const field = type?.fields.get(number);
     const scalar = type && field && scalarOf(types, type, field, depth);

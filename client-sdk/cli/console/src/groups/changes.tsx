@@ -27,7 +27,7 @@ export function ResetOffsets({ group }: { group: string }) {
     const position = values("time") ? new Date(values("time")).toISOString() : values("offset") || values("to");
     const all = await call("ConsoleService/PlanReset", { group, topic: values("topic"), position });
     const moves = all.moves.filter((move) => !values("partition") || move.partition === Number(values("partition")));
-    if (moves.length === 0) return { shown: <p>No partition is meant by that. Name a topic, or another partition.</p> };
+    if (moves.length === 0) return { shown: <p>No partition matches. Enter a topic, or a different partition.</p> };
     const offsets = (sign: number) => (
       <b>
         {plural(
@@ -46,7 +46,7 @@ export function ResetOffsets({ group }: { group: string }) {
         </>
       ),
       warnings: all.members
-        ? [`the group has ${plural(all.members, "member")}: it can be reset only while it has none`]
+        ? [`the group has ${plural(all.members, "member")}: stop all members before resetting its offsets`]
         : [],
       apply: () => call("ConsoleService/ApplyReset", { group, moves }).then(() => `The offsets of ${group} are reset`),
     };
@@ -54,7 +54,7 @@ export function ResetOffsets({ group }: { group: string }) {
   return (
     <Change label="Reset offsets" plan={plan}>
       <PositionFields />
-      <Field label="Topic" name="topic" placeholder="all that it has read" />
+      <Field label="Topic" name="topic" placeholder="all with committed offsets" />
       <Field label="Partition" name="partition" type="number" min={0} placeholder="all" />
     </Change>
   );
@@ -82,12 +82,12 @@ export function DeleteGroup({ group }: { group: string }) {
   const apply = async () => {
     await call("GroupService/DeleteGroup", { group });
     go(["groups"]);
-    return `Group ${group} is deleted`;
+    return `Group ${group} deleted`;
   };
   return (
     <Change label="Delete group" kind="danger" apply={apply}>
       <p>
-        This forgets <b>{group}</b> and its committed offsets. The records stay.
+        This deletes <b>{group}</b> and its committed offsets. Records are not deleted.
       </p>
     </Change>
   );

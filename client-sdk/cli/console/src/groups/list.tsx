@@ -81,7 +81,7 @@ function Groups({ lag }: { lag: Polled<{ groups: GroupLag[]; incomplete: boolean
         )}
       </Loaded>
       {lag.data?.incomplete && (
-        <Note text="groups may be missing, because a coordinator does not answer; the overview tells what is wrong" />
+        <Note text="groups may be missing, because a coordinator does not respond; see the overview for details" />
       )}
     </div>
   );

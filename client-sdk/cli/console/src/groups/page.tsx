@@ -138,7 +138,7 @@ export function GroupPage({ name }: { name: string }) {
                 columns={PARTITIONS}
                 name={(row) => row.name}
                 filter={rows.length > 50}
-                empty={<Empty title="No partitions to show">They appear when a member is given one, or commits.</Empty>}
+                empty={<Empty title="No partitions to show">They appear after an assignment or a commit.</Empty>}
               />
             </Card>
             <Card title="Members">
@@ -147,7 +147,7 @@ export function GroupPage({ name }: { name: string }) {
                 rows={group.members}
                 columns={MEMBERS}
                 name={(row) => row.memberId}
-                empty={<Empty title="No members">Nobody reads for this group now, so its offsets can be reset.</Empty>}
+                empty={<Empty title="No members">The group has no consumers, so its offsets can be reset.</Empty>}
               />
             </Card>
           </>

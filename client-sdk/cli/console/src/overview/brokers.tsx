@@ -51,7 +51,7 @@ const BROKERS: Column<Broker>[] = [
   { title: "Leaders", kind: "number", value: (row) => row.leaders, cell: (row) => count(row.leaders) },
   { title: "Replicas", kind: "number minor", value: (row) => row.replicas, cell: (row) => count(row.replicas) },
   {
-    title: "Disk left",
+    title: "Disk free",
     kind: "number measure",
     cell: ({ figures }) =>
       figures ? (
@@ -67,7 +67,7 @@ const BROKERS: Column<Broker>[] = [
   storeColumn("Dead", "deadBytes"),
   storeColumn("Reclaimed", "reclaimedBytes"),
   {
-    title: "Running for",
+    title: "Uptime",
     kind: "number minor",
     cell: ({ figures }) => (figures ? duration(figures.uptimeMillis) : "–"),
   },
@@ -97,16 +97,16 @@ function Drain({ brokerId, state, leaders }: Broker) {
       throw new Failure(
         "TIMED_OUT",
         `broker ${brokerId} still leads ${plural(leadersLeft, "partition")}`,
-        "it keeps draining; the health tells if that cannot end",
+        "the drain continues; check the cluster health if it stalls",
       );
     }
-    return `Broker ${brokerId} ${drain ? "leads nothing now" : "may lead again"}`;
+    return `Broker ${brokerId} ${drain ? "leads no partitions" : "may lead again"}`;
   };
   return (
     <Change label={label} title={`${label} broker ${brokerId}`} apply={apply}>
       <p>
         {drain
-          ? `Other brokers take over the lead of ${plural(leaders, "partition")}. This one keeps its replicas, and gets no new leaders or replicas until you undrain it.`
+          ? `Other brokers take over leadership of ${plural(leaders, "partition")}. This one keeps its replicas, and gets no new leaders or replicas until you undrain it.`
           : "The broker may lead partitions and get new replicas again."}
       </p>
     </Change>
@@ -115,7 +115,7 @@ function Drain({ brokerId, state, leaders }: Broker) {
 
 const VOTERS: Column<VoterInfo>[] = [
   { title: "Broker", cell: (row) => <b class="chip">{row.brokerId}</b> },
-  { title: "Vote", cell: (row) => <Badge tone={row.live ? "good" : "bad"}>{row.live ? "heard" : "not heard"}</Badge> },
+  { title: "Vote", cell: (row) => <Badge tone={row.live ? "good" : "bad"}>{row.live ? "live" : "not live"}</Badge> },
   { title: "Role", cell: (row) => (row.leader ? <b>metadata leader</b> : "follower") },
   {
     title: "Committed",

@@ -36,7 +36,7 @@ const COLUMNS: Column<Move>[] = [
 export function Moves() {
   const moves = usePoll((signal) => call("AdminService/ListReassignments", {}, signal));
   return (
-    <Card title="Moves under way">
+    <Card title="Moves in progress">
       <Loaded from={moves}>
         {({ reassignments }) => (
           <Table
@@ -45,7 +45,7 @@ export function Moves() {
             columns={COLUMNS}
             name={nameOf}
             pageSize={10}
-            empty={<Empty title="No partition is being moved">Begin a move among the partitions of a topic.</Empty>}
+            empty={<Empty title="No partition is being moved">Start a move from a topic's Partitions tab.</Empty>}
           />
         )}
       </Loaded>
@@ -56,11 +56,11 @@ export function Moves() {
 function Cancel(move: Move) {
   const apply = async () => {
     const { changed } = await call("AdminService/CancelReassignment", { topic: move.topic, partition: move.partition });
-    return changed ? `The move of ${nameOf(move)} is cancelled` : `The move of ${nameOf(move)} had ended already`;
+    return changed ? `The move of ${nameOf(move)} is cancelled` : `The move of ${nameOf(move)} had already ended`;
   };
   return (
     <Change label="Cancel move" title={`Cancel move of ${nameOf(move)}`} apply={apply}>
-      <p>The partition keeps the replicas that it had before: {move.from.join(", ")}.</p>
+      <p>The partition keeps its original replicas: {move.from.join(", ")}.</p>
     </Change>
   );
 }

@@ -36,7 +36,7 @@ export function OverviewPage() {
       <>
         <Heading title="Overview" />
         <Problem failure={cluster.failure}>
-          What you may see is under <a href="#/topics">topics</a> and <a href="#/groups">groups</a>.
+          You can still view your <a href="#/topics">topics</a> and <a href="#/groups">groups</a>.
         </Problem>
       </>
     );
@@ -63,7 +63,7 @@ export function OverviewPage() {
           lines={{ in: (at) => at.bytesIn, out: (at) => at.bytesOut }}
         />
         <Chart
-          title="Time to acknowledge"
+          title="Produce latency"
           points={points}
           format={duration}
           lines={{ p99: (at) => at.p99, median: (at) => at.p50 }}
@@ -78,7 +78,7 @@ export function OverviewPage() {
               <Moves />
             </div>
             {readings.failure && !cluster.failure && (
-              <Problem failure={readings.failure}>The charts are empty meanwhile.</Problem>
+              <Problem failure={readings.failure}>The charts are unavailable.</Problem>
             )}
           </>
         )}
@@ -89,7 +89,7 @@ export function OverviewPage() {
 
 function verdict({ data, failure }: Polled<HealthSentences>): [tone: Tone, title: string, ...sentences: string[]] {
   if (failure) return ["bad", "Health unknown", `${failure.message}: ${failure.remedy}`];
-  if (!data) return ["plain", "Checking", "asking every broker how it is"];
+  if (!data) return ["plain", "Checking", "querying all brokers"];
   if (data.problems.length) return ["bad", "Unhealthy", ...data.problems, ...data.warnings, ...data.notes];
   if (data.warnings.length) return ["warn", "Healthy, with warnings", ...data.warnings, ...data.notes];
   return ["good", "Healthy", data.summary, ...data.notes];

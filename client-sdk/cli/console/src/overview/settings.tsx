@@ -10,8 +10,8 @@ type Row = BrokerSetting & { differing: number[] };
 async function read(id: string, signal: AbortSignal): Promise<Row[]> {
   const { brokers } = await call("StatisticsService/DescribeStatistics", { settings: true }, signal);
   const own = brokers.find(({ brokerId }) => `${brokerId}` === id);
-  if (!own) throw new Failure("BROKER_NOT_FOUND", `there is no broker ${id}`, "the overview lists all");
-  if (own.error) throw new Failure("BROKER_NOT_READY", own.error.message, "the overview tells what is wrong");
+  if (!own) throw new Failure("BROKER_NOT_FOUND", `there is no broker ${id}`, "the overview lists all brokers");
+  if (own.error) throw new Failure("BROKER_NOT_READY", own.error.message, "see the overview for details");
   return own.settings.map((setting) => ({
     ...setting,
     differing: brokers
@@ -40,7 +40,7 @@ const COLUMNS: Column<Row>[] = [
     value: (row) => row.origin,
     cell: ({ origin }) => <span title={origin}>{origin.split(" ")[0]}</span>,
   },
-  { title: "Differs at", kind: "name minor", value: (row) => row.differing.join(", ") },
+  { title: "Differs on", kind: "name minor", value: (row) => row.differing.join(", ") },
   { title: "Meaning", kind: "name faint minor", cell: (row) => row.meaning },
 ];
 
@@ -48,7 +48,7 @@ export function BrokerPage({ id }: { id: string }) {
   const settings = usePoll((signal) => read(id, signal), 15_000);
   return (
     <>
-      <Heading title={`Broker ${id}`} above={["Overview", "#/"]} about="Its settings; those in bold were set" />
+      <Heading title={`Broker ${id}`} above={["Overview", "#/"]} about="Settings; explicitly set values are bold" />
       <div class="card">
         <Loaded from={settings}>
           {(rows) => <Table label="Settings" rows={rows} columns={COLUMNS} name={(row) => row.key} filter />}

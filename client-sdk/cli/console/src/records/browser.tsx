@@ -143,7 +143,7 @@ function status(found: Found, phase: Phase, live: boolean): string {
     return found === NOTHING ? "Finding the end" : "Following: the newest 100 records from now on";
   if (live) return `Stopped with ${records}`;
   if (phase === "done")
-    return found.more ? `${records} so far` : `${records}, and that is all: ${count(found.scanned)} looked at`;
+    return found.more ? `${records} so far` : `${records}, search complete: ${count(found.scanned)} scanned`;
   return `${phase === "running" ? "Searching" : "Stopped"} at ${Math.floor(100 * found.progress)} %: ${records} among ${count(found.scanned)}`;
 }
 
@@ -156,13 +156,13 @@ function Results({ topic, query, again }: Props & { again: () => void }) {
   return (
     <>
       <div class="outcome">
-        <progress aria-label="Share that was searched" value={found.progress} hidden={live || phase === "done"} />
+        <progress aria-label="Search progress" value={found.progress} hidden={live || phase === "done"} />
         <span role="status" aria-busy={running && !live} class={live && running ? "live" : ""}>
           {status(found, phase, live)}
         </span>
         {phase !== "done" && (
           <button type="button" onClick={() => setPhase(running ? "stopped" : "running")}>
-            {running ? "Stop" : "Go on"}
+            {running ? "Stop" : "Continue"}
           </button>
         )}
         <Schemas topic={topic.name} changed={again} />

@@ -28,7 +28,7 @@ export async function readRecord(
     if (record) return record;
     throw new Failure(
       "RECORD_NOT_FOUND",
-      search.notes()[0] ?? `offset ${offset} holds no record: the brokers use it to mark a change of leader`,
+      search.notes()[0] ?? `offset ${offset} holds no record: it is a control record that marks a leader change`,
       "look at the records around it",
     );
   };
@@ -78,5 +78,5 @@ export async function copy(text: string) {
   document.addEventListener("copy", fill);
   const copied = document.execCommand("copy");
   document.removeEventListener("copy", fill);
-  if (!copied) throw new Error("the browser refuses to copy");
+  if (!copied) throw new Error("the browser denied clipboard access");
 }

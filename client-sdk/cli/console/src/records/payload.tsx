@@ -77,7 +77,7 @@ export function Payload({ name, base64, schema }: { name: string; base64?: strin
       <section class={`payload ${view.toLowerCase()}`} aria-label={name} tabIndex={0}>
         <pre>{content}</pre>
       </section>
-      {cut && <small>The first {size(SHOWN_BYTES)} are shown. A download has all.</small>}
+      {cut && <small>The first {size(SHOWN_BYTES)} are shown. Download to see the rest.</small>}
       {note && <Note text={note} />}
     </div>
   );
@@ -93,7 +93,7 @@ const coloured = (tokens: Token[] | null) =>
       ));
 
 function noteOn(bytes: Uint8Array, schema?: Schema, why?: string) {
-  if (schema) return why && `the ${schema.format} schema does not fit: ${why}`;
+  if (schema) return why && `the ${schema.format} schema does not match: ${why}`;
   return isSingleObject(bytes) && "this is Avro: give its schema under Schemas, above the list of records";
 }
 

@@ -31,7 +31,8 @@ export function LinkedRecord({
   const read = async (signal: AbortSignal) => {
     const missing = (why: string) =>
       new Failure("RECORD_NOT_FOUND", why, "check the link, or look at the records that are there");
-    if (id && id !== idOf(topic)) throw missing("the topic of this record was deleted; the one of that name is new");
+    if (id && id !== idOf(topic))
+      throw missing("the topic of this record was deleted; the current topic of that name is a new one");
     const end = (await describeTopic(topic.name, signal)).partitions[partition]?.log?.end;
     if (!(offset < (end ?? Number.POSITIVE_INFINITY))) throw missing(`partition ${partition} has no offset ${offset}`);
     return readRecord(topic, partition, offset, signal);
@@ -92,7 +93,7 @@ function Details({ topic, record }: { topic: Topic; record: FoundRecord }) {
         </div>
       </dl>
       {isCut(record) && (
-        <Note text="the key or the headers are too large to show whole; `thalweg consume` reads them" />
+        <Note text="the key or the headers are too large to show in full; `thalweg consume` reads them" />
       )}
       <Payload name="Key" base64={record.key} schema={schemaOf(topic.name, "key")} />
       <Payload name="Value" base64={record.value} schema={schemaOf(topic.name, "value")} />

@@ -67,7 +67,7 @@ export function Schemas({ topic, changed }: { topic: string; changed: () => void
       close();
       changed();
     } catch (thrown) {
-      setFailure(new Failure("USAGE", whyOf(thrown), "give the whole text of .proto or .avsc files"));
+      setFailure(new Failure("USAGE", whyOf(thrown), "paste the full text of .proto or .avsc files"));
     }
   };
   return (

@@ -53,7 +53,7 @@ export class Search {
   /** What was left out. */
   notes(): string[] {
     const more = this.skipped.length - MOST_NOTES;
-    return more > 0 ? [...this.skipped.slice(0, MOST_NOTES), `${more} more parts were left out`] : this.skipped;
+    return more > 0 ? [...this.skipped.slice(0, MOST_NOTES), `${more} more ranges were skipped`] : this.skipped;
   }
 
   /** Scans on where one of the first `wanted` records may still lie; false if there is no such place. */

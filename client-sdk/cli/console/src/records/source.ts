@@ -72,9 +72,7 @@ async function logsOf(name: string, query: Query, signal: AbortSignal) {
   return {
     logs,
     notes: silent
-      ? [
-          `this leaves out ${plural(silent, "partition")} whose leader does not answer; see the overview, then search again`,
-        ]
+      ? [`skipped ${plural(silent, "partition")} whose leader does not respond; see the overview, then search again`]
       : [],
   };
 }

@@ -75,8 +75,8 @@ function Page({ path: [section, name, ...rest], query }: Route) {
       return (
         <>
           <Heading title="No such page" />
-          <Empty title="This address leads nowhere">
-            Begin at the <a href="#/">overview</a>.
+          <Empty title="This page does not exist">
+            Go to the <a href="#/">overview</a>.
           </Empty>
         </>
       );

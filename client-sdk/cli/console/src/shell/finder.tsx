@@ -63,7 +63,7 @@ function Matches({ close }: { close: () => void }) {
       }}
     >
       <SearchField
-        label="A part of its name"
+        label="Part of the name"
         onInput={(event) => setText(event.currentTarget.value.trim().toLowerCase())}
       />
       <Loaded from={topics}>

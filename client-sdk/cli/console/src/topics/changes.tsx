@@ -54,7 +54,7 @@ export function CreateTopic() {
       apply: async () => {
         await call("AdminService/CreateTopic", { ...wanted, partitions, replicas });
         go(["topics", wanted.name]);
-        return `Topic ${wanted.name} is created`;
+        return `Topic ${wanted.name} created`;
       },
     };
   };
@@ -84,7 +84,7 @@ export function AlterTopic({ topic }: { topic: Topic }) {
       resetConfig: edited.filter((name) => !values(name)),
     };
     const after = await call("AdminService/AlterTopic", { ...wanted, validateOnly: true });
-    if (!after.changed) return { shown: <p>The topic is so already.</p> };
+    if (!after.changed) return { shown: <p>The topic already has these settings.</p> };
     const shown = (name: string, config: Record<string, string>) =>
       setting(name, config[name] ?? topicDefaults[name] ?? "");
     const rows = edited.map((name) => ({ name, from: shown(name, topic.config), to: shown(name, after.config) }));
@@ -104,7 +104,7 @@ export function AlterTopic({ topic }: { topic: Topic }) {
         />
       ),
       warnings: after.warnings,
-      apply: () => call("AdminService/AlterTopic", wanted).then(() => `Topic ${topic.name} is altered`),
+      apply: () => call("AdminService/AlterTopic", wanted).then(() => `Topic ${topic.name} altered`),
     };
   };
   return (
@@ -122,7 +122,7 @@ export function EmptyTopic({ topic: { name, topicId, partitions } }: { topic: To
     if (values("name") !== name)
       throw new Failure("USAGE", "that is not the name of this topic", `type \`${name}\` to empty it`);
     await call("ConsoleService/EmptyTopic", { name, topicId });
-    return `Topic ${name} is emptied`;
+    return `Topic ${name} emptied`;
   };
   return (
     <Change label="Empty topic" kind="danger" apply={apply}>
@@ -143,7 +143,7 @@ export function DeleteTopic({ topic: { name, partitions } }: { topic: Topic }) {
       throw new Failure("USAGE", "that is not the name of this topic", `type \`${name}\` to delete it`);
     await call("AdminService/DeleteTopic", { name });
     go(["topics"]);
-    return `Topic ${name} is deleted`;
+    return `Topic ${name} deleted`;
   };
   return (
     <Change label="Delete topic" kind="danger" apply={apply}>
@@ -162,7 +162,7 @@ export function MovePartition({ topic, partition, replicas }: Partition & { topi
   const plan = async (values: Values): Promise<Plan> => {
     const wanted = { topic, partition, replicas: values("replicas").match(/\d+/g)?.map(Number) };
     const { move, changed, warnings } = await call("AdminService/ReassignPartition", { ...wanted, dryRun: true });
-    if (!changed) return { shown: <p>The partition has these replicas already, or is on its way there.</p> };
+    if (!changed) return { shown: <p>The partition already has these replicas, or is moving to them.</p> };
     return {
       shown: (
         <p>
@@ -173,7 +173,7 @@ export function MovePartition({ topic, partition, replicas }: Partition & { topi
       apply: () =>
         call("AdminService/ReassignPartition", wanted).then(() => (
           <>
-            The move has begun; the <a href="#/">overview</a> shows it until it ends
+            The move has started; the <a href="#/">overview</a> shows it until it ends
           </>
         )),
     };
@@ -187,7 +187,7 @@ export function MovePartition({ topic, partition, replicas }: Partition & { topi
           required
           pattern="[\d, ]+"
           defaultValue={replicas.join(", ")}
-          hint="Their ids in order of preference: the first one leads when it can"
+          hint="Broker ids in order of preference; the first is the preferred leader"
         />
       </div>
     </Change>

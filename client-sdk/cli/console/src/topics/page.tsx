@@ -129,7 +129,7 @@ function Settings({ topic }: { topic: Topic }) {
   const columns: Column<[string, string]>[] = [
     { title: "Setting", kind: "mono", value: ([name]) => name },
     { title: "Value", cell: ([name, value]) => setting(name, value) },
-    { title: "Exactly", kind: "mono minor", cell: ([, value]) => value },
+    { title: "Raw value", kind: "mono minor", cell: ([, value]) => value },
     {
       title: "Origin",
       cell: ([name]) => (name in topic.config ? <b>this topic</b> : <span class="faint">default</span>),

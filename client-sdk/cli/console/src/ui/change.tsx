@@ -83,7 +83,7 @@ function ChangeForm({ change, close }: { change: Props; close: () => void }) {
         </div>
         {plan && (
           <div class="plan" role="status">
-            <h3>The plan: nothing is changed yet</h3>
+            <h3>Plan: nothing has changed yet</h3>
             {plan.shown}
             {plan.warnings?.map((warning) => (
               <Note key={warning} text={warning} />
@@ -92,7 +92,7 @@ function ChangeForm({ change, close }: { change: Props; close: () => void }) {
         )}
         {failure && (
           <Problem failure={failure}>
-            {!planning && failure.reason === "NO_ANSWER" && "It may have been done: look before you repeat it."}
+            {!planning && failure.reason === "NO_ANSWER" && "The change may have been applied: check before you retry."}
           </Problem>
         )}
       </div>

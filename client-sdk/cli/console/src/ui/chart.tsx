@@ -59,7 +59,7 @@ export function Chart<P extends { millis: number }>({ title, points, lines, form
         class="plot"
         ref={place}
         role="img"
-        aria-label={`Course of the last ${duration(span)}, with a peak of ${peak}`}
+        aria-label={`Chart of the last ${duration(span)}, with a peak of ${peak}`}
       />
       <p>
         <span>

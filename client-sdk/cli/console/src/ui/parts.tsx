@@ -146,7 +146,7 @@ export function Loaded<T>({
       {children(data)}
       {failure && (
         <div class="stale">
-          <Problem failure={failure}>What you see is out of date; the page keeps trying.</Problem>
+          <Problem failure={failure}>This data is out of date; the page keeps retrying.</Problem>
         </div>
       )}
     </>
