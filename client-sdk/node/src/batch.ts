@@ -68,7 +68,7 @@ export function* decodeBatches(from: Partition, bytes: Buffer): Generator<Batch>
   let rest = bytes;
   while (rest.length > 0) {
     const length = rest.length < HEADER_BYTES ? 0 : rest.readInt32BE(AT.length);
-    if (length < HEADER_BYTES || length > rest.length) throw corrupt(from, 'a batch is cut off');
+    if (length < HEADER_BYTES || length > rest.length) throw corrupt(from, 'a batch is truncated');
     const batch = rest.subarray(0, length);
     const baseOffset = batch.readBigInt64BE(AT.baseOffset);
     let records: ConsumerRecord[];

@@ -38,7 +38,7 @@ export function credentialsOf({ tls, token }: Security): grpc.ChannelCredentials
   const bearer = async () => {
     const text = (typeof token === 'string' ? token : await token()).trim();
     // gRPC's own complaint would quote the secret.
-    if (!/^[!-~]+$/.test(text)) throw new TypeError('a token is one word of printable ASCII');
+    if (!/^[!-~]+$/.test(text)) throw new TypeError('a token must be printable ASCII without spaces');
     if (text.length > MAX_TOKEN_LENGTH) throw new TypeError(`the token exceeds ${MAX_TOKEN_LENGTH} characters`);
     const metadata = new grpc.Metadata();
     metadata.set('authorization', `Bearer ${text}`);

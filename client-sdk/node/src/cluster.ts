@@ -37,7 +37,7 @@ export class Cluster {
     this.#credentials = credentialsOf(options);
     this.#addresses = new Set(options.bootstrap.split(',').map((address) => address.trim()));
     for (const address of this.#addresses) {
-      if (!/^([\w.-]+|\[[\w:.%]+]):\d+$/.test(address)) throw new TypeError(`bootstrap: "${address}" is no HOST:PORT`);
+      if (!/^([\w.-]+|\[[\w:.%]+]):\d+$/.test(address)) throw new TypeError(`bootstrap: "${address}" is not HOST:PORT`);
     }
   }
 
@@ -112,7 +112,7 @@ export class Cluster {
     if (!known?.topicId.equals(topicId)) this.#topics.delete(name);
     const topic = await this.#topic(name, bound);
     if (!topic.topicId.equals(topicId)) {
-      throw new ThalwegError('TOPIC_NOT_FOUND', `topic ${name} was deleted and created again`);
+      throw new ThalwegError('TOPIC_NOT_FOUND', `topic ${name} was deleted and recreated`);
     }
     const address = this.#addressById.get(topic.partitions[partition]?.leader ?? 0);
     if (address) return this.#broker(address);
@@ -126,7 +126,8 @@ export class Cluster {
     if (known && performance.now() < known.expires) return known.topic;
     const metadata = await this.#atAny((broker) => this.#metadata(broker, name, bound));
     const [topic] = metadata.topics;
-    if (metadata.forbiddenTopics.length > 0) throw new ThalwegError('FORBIDDEN', `no rule allows topic ${name}`);
+    if (metadata.forbiddenTopics.length > 0)
+      throw new ThalwegError('FORBIDDEN', `no ACL allows access to topic ${name}`);
     if (!topic) throw new ThalwegError('TOPIC_NOT_FOUND', `there is no topic ${name}; create it first`);
     this.#topics.set(name, { topic, expires: performance.now() + METADATA_MAX_AGE_MILLIS });
     return topic;
@@ -136,7 +137,7 @@ export class Cluster {
     const request = { topics: [topic], atLeastIndex: String(this.#metadataIndex) };
     const metadata = await broker.call<Metadata>(bound, (...rest) => broker.cluster.getMetadata(request, ...rest));
     const index = BigInt(metadata.metadataIndex);
-    if (index < this.#metadataIndex) throw new ThalwegError('STALE_VERSION', `${broker.address} has old metadata`);
+    if (index < this.#metadataIndex) throw new ThalwegError('STALE_VERSION', `${broker.address} has stale metadata`);
     this.#metadataIndex = index;
     for (const each of metadata.brokers) {
       this.#addressById.set(each.brokerId, addressOf(each));

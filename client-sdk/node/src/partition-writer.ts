@@ -81,7 +81,10 @@ export class PartitionWriter {
     if (outcomeUnknown || hasReason(error, 'OUT_OF_ORDER_SEQUENCE')) {
       // Other records under the same numbers would be acknowledged as duplicates, and lost.
       this.#sequence = undefined;
-      const broken = new ThalwegError('SEQUENCE_BROKEN', `not sent, as an earlier record is in doubt: ${error}`);
+      const broken = new ThalwegError(
+        'SEQUENCE_BROKEN',
+        `not sent: an earlier record has an unknown outcome: ${error}`,
+      );
       for (const record of this.#waiting.splice(0)) record.reject(broken);
     }
   }

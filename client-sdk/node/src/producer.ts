@@ -45,9 +45,9 @@ export class Producer {
     const { topic, partition } = record;
     const content = contentOf(record);
     const bytes = sizeOf(content);
-    if (bytes > MAX_RECORD_BYTES) throw new ThalwegError('RECORD_TOO_LARGE', `${bytes} bytes are more than 8 MiB`);
+    if (bytes > MAX_RECORD_BYTES) throw new ThalwegError('RECORD_TOO_LARGE', `${bytes} bytes exceed the 8 MiB limit`);
     if (this.#bufferedBytes + bytes > (this.options.bufferBytes ?? 32 << 20)) {
-      throw new ThalwegError('BUFFER_FULL', 'too many records wait; await earlier sends, or raise bufferBytes');
+      throw new ThalwegError('BUFFER_FULL', 'the send buffer is full; await earlier sends, or raise bufferBytes');
     }
     this.#bufferedBytes += bytes;
     try {
@@ -86,7 +86,7 @@ export class Producer {
 /** A copy, so that the caller may use its buffers again. */
 function contentOf({ key = null, value, headers = {}, timestamp = Date.now() }: ProducerRecord): RecordContent {
   if (!Number.isSafeInteger(timestamp))
-    throw new TypeError(`timestamp ${timestamp} is no whole number of milliseconds`);
+    throw new TypeError(`timestamp ${timestamp} is not a whole number of milliseconds`);
   return {
     key: key === null ? null : Buffer.from(key),
     value: value === null ? null : Buffer.from(value),

@@ -23,7 +23,7 @@ export function readTls(tls: TlsOptions): { ca?: Buffer; certificate?: Buffer; k
   const ca = pem('ca', tls.ca ?? tls.authorities, 'CERTIFICATE');
   const certificate = pem('certificate', tls.certificate, 'CERTIFICATE');
   const key = pem('key', tls.key, 'PRIVATE KEY');
-  if (!certificate !== !key) throw new TypeError('tls.certificate and tls.key need each other');
+  if (!certificate !== !key) throw new TypeError('tls.certificate and tls.key must be set together');
   if (key?.includes('ENCRYPTED')) throw new TypeError('tls.key has a password; remove it with openssl pkey');
   if (certificate && key && !new X509Certificate(certificate).checkPrivateKey(createPrivateKey(key))) {
     throw new TypeError('tls.key does not belong to the first certificate in tls.certificate');

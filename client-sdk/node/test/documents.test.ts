@@ -38,7 +38,7 @@ test('counts the offset of a control batch and hides its record', () => {
 
 test('refuses a batch of another partition, or one that is cut off', () => {
   assert.throws(() => [...decodeBatches({ ...SOURCE, partition: 8 }, golden('none'))], /checksum/);
-  assert.throws(() => [...decodeBatches(SOURCE, golden('none').subarray(0, -1))], /cut off/);
+  assert.throws(() => [...decodeBatches(SOURCE, golden('none').subarray(0, -1))], /truncated/);
 });
 
 test('hashes keys as the page says', () => {

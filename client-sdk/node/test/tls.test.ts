@@ -26,7 +26,7 @@ test('names the mistake in the options', () => {
     [{ ca: [CA] }, /string or a Buffer/],
     [{ ca: CA, authorities: CA }, /not both/],
     [{ cert: CA }, /tls.cert is unknown/],
-    [{ certificate: CA }, /need each other/],
+    [{ certificate: CA }, /must be set together/],
     [{ certificate: CA, key: privateKey.export({ type: 'sec1', format: 'der' }) }, /tls.key .* DER format/],
     [{ certificate: CA, key: KEY }, /does not belong/],
   ];

@@ -320,7 +320,7 @@ public final class ThalwegClient implements AutoCloseable {
         CompletableFuture<Void> left = CompletableFuture.allOf(
                 consumers.stream().map(PollConsumer::disconnect).toArray(CompletableFuture<?>[]::new));
         if (state() == ClientState.CONNECTED && !deadline.await(left)) {
-            LOG.warn("not every consumer has left its group in time; its session will run out");
+            LOG.warn("some consumers did not leave their groups in time; their sessions will expire");
         }
     }
 

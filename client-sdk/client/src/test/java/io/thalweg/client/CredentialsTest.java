@@ -162,7 +162,7 @@ final class CredentialsTest {
     @Test
     void shouldSayThatABrokerKnowsNoPasswords() {
         assertThat(failure(ErrorReason.UNAUTHENTICATED, () -> connect(Credentials.password("alice", "secret"))))
-                .hasMessageContaining("without passwords");
+                .hasMessageContaining("does not support passwords");
     }
 
     @Test

@@ -233,7 +233,7 @@ final class ListenerRecordsTest {
         assertThatThrownBy(() -> rig.listener().group("").start(rig::note)).hasMessageContaining("call group");
         assertThatThrownBy(() -> rig.listener().topics().start(rig::note)).hasMessageContaining("call topics");
         assertThatThrownBy(() -> rig.listener().topics("a,b").start(rig::note))
-                .hasMessageContaining("no name of a topic");
+                .hasMessageContaining("not a valid topic name");
         assertThatThrownBy(() -> rig.listener().concurrency(0).start(rig::note)).hasMessageContaining("concurrency");
         assertThatThrownBy(() -> rig.listener().deadLetters("orders").start(rig::note))
                 .hasMessageContaining("its own dead");

@@ -108,7 +108,7 @@ public final class ClusterBroker {
             node.ready().get(LONGEST_START.toMillis(), TimeUnit.MILLISECONDS);
             awaitKnown(node);
         } catch (TimeoutException | ExecutionException e) {
-            throw new IllegalStateException("broker " + id + " does not become ready", e);
+            throw new IllegalStateException("broker " + id + " did not become ready", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while broker " + id + " was starting", e);

@@ -38,7 +38,7 @@ final class ClusterSecrets {
         } catch (IOException e) {
             throw unwritable(e);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JVM makes no random keys", e);
+            throw new IllegalStateException("this JVM cannot generate keys", e);
         }
     }
 

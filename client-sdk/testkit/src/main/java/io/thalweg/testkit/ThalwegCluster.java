@@ -267,7 +267,7 @@ public final class ThalwegCluster implements AutoCloseable {
         try {
             return Files.createTempDirectory("thalweg-cluster-");
         } catch (IOException e) {
-            throw new UncheckedIOException("no temporary folder", e);
+            throw new UncheckedIOException("cannot create a temporary directory", e);
         }
     }
 
@@ -280,7 +280,7 @@ public final class ThalwegCluster implements AutoCloseable {
                 Files.deleteIfExists(file);
             }
         } catch (IOException | UncheckedIOException e) {
-            LOG.warn("{} is not deleted: {}", folder, e.toString());
+            LOG.warn("cannot delete {}: {}", folder, e.toString());
         }
     }
 }

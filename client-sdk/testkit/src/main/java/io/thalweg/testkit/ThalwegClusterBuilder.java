@@ -93,7 +93,7 @@ public final class ThalwegClusterBuilder {
         } catch (RuntimeException e) {
             cluster.close();
             throw new IllegalStateException(
-                    "a user or a rule is refused: " + ThalwegException.from(e).getMessage(), e);
+                    "a user or an ACL was rejected: " + ThalwegException.from(e).getMessage(), e);
         }
     }
 }

@@ -55,7 +55,8 @@ public final class ThalwegExtension
 
     public ThalwegCluster cluster() {
         if (cluster == null) {
-            throw new IllegalStateException("no cluster runs; the field of the extension needs @RegisterExtension");
+            throw new IllegalStateException(
+                    "no cluster is running; the field of the extension needs @RegisterExtension");
         }
         return cluster;
     }

@@ -7,14 +7,13 @@ public enum ErrorReason {
     PARTITION_OUT_OF_RANGE(Kind.REJECTED, "use a partition below the topic's partition count"),
     NOT_LEADER(Kind.RETRIABLE, "retry; the leader of the partition is changing"),
     STALE_LEADER_EPOCH(Kind.RETRIABLE, "retry; the leader of the partition has changed"),
-    NOT_ENOUGH_REPLICAS(
-            Kind.RETRIABLE, "bring brokers that hold replicas back, or lower min.insync.replicas of the topic"),
+    NOT_ENOUGH_REPLICAS(Kind.RETRIABLE, "restart the brokers with replicas, or lower the topic's min.insync.replicas"),
     RECORD_TOO_LARGE(Kind.REJECTED, "send a smaller record, or raise max.message.bytes of the topic"),
-    CORRUPT_BATCH(Kind.DATA, "check memory and network of both ends; the data were damaged on their way or at rest"),
+    CORRUPT_BATCH(Kind.DATA, "check the memory and network of both hosts; data was corrupted in transit or on disk"),
     OFFSET_OUT_OF_RANGE(Kind.REJECTED, "seek to an offset that exists, or set a reset policy on the consumer"),
     OFFSET_NOT_YET_AVAILABLE(Kind.RETRIABLE, "retry; the leader has not committed that offset yet"),
     OUT_OF_ORDER_SEQUENCE(
-            Kind.FATAL, "close the producer and build a new one; check whether earlier records of it were stored"),
+            Kind.FATAL, "close the producer and build a new one; check whether its earlier records were stored"),
     PRODUCER_FENCED(Kind.FATAL, "close this producer; a newer one with the same id is active"),
     LOG_END_MISMATCH(Kind.REJECTED, "read the newer records, then decide again"),
     OVERLOADED(Kind.RETRIABLE, "slow down, or add brokers"),
@@ -28,64 +27,65 @@ public enum ErrorReason {
     NOT_COORDINATOR(Kind.RETRIABLE, "retry; the coordinator of the group is moving"),
     UNKNOWN_MEMBER(Kind.REJECTED, "poll again to rejoin the group; records since the last commit are delivered again"),
     FENCED_MEMBER(Kind.REJECTED, "poll again; the partition now belongs to another member, which processes it again"),
-    WRONG_CLUSTER(Kind.FATAL, "check the bootstrap addresses; they lead to another cluster"),
-    STALE_VERSION(Kind.RETRIABLE, "retry; someone else changed it at the same time"),
-    BROKER_ID_IN_USE(Kind.REJECTED, "give each broker its own id and data folder"),
-    INTERNAL_TOPIC(Kind.REJECTED, "leave internal topics to the brokers"),
+    WRONG_CLUSTER(Kind.FATAL, "check the bootstrap addresses; they belong to another cluster"),
+    STALE_VERSION(Kind.RETRIABLE, "retry; it was modified concurrently"),
+    BROKER_ID_IN_USE(Kind.REJECTED, "give each broker its own id and data directory"),
+    INTERNAL_TOPIC(Kind.REJECTED, "use another topic; only brokers may modify internal topics"),
     STALE_BROKER_EPOCH(Kind.RETRIABLE, "retry; the broker is restarting"),
     WOULD_LOSE_DATA(Kind.REJECTED, "bring other replicas or voters back first"),
-    RECOVERY_NOT_NEEDED(Kind.REJECTED, "leave the partition alone: it has a leader"),
-    BROKER_NOT_USABLE(Kind.REJECTED, "choose another broker, start this one, or let it take replicas again"),
+    RECOVERY_NOT_NEEDED(Kind.REJECTED, "no action is needed: the partition has a leader"),
+    BROKER_NOT_USABLE(Kind.REJECTED, "choose another broker, start this one, or undrain it"),
     BROKER_IN_USE(Kind.REJECTED, "drain it and move its replicas away first; a voter leaves the quorum first"),
-    BROKER_REMOVED(Kind.FATAL, "start it with an empty data folder if it shall be a broker again"),
+    BROKER_REMOVED(Kind.FATAL, "to add the broker again, start it with an empty data directory"),
     ANOTHER_BROKER_STOPS(Kind.RETRIABLE, "retry; brokers stop one after the other"),
     FEATURE_LEVEL_UNSUPPORTED(Kind.REJECTED, "upgrade the brokers that do not support the level"),
-    REASSIGNMENT_IN_PROGRESS(Kind.REJECTED, "wait until it has ended, or cancel it"),
+    REASSIGNMENT_IN_PROGRESS(Kind.REJECTED, "wait for the reassignment to complete, or cancel it"),
     DISK_FULL(Kind.RETRIABLE, "free disk space on the broker, or lower retention"),
     LEASE_EXPIRED(
             Kind.RETRIABLE,
-            "retry, or use acks all; the leader is cut off from the metadata voters: bring them or the network back"),
+            "retry, or use acks all; the leader cannot reach the metadata voters: restore them or the network"),
     BROKER_NOT_READY(Kind.RETRIABLE, "retry; the broker is starting or stopping"),
     NOT_METADATA_LEADER(Kind.RETRIABLE, "retry; the metadata leader is changing"),
     NO_METADATA_QUORUM(Kind.RETRIABLE, "bring a majority of the metadata voters back"),
-    VOTER_CHANGE_IN_PROGRESS(Kind.REJECTED, "wait until the other change of the voters is done"),
-    WOULD_LOSE_QUORUM(Kind.REJECTED, "bring the voters back that are not live, or add another one first"),
+    VOTER_CHANGE_IN_PROGRESS(Kind.REJECTED, "wait for the other voter change to complete"),
+    WOULD_LOSE_QUORUM(Kind.REJECTED, "restart the voters that are down, or add another voter first"),
     VOTER_UNREACHABLE(Kind.REJECTED, "check that the broker runs and that the voters reach its peer and Raft ports"),
-    ALREADY_VOTER(Kind.REJECTED, "nothing is to be done; list the voters"),
+    ALREADY_VOTER(Kind.REJECTED, "no action is needed; list the voters"),
     NOT_A_VOTER(Kind.REJECTED, "check the broker id; list the voters"),
     TIMED_OUT(Kind.RETRIABLE, "check that the brokers are alive and not overloaded, or allow more time", true),
     LEADERSHIP_LOST(Kind.RETRIABLE, "check whether the records were stored before sending them again", true),
-    INTERNAL(Kind.FATAL, "look into the broker's log for the cause and report it", true),
+    INTERNAL(Kind.FATAL, "check the broker's log for the cause, and report it", true),
 
     /** No broker could be reached. */
-    UNREACHABLE(Kind.RETRIABLE, "check the addresses, that the brokers run, and that no firewall is between"),
+    UNREACHABLE(Kind.RETRIABLE, "check the addresses, that the brokers are running, and any firewalls"),
     /** The connection was lost before the response arrived. */
     CONNECTION_LOST(Kind.RETRIABLE, "check whether the records were stored before sending them again", true),
     /** The producer's buffer memory is exhausted. */
-    BUFFER_FULL(Kind.RETRIABLE, "send slower, raise bufferMemory, or let send block with BufferFull.block"),
+    BUFFER_FULL(Kind.RETRIABLE, "send more slowly, raise bufferMemory, or let send block with BufferFull.block"),
     /** The delivery timeout expired before the record was sent. */
     DELIVERY_EXPIRED(Kind.RETRIABLE, "check that the brokers are alive and not overloaded, or raise deliveryTimeout"),
     /** An earlier batch of the partition failed with an unknown outcome, so later sequences cannot be sent safely. */
-    SEQUENCE_BROKEN(Kind.FATAL, "check which records were stored; the producer goes on with a new id where it is safe"),
+    SEQUENCE_BROKEN(
+            Kind.FATAL, "check which records were stored; the producer continues with a new id if that is safe"),
     /** The client, producer or consumer was closed. */
     CLOSED(Kind.FATAL, "use an open client"),
     /** A serializer failed. */
     SERIALIZATION(Kind.DATA, "check the serializer and the value"),
     /** A deserializer failed. */
-    DESERIALIZATION(Kind.DATA, "deal with the record, then skip it with consumer.skip(exception)"),
+    DESERIALIZATION(Kind.DATA, "handle the record, then skip it with consumer.skip(exception)"),
     /** The broker reported a reason that this version of the library does not know. */
     UNKNOWN(Kind.FATAL, "update the client library", true),
 
     UNAUTHENTICATED(Kind.FATAL, "give the client a valid credential: a token, a password or a certificate"),
-    FORBIDDEN(Kind.REJECTED, "ask a super user for a rule that allows it"),
+    FORBIDDEN(Kind.REJECTED, "ask a super user for an ACL that allows it"),
     BROKER_NOT_SECURED(Kind.REJECTED, "restart every broker with certificates and tls.mode = required first"),
     USER_NOT_FOUND(Kind.REJECTED, "create the user, or check its name"),
     USER_EXISTS(Kind.REJECTED, "change the existing user, or choose another name"),
-    ACCESS_LIMIT_REACHED(Kind.REJECTED, "remove users, tokens, rules or quotas that are no longer needed"),
+    ACCESS_LIMIT_REACHED(Kind.REJECTED, "remove users, tokens, ACLs or quotas that are no longer needed"),
     /** TLS between the client and the broker failed. The detail {@code cause} gives the reason. */
     TLS_FAILED(Kind.FATAL, "correct the TLS settings or the certificate that the message names"),
     /** A listener could not handle a record, and stopped without committing it. */
-    HANDLER_FAILED(Kind.FATAL, "mend the cause or name a dead-letter topic, then start the listener again");
+    HANDLER_FAILED(Kind.FATAL, "fix the cause or set a dead-letter topic, then restart the listener");
 
     /** The category of a failure. Each category has its own exception class. */
     public enum Kind {

@@ -50,7 +50,7 @@ public final class ThalwegMetrics implements MeterBinder, AutoCloseable {
                     .filter(first ->
                             registry.find(first.name()).tags(tagsOf(first)).meter() != null)
                     .ifPresent(taken -> LOG.warn(
-                            "the registry has a client with the tags {} already; give each its own clientId",
+                            "the registry already has a client with the tags {}; give each its own clientId",
                             tagsOf(taken)));
             metrics.addListener(binding);
         }

@@ -368,7 +368,7 @@ public final class FakeConsumer<K, V> implements Consumer<K, V> {
                     .join();
             unsubscribe();
         } catch (RuntimeException e) {
-            LOG.warn("a consumer is closed all the same", e);
+            LOG.warn("error while closing a consumer; closing it anyway", e);
         } finally {
             closed = true;
             if (subscription != null) {
@@ -396,7 +396,7 @@ public final class FakeConsumer<K, V> implements Consumer<K, V> {
     private static void throwNext(Queue<ErrorReason> faults, String what) {
         ErrorReason reason = faults.poll();
         if (reason != null) {
-            throw ThalwegException.of(reason, "the test lets this " + what + " fail");
+            throw ThalwegException.of(reason, "simulated " + what + " failure");
         }
     }
 

@@ -89,7 +89,7 @@ final class FakeGroup {
     /** The commit of a consumer that has not subscribed. */
     synchronized void commitFromOutside(Map<TopicPartition, CommittedOffset> offsets) {
         if (!members.isEmpty()) {
-            throw ThalwegException.of(ErrorReason.GROUP_NOT_EMPTY, "only its members commit for a group that has some");
+            throw ThalwegException.of(ErrorReason.GROUP_NOT_EMPTY, "only members can commit for a non-empty group");
         }
         committed.putAll(offsets);
     }

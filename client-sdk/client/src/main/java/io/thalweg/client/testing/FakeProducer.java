@@ -183,7 +183,7 @@ public final class FakeProducer<K, V> implements Producer<K, V> {
         if (fault.stored()) {
             store(send);
         }
-        throw ThalwegException.of(fault.reason(), "the test lets this send fail");
+        throw ThalwegException.of(fault.reason(), "simulated send failure");
     }
 
     private RecordMetadata store(Send<K, V> send) {

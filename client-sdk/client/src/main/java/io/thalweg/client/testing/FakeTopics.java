@@ -63,7 +63,7 @@ public final class FakeTopics {
             throw new IllegalArgumentException("partitions must be positive, but is " + partitions);
         }
         if (topics.containsKey(topic)) {
-            throw ThalwegException.of(ErrorReason.TOPIC_EXISTS, "there is a topic " + topic + " already");
+            throw ThalwegException.of(ErrorReason.TOPIC_EXISTS, "topic " + topic + " already exists");
         }
         List<FakeLog> logs = emptyLogs(topic, partitions);
         // Before the topic is visible, or a member could start at its end.

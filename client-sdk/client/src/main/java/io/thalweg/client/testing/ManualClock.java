@@ -39,7 +39,7 @@ public final class ManualClock extends Clock {
      */
     public void advance(Duration time) {
         if (time.isNegative()) {
-            throw new IllegalArgumentException("a clock only moves forward, but was to advance by " + time);
+            throw new IllegalArgumentException("a clock only moves forward, and cannot advance by " + time);
         }
         now.updateAndGet(before -> before.plus(time));
         watchers.forEach(Runnable::run);

@@ -65,7 +65,7 @@ public final class AvroSerde<T extends IndexedRecord> implements Serde<T> {
      */
     public static AvroSerde<GenericRecord> of(Schema schema) {
         if (schema.getType() != Schema.Type.RECORD) {
-            throw new IllegalArgumentException("the schema " + schema + " is no record; make it the field of one");
+            throw new IllegalArgumentException("the schema " + schema + " is not a record; wrap it in a record");
         }
         return new AvroSerde<>(GenericData.get(), schema, new SchemaStore.Cache());
     }
@@ -102,7 +102,7 @@ public final class AvroSerde<T extends IndexedRecord> implements Serde<T> {
     public byte[] serialize(String topic, T value) {
         // Avro takes fields by position, and would write those of another schema under the wrong names.
         if (!schema.equals(value.getSchema())) {
-            throw new IllegalArgumentException("the record has another schema than this serde of "
+            throw new IllegalArgumentException("the record's schema differs from that of this serde for "
                     + schema.getFullName() + "; use a serde of " + value.getSchema());
         }
         try {

@@ -28,7 +28,7 @@ final class LengthCheck {
         try {
             new LengthCheck(value, start).skip(writer);
         } catch (IOException e) {
-            throw new AvroRuntimeException("the value is cut off, or no " + writer.getFullName(), e);
+            throw new AvroRuntimeException("the value is truncated, or is not a valid " + writer.getFullName(), e);
         }
     }
 
@@ -51,7 +51,7 @@ final class LengthCheck {
         for (long count = in.readArrayStart(); count > 0; count = in.arrayNext()) {
             itemsLeft -= count;
             if (itemsLeft < 0) {
-                throw new IOException("it announces " + count + " items");
+                throw new IOException("it declares " + count + " items");
             }
             for (long item = 0; item < count; item++) {
                 if (keyed) {

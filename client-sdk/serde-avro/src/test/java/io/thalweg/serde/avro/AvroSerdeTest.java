@@ -64,7 +64,7 @@ final class AvroSerdeTest {
     void shouldRefuseToWriteARecordOfAnotherSchema() {
         GenericRecord other = new GenericRecordBuilder(SECOND).set("cents", 1L).build();
 
-        assertThatThrownBy(() -> AvroSerde.of(FIRST).serialize("orders", other)).hasMessageContaining("another schema");
+        assertThatThrownBy(() -> AvroSerde.of(FIRST).serialize("orders", other)).hasMessageContaining("schema differs");
     }
 
     @Test

@@ -69,12 +69,14 @@ public interface Admin {
      * {@code cleanup.policy} is only {@code compact}, and with {@code FEATURE_LEVEL_UNSUPPORTED} below feature level 2.
      */
     default CompletableFuture<TrimPlan> planTrim(String topic, Position before) {
-        return CompletableFuture.failedFuture(new UnsupportedOperationException("this Admin trims no topics"));
+        return CompletableFuture.failedFuture(
+                new UnsupportedOperationException("this Admin does not support trimming"));
     }
 
     /** Like {@link #planTrim(String, Position)}, but for the given partitions, each with its own position. */
     default CompletableFuture<TrimPlan> planTrim(String topic, Map<Integer, Position> before) {
-        return CompletableFuture.failedFuture(new UnsupportedOperationException("this Admin trims no topics"));
+        return CompletableFuture.failedFuture(
+                new UnsupportedOperationException("this Admin does not support trimming"));
     }
 
     /**
@@ -82,7 +84,8 @@ public interface Admin {
      * independently: after a failure some may have been trimmed, and it is safe to apply the plan again.
      */
     default CompletableFuture<TrimPlan> applyTrim(TrimPlan plan) {
-        return CompletableFuture.failedFuture(new UnsupportedOperationException("this Admin trims no topics"));
+        return CompletableFuture.failedFuture(
+                new UnsupportedOperationException("this Admin does not support trimming"));
     }
 
     CompletableFuture<ClusterDescription> describeCluster();
@@ -194,7 +197,8 @@ public interface Admin {
      * @param throttle the bytes per second that each broker sends to new replicas: at least 65536, or 0 for unlimited
      */
     default CompletableFuture<DecommissionProgress> decommissionBroker(int brokerId, int mostMoving, long throttle) {
-        return CompletableFuture.failedFuture(new UnsupportedOperationException("this Admin knows no throttle"));
+        return CompletableFuture.failedFuture(
+                new UnsupportedOperationException("this Admin does not support throttling"));
     }
 
     /**
@@ -202,7 +206,8 @@ public interface Admin {
      * {@link #reassignBatch}. Fails with {@code BROKER_NOT_USABLE} while a broker is down.
      */
     default CompletableFuture<RebalancePlan> planRebalance() {
-        return CompletableFuture.failedFuture(new UnsupportedOperationException("this Admin plans no rebalance"));
+        return CompletableFuture.failedFuture(
+                new UnsupportedOperationException("this Admin does not support rebalancing"));
     }
 
     /**
@@ -211,7 +216,8 @@ public interface Admin {
      * fails like {@link #reassign}.
      */
     default CompletableFuture<MoveBatchOutcome> reassignBatch(MoveBatch batch) {
-        return CompletableFuture.failedFuture(new UnsupportedOperationException("this Admin moves single partitions"));
+        return CompletableFuture.failedFuture(
+                new UnsupportedOperationException("this Admin does not support reassignment batches"));
     }
 
     /**

@@ -18,7 +18,7 @@ public record ConsumerSettings<K, V>(
         FetchSettings fetch,
         @Nullable GroupSettings group) {
     public ConsumerSettings {
-        Objects.requireNonNull(keyDeserializer, "the deserializer of keys must not be null");
-        Objects.requireNonNull(valueDeserializer, "the deserializer of values must not be null");
+        Objects.requireNonNull(keyDeserializer, "the key deserializer must not be null");
+        Objects.requireNonNull(valueDeserializer, "the value deserializer must not be null");
     }
 }

@@ -170,7 +170,7 @@ public final class DeadLetter {
      */
     public ProducerRecord<byte[], byte[]> redelivery(ConsumerRecord<byte[], byte[]> original) {
         if (!isLetterOf(original)) {
-            throw new IllegalArgumentException("the dead letter was not made of the record at offset "
+            throw new IllegalArgumentException("the dead letter was not created from the record at offset "
                     + original.offset() + " of " + original.topicPartition());
         }
         return marked(original, withoutRedelivery(original.headers()), original.timestamp());

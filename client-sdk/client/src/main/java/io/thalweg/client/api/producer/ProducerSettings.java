@@ -19,8 +19,8 @@ public record ProducerSettings<K, V>(
         BatchingSettings batching,
         DeliverySettings delivery) {
     public ProducerSettings {
-        Objects.requireNonNull(keySerializer, "the serializer of keys must not be null");
-        Objects.requireNonNull(valueSerializer, "the serializer of values must not be null");
+        Objects.requireNonNull(keySerializer, "the key serializer must not be null");
+        Objects.requireNonNull(valueSerializer, "the value serializer must not be null");
         Objects.requireNonNull(partitioner, "the partitioner must not be null");
     }
 }

@@ -75,7 +75,7 @@ public final class Credentials {
      * it. While the supplier fails, the last token remains in use.
      */
     public static Credentials tokenSupplier(Supplier<String> tokens) {
-        Objects.requireNonNull(tokens, "the supplier of tokens must not be null");
+        Objects.requireNonNull(tokens, "the token supplier must not be null");
         return new Credentials("the token of a supplier", new Token(tokens, Duration.ofMinutes(1)));
     }
 

@@ -76,8 +76,8 @@ public final class Profile {
         bootstrap = addresses == null ? List.of() : BrokerAddress.parseList(addresses);
         String tls = values.getOrDefault(TLS, "true");
         require(tls.equals("true") || tls.equals("false"), "tls must be true or false, with nothing else on its line");
-        require(tls.equals("true") || !hasTlsFiles(), "tls is false, but files for TLS are named");
-        require(has(TLS_CERTIFICATE) == has(TLS_KEY), "tls.certificate and tls.key need each other");
+        require(tls.equals("true") || !hasTlsFiles(), "tls is false, but TLS files are set");
+        require(has(TLS_CERTIFICATE) == has(TLS_KEY), "tls.certificate and tls.key must be set together");
         require(has(USER) || !has(PASSWORD_FILE), "password.file needs user");
         require(
                 Stream.of(TOKEN_FILE, USER, TLS_CERTIFICATE).filter(this::has).count() <= 1,
@@ -103,7 +103,7 @@ public final class Profile {
     public static Path fileOf(Path folder, String name) {
         require(
                 name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,99}"),
-                "the name of a profile has letters, digits, dots, underscores and dashes, unlike '" + name + "'");
+                "a profile name may contain only letters, digits, dots, underscores and dashes, but is '" + name + "'");
         return folder.resolve(name + ".properties");
     }
 

@@ -31,7 +31,7 @@ record SecretFile(Path file) implements Supplier<String> {
             throw unusable("cannot be read: " + e);
         }
         if (bytes.length > MOST_BYTES) {
-            throw unusable("has more than " + MOST_BYTES + " bytes, so it is no token or password");
+            throw unusable("has more than " + MOST_BYTES + " bytes, which is too large for a token or password");
         }
         String secret = decode(bytes).replaceFirst("[\\r\\n]+\\z", "");
         if (secret.isEmpty()) {

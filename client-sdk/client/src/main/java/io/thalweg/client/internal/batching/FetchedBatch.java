@@ -157,14 +157,14 @@ public final class FetchedBatch {
             byte[] unpacked = codec.decompress(data, section, length - BatchHeader.LENGTH, mostBytes);
             return new RecordCursor(unpacked, 0, unpacked.length, baseTime, recordCount());
         } catch (IOException | RuntimeException e) {
-            throw corrupt(partition, baseOffset(), "it cannot be unpacked: " + e.getMessage(), e);
+            throw corrupt(partition, baseOffset(), "it cannot be decompressed: " + e.getMessage(), e);
         }
     }
 
     /** What to throw when the record at that offset cannot be read. */
     public ThalwegException malformed(TopicPartition partition, long offset, IOException cause) {
         String what = "its record at offset " + offset + " cannot be read: " + cause.getMessage()
-                + "; to go on without the rest of the batch, seek to offset " + nextOffset();
+                + "; to skip the rest of the batch, seek to offset " + nextOffset();
         return corrupt(partition, offset, what, cause);
     }
 

@@ -141,7 +141,7 @@ public final class RecordCursor {
             default -> throw new IOException("unknown protobuf wire type in tag " + tag);
         }
         if (position > limit) {
-            throw new IOException("a field goes beyond its message");
+            throw new IOException("a field extends past the end of its message");
         }
     }
 
@@ -156,7 +156,7 @@ public final class RecordCursor {
     private int length(int limit) throws IOException {
         long length = varint(limit);
         if (length < 0 || length > limit - position) {
-            throw new IOException("a field of " + length + " bytes goes beyond its message");
+            throw new IOException("a field of " + length + " bytes extends past the end of its message");
         }
         return (int) length;
     }
@@ -165,7 +165,7 @@ public final class RecordCursor {
         long value = 0;
         for (int shift = 0; shift < 64; shift += 7) {
             if (position >= limit) {
-                throw new IOException("a number goes beyond its message");
+                throw new IOException("a varint extends past the end of its message");
             }
             byte b = data[position++];
             value |= (long) (b & 0x7f) << shift;
@@ -173,7 +173,7 @@ public final class RecordCursor {
                 return value;
             }
         }
-        throw new IOException("a number of more than ten bytes");
+        throw new IOException("a varint is longer than ten bytes");
     }
 
     /** The bytes of the key in a buffer that this cursor reuses, or null if it has none. */

@@ -56,7 +56,7 @@ public final class RecordSerializer<K, V> {
             throw unserializable(
                     topic,
                     "the serializer returned null for the " + what + " of a record for " + topic + ", a "
-                            + data.getClass().getName() + "; send null itself if it shall have none",
+                            + data.getClass().getName() + "; to omit it, pass null to send",
                     null);
         }
         return bytes;

@@ -59,7 +59,7 @@ public final class ScramClient {
     private static ThalwegException distrusted(String why) {
         return ThalwegException.of(
                 ErrorReason.UNAUTHENTICATED,
-                "the client broke off the log-in at a broker: " + why,
+                "the client aborted the login to a broker: " + why,
                 Map.of("cause", "invalid"),
                 null);
     }
@@ -86,7 +86,7 @@ public final class ScramClient {
                 throw distrusted("its first message is not SCRAM");
             }
             if (!parts.group(1).startsWith(nonce) || parts.group(1).equals(nonce)) {
-                throw distrusted("its nonce does not continue that of the client");
+                throw distrusted("its nonce does not start with the client's nonce");
             }
             int iterations = Integer.parseInt(parts.group(3));
             if (iterations < LEAST_ITERATIONS || iterations > ScramKeys.ITERATIONS) {

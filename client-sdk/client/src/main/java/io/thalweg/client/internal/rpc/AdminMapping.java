@@ -36,7 +36,7 @@ import java.util.TreeMap;
 
 /** Answers of the admin service from the wire. */
 final class AdminMapping {
-    private static final PartitionPositions UNKNOWN = new PartitionPositions(-1, -1, -1, "the leader did not answer");
+    private static final PartitionPositions UNKNOWN = new PartitionPositions(-1, -1, -1, "the leader did not respond");
 
     private AdminMapping() {}
 

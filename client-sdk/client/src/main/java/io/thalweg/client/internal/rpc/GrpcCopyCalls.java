@@ -159,7 +159,7 @@ final class GrpcCopyCalls implements CopyCalls {
         return call(broker, AccessServiceGrpc.getExportAccessMethod(), request, answer -> answer)
                 .thenCompose(answer -> {
                     if (page > 0 && answer.getAccessIndex() != all.getAccessIndex()) {
-                        throw ThalwegException.of(ErrorReason.STALE_VERSION, "users or rules changed meanwhile");
+                        throw ThalwegException.of(ErrorReason.STALE_VERSION, "users or ACLs changed during the export");
                     }
                     all.mergeFrom(answer);
                     return answer.getMore()
@@ -234,7 +234,7 @@ final class GrpcCopyCalls implements CopyCalls {
         try {
             return ExportAccessResponse.parseFrom(Base64.getDecoder().decode(access.encoded()));
         } catch (InvalidProtocolBufferException e) {
-            throw new IllegalArgumentException("this is no export of users and rules", e);
+            throw new IllegalArgumentException("the data is not a valid export of users and ACLs", e);
         }
     }
 }

@@ -26,7 +26,7 @@ final class NameLookups extends NameResolverProvider {
         try {
             return new URI(SCHEME, "", "/" + broker, null).toString();
         } catch (URISyntaxException e) {
-            throw new IllegalArgumentException("no address of a broker: " + broker, e);
+            throw new IllegalArgumentException("invalid broker address: " + broker, e);
         }
     }
 

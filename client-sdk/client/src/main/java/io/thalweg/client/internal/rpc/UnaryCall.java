@@ -43,7 +43,7 @@ final class UnaryCall<A, T> implements StreamObserver<A> {
     @Override
     public void onCompleted() {
         if (!result.isDone()) {
-            onError(new IllegalStateException("the call ended without an answer"));
+            onError(new IllegalStateException("the call ended without a response"));
         }
     }
 }

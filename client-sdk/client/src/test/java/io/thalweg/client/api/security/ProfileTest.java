@@ -34,7 +34,7 @@ final class ProfileTest {
         "tls.authorities=, no value",
         "tls=false;tls.authorities=ca, tls is false",
         "tls.ca=a;tls.authorities=b, differ",
-        "tls.key=k, need each other",
+        "tls.key=k, must be set together",
         "password.file=p, needs user",
         "user=u;token.file=t, only one",
         "token=hush, token is unknown",

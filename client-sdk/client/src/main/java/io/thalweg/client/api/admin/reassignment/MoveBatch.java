@@ -24,7 +24,8 @@ public record MoveBatch(
     public MoveBatch {
         moves = List.copyOf(moves);
         if (mostMoving < 1) {
-            throw new IllegalArgumentException("at least one partition has to move at a time, not " + mostMoving);
+            throw new IllegalArgumentException(
+                    "the number of concurrent moves must be at least 1, but is " + mostMoving);
         }
     }
 }

@@ -35,7 +35,7 @@ public record LatencyBuckets(long count, SortedMap<Duration, Long> atMost) {
      */
     public Optional<Duration> quantile(double quantile) {
         if (!(quantile > 0 && quantile <= 1)) {
-            throw new IllegalArgumentException("a quantile is above 0 and at most 1, not " + quantile);
+            throw new IllegalArgumentException("the quantile must be above 0 and at most 1, but is " + quantile);
         }
         if (count <= 0) {
             return Optional.empty();

@@ -47,7 +47,7 @@ final class CachedBearer {
         if (!warned) {
             warned = true;
             LOG.warn(
-                    "the credential is not renewed, the last one stays in use: {}",
+                    "cannot refresh the credential; the previous one remains in use: {}",
                     BrokerError.from(failure).message());
         }
         return known;

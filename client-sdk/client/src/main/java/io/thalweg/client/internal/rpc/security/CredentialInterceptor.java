@@ -51,7 +51,7 @@ final class CredentialInterceptor implements ClientInterceptor {
     /** The call itself was never sent, so its outcome is known whatever became of a log-in. */
     private BrokerError unfetched(Throwable failure, Refusals.Attempt attempt) {
         if (failure instanceof TimeoutException) {
-            return BrokerError.of(ErrorReason.UNREACHABLE, "no token or log-in for " + broker + " came in time");
+            return BrokerError.of(ErrorReason.UNREACHABLE, "timed out waiting for a token or login for " + broker);
         }
         BrokerError error = BrokerError.from(failure);
         if (error.reason() == ErrorReason.UNAUTHENTICATED || error.reason() == ErrorReason.INVALID_CONFIG) {
@@ -63,7 +63,7 @@ final class CredentialInterceptor implements ClientInterceptor {
         return error.reason().outcomeUnknown()
                 ? new BrokerError(
                         ErrorReason.UNREACHABLE,
-                        "the log-in at " + broker + " failed: " + error.message(),
+                        "the login to " + broker + " failed: " + error.message(),
                         error.details())
                 : error;
     }

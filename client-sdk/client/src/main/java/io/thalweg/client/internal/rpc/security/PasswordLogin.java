@@ -83,7 +83,7 @@ final class PasswordLogin {
                 }
             } catch (RuntimeException e) {
                 session.completeExceptionally(e);
-                call.cancel("the log-in is broken off", null);
+                call.cancel("the login was aborted", null);
             }
         }
 
@@ -97,7 +97,7 @@ final class PasswordLogin {
         public void onClose(Status status, Metadata trailers) {
             if (status.getCode() == Status.Code.UNIMPLEMENTED) {
                 session.completeExceptionally(ThalwegException.of(
-                        ErrorReason.UNAUTHENTICATED, "the broker is of a release without passwords; upgrade it"));
+                        ErrorReason.UNAUTHENTICATED, "the broker's release does not support passwords; upgrade it"));
             } else if (!session.isDone()) {
                 session.completeExceptionally(
                         tools.errors().apply(status.asException(trailers)).toException());

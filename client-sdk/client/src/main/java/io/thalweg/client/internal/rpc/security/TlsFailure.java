@@ -25,25 +25,25 @@ import org.jspecify.annotations.Nullable;
  */
 public enum TlsFailure {
     TLS_REQUIRED(
-            "the broker requires TLS, and this client speaks plaintext",
-            "switch TLS on, with the CA that signed the brokers' certificates"),
+            "the broker requires TLS, but this client uses plaintext",
+            "enable TLS, with the CA that signed the brokers' certificates"),
     TLS_NOT_OFFERED(
-            "this client speaks TLS, and the broker answers in plaintext",
+            "this client uses TLS, but the broker responds in plaintext",
             "give the broker a certificate, or connect without TLS"),
     UNKNOWN_AUTHORITY(
             "the broker's certificate is not signed by a CA that this client trusts",
             "give the client the cluster's CA file"),
     WRONG_NAME(
-            "the broker's certificate does not cover the name that it was called by",
-            "use a name that it has, or issue one with this name"),
-    EXPIRED("the broker's certificate has expired or is not valid yet", "renew it, or set the clocks right"),
+            "the broker's certificate does not match the host name",
+            "connect with a name in the certificate, or issue a certificate for this name"),
+    EXPIRED("the broker's certificate has expired or is not valid yet", "renew it, or correct the system clocks"),
     CERTIFICATE_REFUSED(
-            "the broker refuses the certificate of this client, or asks for one",
+            "the broker rejected the client certificate, or requires one",
             "check that this is its client port, and that the certificate is valid, for client use and signed by its tls.ca"),
     UNSUPPORTED_KEY(
             "the broker does not support the type, curve or size of the key in this client's certificate",
             "use an ECDSA P-256 or P-384 key, or an RSA key with at least 2048 bits"),
-    CREDENTIAL_NEEDS_TLS("credentials are not sent in plaintext to an address beyond loopback", "switch TLS on"),
+    CREDENTIAL_NEEDS_TLS("credentials are not sent in plaintext to a non-loopback address", "enable TLS"),
     HANDSHAKE(
             "the TLS handshake failed",
             "check that the address is the client port of a broker, with TLS 1.3 and a certificate for server use");

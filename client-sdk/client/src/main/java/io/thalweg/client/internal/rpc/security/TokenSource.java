@@ -41,7 +41,7 @@ final class TokenSource implements Supplier<Bearer> {
             throw e;
         } catch (Throwable e) {
             throw ThalwegException.of(
-                    ErrorReason.UNAUTHENTICATED, "the supplier of tokens failed: " + e, Map.of("cause", "missing"), e);
+                    ErrorReason.UNAUTHENTICATED, "the token supplier failed: " + e, Map.of("cause", "missing"), e);
         }
     }
 }

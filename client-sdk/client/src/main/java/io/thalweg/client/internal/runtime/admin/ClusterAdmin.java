@@ -270,7 +270,8 @@ public final class ClusterAdmin implements Admin {
     @Override
     public CompletableFuture<DecommissionProgress> decommissionBroker(int brokerId, int mostMoving, long throttle) {
         if (mostMoving < 1) {
-            throw new IllegalArgumentException("at least one partition has to move at a time, not " + mostMoving);
+            throw new IllegalArgumentException(
+                    "the number of concurrent moves must be at least 1, but is " + mostMoving);
         }
         return change(broker -> core.network().admin().decommission(broker, brokerId, mostMoving, throttle, false));
     }

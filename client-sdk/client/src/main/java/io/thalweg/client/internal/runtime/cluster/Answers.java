@@ -35,7 +35,8 @@ public final class Answers {
         } catch (TimeoutException e) {
             throw ThalwegException.of(
                     ErrorReason.TIMED_OUT,
-                    "interrupted while waiting for the cluster, and no answer came within " + PATIENCE_MILLIS + " ms");
+                    "interrupted while waiting for the cluster, and no response arrived within " + PATIENCE_MILLIS
+                            + " ms");
         } catch (ExecutionException e) {
             throw ThalwegException.from(e);
         } finally {
@@ -82,7 +83,7 @@ public final class Answers {
     /** Why there is no answer, for the log. */
     public static String explain(Throwable failure) {
         return failure instanceof TimeoutException
-                ? "no answer in time"
+                ? "no response in time"
                 : ThalwegException.from(failure).toString();
     }
 }

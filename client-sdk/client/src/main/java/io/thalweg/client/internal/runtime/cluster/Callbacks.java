@@ -114,7 +114,7 @@ public final class Callbacks {
         Worker now = worker.get();
         if (now != null && now.thread == Thread.currentThread() && !begin(now)) {
             throw new IllegalStateException(
-                    threads.getActiveCount() + " callbacks wait already, and what they wait for may never come:"
+                    threads.getActiveCount() + " callbacks are already blocked, and may be deadlocked:"
                             + " do not wait in a callback, compose futures instead, as with thenCompose");
         }
     }
@@ -133,7 +133,7 @@ public final class Callbacks {
             }
         } else if (now.isLate()) {
             LOG.warn(
-                    "a callback takes too long; it must not wait. Others go on without it, at the same time. It is here:",
+                    "a callback is blocking; callbacks must not block. Other callbacks now run concurrently with it. Stack trace:",
                     now.place());
             begin(now);
         }
@@ -162,7 +162,7 @@ public final class Callbacks {
             if (!complained) {
                 complained = true;
                 LOG.error(
-                        "no thread to complete futures on, and {} callbacks wait; they complete when there is one",
+                        "no thread is available to complete futures; {} callbacks are queued until one is",
                         threads.getActiveCount(),
                         e);
             }
@@ -241,7 +241,7 @@ public final class Callbacks {
                     return true;
                 }
             } catch (InterruptedException e) {
-                LOG.debug("a callback has interrupted its thread, which is of no consequence", e);
+                LOG.debug("a callback interrupted its thread; the interrupt is ignored", e);
                 return true;
             } finally {
                 idle = false;

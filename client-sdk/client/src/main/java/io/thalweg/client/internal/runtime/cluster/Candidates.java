@@ -82,7 +82,7 @@ final class Candidates {
                 .map(error -> new BrokerError(error.reason(), explainRefusal(error), error.details()))
                 .or(this::brokerResponse)
                 .or(this::connectionFault)
-                .orElseGet(() -> BrokerError.of(ErrorReason.UNREACHABLE, "no broker answered: " + explain()));
+                .orElseGet(() -> BrokerError.of(ErrorReason.UNREACHABLE, "no broker responded: " + explain()));
     }
 
     private Optional<BrokerError> brokerResponse() {
@@ -125,7 +125,7 @@ final class Candidates {
                 .map(broker -> broker + ": "
                         + Optional.ofNullable(failures.get(broker))
                                 .map(BrokerError::message)
-                                .orElse("no answer yet"))
+                                .orElse("no response yet"))
                 .collect(Collectors.joining("; "));
     }
 }

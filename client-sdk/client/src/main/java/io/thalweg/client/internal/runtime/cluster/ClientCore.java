@@ -54,7 +54,7 @@ public final class ClientCore {
         this.watch = new ClusterWatch(network, loop, clocks, settings.bootstrap(), connection);
         meters.gauge(
                 "thalweg.client.connected",
-                "1 while a broker answers, else 0",
+                "1 while a broker responds, otherwise 0",
                 () -> connection.state() == ClientState.CONNECTED ? 1 : 0);
         loop.every(Callbacks.LOOK_MILLIS, callbacks::look);
     }
@@ -172,7 +172,10 @@ public final class ClientCore {
         return left > 0
                 ? start(route, RetriedCall.Effect.CHANGE, left, call)
                 : CompletableFuture.failedFuture(ThalwegException.withoutEffect(
-                        ErrorReason.TIMED_OUT, "the requests before this one took all its time", Map.of(), null));
+                        ErrorReason.TIMED_OUT,
+                        "the request timed out while it was queued behind earlier requests",
+                        Map.of(),
+                        null));
     }
 
     private long requestMillis() {

@@ -45,7 +45,7 @@ public final class ClusterWatch {
     private static final long DOUBT_PAUSE_NANOS = 1_000_000_000L;
     /** Leaving a broker for this reason is no loss of the connection: it still answers. */
     private static final BrokerError DOUBTED =
-            BrokerError.of(ErrorReason.UNREACHABLE, "it may be cut off from the cluster");
+            BrokerError.of(ErrorReason.UNREACHABLE, "it may be isolated from the cluster");
 
     private final Network network;
     private final Loop loop;
@@ -226,7 +226,7 @@ public final class ClusterWatch {
     }
 
     private BrokerError silence(Attempt silent) {
-        String message = "no answer for " + silent.silentTicks * TICK_MILLIS + " ms";
+        String message = "no response for " + silent.silentTicks * TICK_MILLIS + " ms";
         return network.isConnected(silent.broker)
                 ? ConnectionFault.SILENT.error(ErrorReason.UNREACHABLE, "the connection was accepted, but " + message)
                 : BrokerError.of(ErrorReason.UNREACHABLE, message);
@@ -300,7 +300,7 @@ public final class ClusterWatch {
         try {
             listener.accept(news);
         } catch (RuntimeException | Error e) {
-            LOG.error("news of the cluster could not be dealt with; this is a bug", e);
+            LOG.error("cannot process a metadata update; this is a bug", e);
         }
     }
 

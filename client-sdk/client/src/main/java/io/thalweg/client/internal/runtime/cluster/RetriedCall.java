@@ -141,7 +141,7 @@ public final class RetriedCall<T> {
             } else if (failure instanceof TimeoutException && before != null) {
                 soon(() -> failed(BrokerError.of(
                         ErrorReason.TIMED_OUT,
-                        "no answer in time; the attempt before ended with: " + before.message())));
+                        "no response in time; the previous attempt failed with: " + before.message())));
             } else {
                 soon(() -> failed(BrokerError.from(failure)));
             }
@@ -195,11 +195,11 @@ public final class RetriedCall<T> {
         BrokerError known = last != null ? last : route.problem();
         if (known == null) {
             return ThalwegException.withoutEffect(
-                    ErrorReason.TIMED_OUT, "no broker to ask was found in time", Map.of(), null);
+                    ErrorReason.TIMED_OUT, "timed out finding a broker for the request", Map.of(), null);
         }
         return ThalwegException.of(
                 known.reason(),
-                "gave up after retries; the last attempt said: " + known.message(),
+                "gave up after retries; the last attempt failed with: " + known.message(),
                 Map.copyOf(known.details()),
                 null);
     }

@@ -21,7 +21,7 @@ public final class SingleThreadGuard {
             throw closed();
         }
         if (user != me && user != null) {
-            throw new IllegalStateException("a consumer is used by one thread at a time; " + user + " is in it");
+            throw new IllegalStateException("a consumer must be used by one thread at a time; it is in use by " + user);
         }
         user = me;
         depth++;

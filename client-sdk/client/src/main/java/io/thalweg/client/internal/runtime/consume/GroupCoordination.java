@@ -273,7 +273,7 @@ final class GroupCoordination {
         Deadline deadline =
                 closeBy != null ? closeBy : Deadline.after(core.clocks(), Duration.ofMillis(LAST_COMMIT_MILLIS));
         if (!deadline.await(offsets.commitsDone())) {
-            LOG.warn("a commit of group {} has no answer yet; its records may be delivered again", settings.group());
+            LOG.warn("a commit of group {} has no response yet; its records may be delivered again", settings.group());
         }
     }
 
@@ -336,7 +336,7 @@ final class GroupCoordination {
             Answers.within(core.clocks(), bounded(LEAVE_MILLIS), member.leave());
         } catch (ExecutionException | TimeoutException e) {
             LOG.warn(
-                    "group {} was not told that its member leaves; its session runs out in {} s: {}",
+                    "cannot leave group {}; the member's session expires in {} s: {}",
                     settings.group(),
                     settings.sessionTimeout().toSeconds(),
                     Answers.explain(e));

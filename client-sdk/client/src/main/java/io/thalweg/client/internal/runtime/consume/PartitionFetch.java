@@ -97,7 +97,7 @@ final class PartitionFetch {
         if (start instanceof StartAt.Offset at
                 && at.topicId() != null
                 && !at.topicId().equals(id)) {
-            LOG.info("topic {} was deleted and created again; {} is read from its start", partition.topic(), partition);
+            LOG.info("topic {} was deleted and recreated; {} is read from its start", partition.topic(), partition);
             start = new StartAt.Renewed();
         }
         if (start instanceof StartAt.Offset at) {

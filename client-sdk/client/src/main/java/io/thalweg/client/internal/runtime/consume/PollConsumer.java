@@ -252,11 +252,11 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
                 long left = deadline - core.clocks().nowNanos();
                 if (left <= 0) {
                     throw ThalwegException.of(
-                            ErrorReason.TIMED_OUT, "the position in " + partition + " could not be found out in time");
+                            ErrorReason.TIMED_OUT, "timed out resolving the position in " + partition);
                 }
                 if (Thread.currentThread().isInterrupted()) {
                     throw ThalwegException.of(
-                            ErrorReason.TIMED_OUT, "interrupted while finding out the position in " + partition);
+                            ErrorReason.TIMED_OUT, "interrupted while resolving the position in " + partition);
                 }
                 await(left);
             }
@@ -336,8 +336,8 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
         if (!warned && reader.hasUnprocessed()) {
             warned = true;
             LOG.warn(
-                    "a commit() leaves out what the last poll returned: it came from {}, but {} polled and may not be done."
-                            + " Name what is done, with commit(offsets)",
+                    "commit() excludes the records of the last poll: it was called by {}, but {} polled them."
+                            + " Use commit(offsets) to commit processed records",
                     Thread.currentThread(),
                     polled);
         }
@@ -385,7 +385,7 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
     private <T> T answer(CompletableFuture<T> answer) {
         Deadline deadline = closeBy;
         if (deadline != null && !deadline.await(answer) && !answer.isDone()) {
-            throw ThalwegException.of(ErrorReason.TIMED_OUT, "no answer came in the time that close allows");
+            throw ThalwegException.of(ErrorReason.TIMED_OUT, "no response within the close timeout");
         }
         return Answers.await(core.clocks(), answer);
     }
@@ -409,7 +409,7 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
             if (deadline.await(threadGuard.vacated())) {
                 finish(deadline);
             } else {
-                LOG.warn("a consumer is closed while another thread is still in it, after {}", timeout);
+                LOG.warn("closing a consumer that another thread is still using after {}", timeout);
             }
         } finally {
             disconnect();
@@ -425,7 +425,7 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
                 group.close(deadline);
             }
         } catch (ThalwegException e) {
-            LOG.warn("a consumer is closed all the same", e);
+            LOG.warn("error while closing a consumer; closing it anyway", e);
         } finally {
             reader.close();
             exit();

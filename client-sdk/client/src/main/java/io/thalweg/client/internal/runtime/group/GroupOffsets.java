@@ -92,8 +92,7 @@ public final class GroupOffsets {
             MemberIdentity identity = member.get();
             if (identity == null) {
                 return CompletableFuture.failedFuture(ThalwegException.of(
-                        ErrorReason.UNKNOWN_MEMBER,
-                        "the consumer is not a member of group " + group + " at the moment"));
+                        ErrorReason.UNKNOWN_MEMBER, "the consumer is not currently a member of group " + group));
             }
             ClusterView view = core.watch().view();
             Map<String, UUID> ids = idsOf(offsets.keySet(), view);

@@ -24,7 +24,7 @@ public final class TopicPatterns {
         boolean literal = isSet(pattern, Pattern.LITERAL);
         if (!literal && hasSetOperation(text)) {
             throw new IllegalArgumentException("the pattern " + text
-                    + " has a character class within another one, or an intersection; RE2, which the brokers use, knows neither:"
+                    + " has a character class within another one, or an intersection; RE2, which the brokers use, supports neither:"
                     + " write one class");
         }
         // Flags within the expression are reported as well; those stay where they are.
@@ -32,8 +32,9 @@ public final class TopicPatterns {
                 ? pattern.flags()
                 : pattern.flags() & ~Pattern.compile(text).flags();
         if (!literal && (given & Pattern.COMMENTS) != 0) {
-            throw new IllegalArgumentException("RE2, which the brokers use, knows no flag COMMENTS: write the pattern "
-                    + text + " without spaces and comments");
+            throw new IllegalArgumentException(
+                    "RE2, which the brokers use, does not support the flag COMMENTS: write the pattern " + text
+                            + " without spaces and comments");
         }
         return ((given & Pattern.CASE_INSENSITIVE) == 0 ? "" : "(?i)") + (literal ? Pattern.quote(text) : text);
     }

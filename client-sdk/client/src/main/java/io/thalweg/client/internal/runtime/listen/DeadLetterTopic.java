@@ -40,7 +40,7 @@ final class DeadLetterTopic {
                 .exceptionallyCompose(failure -> recover(failure, ErrorReason.TOPIC_NOT_FOUND, this::create))
                 .exceptionallyCompose(failure -> {
                     LOG.warn(
-                            "dead-letter topic {} can be neither found nor created; the first dead letter tries again: {}",
+                            "cannot find or create dead-letter topic {}; will retry at the first dead letter: {}",
                             name,
                             ThalwegException.from(failure).getMessage());
                     return CompletableFuture.allOf();

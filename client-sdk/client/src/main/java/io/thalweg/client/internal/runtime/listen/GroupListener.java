@@ -101,7 +101,7 @@ public final class GroupListener implements Listener {
         if (failure == null) {
             stopped.complete(null);
         } else {
-            LOG.error("the listener of group {} has ended; {}", group, failure.remedy(), failure);
+            LOG.error("the listener of group {} has stopped; {}", group, failure.remedy(), failure);
             stopped.completeExceptionally(failure);
         }
     }
@@ -166,7 +166,7 @@ public final class GroupListener implements Listener {
         try {
             Answers.patiently(core.clocks(), Clocks.millisOf(status.timeToEnd()), ended);
         } catch (ExecutionException | TimeoutException e) {
-            LOG.warn("the listener of group {} has not ended in time; what it has not committed comes again", group);
+            LOG.warn("the listener of group {} did not stop in time; uncommitted records will be redelivered", group);
         }
     }
 

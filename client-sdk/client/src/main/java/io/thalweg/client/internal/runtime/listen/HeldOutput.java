@@ -17,7 +17,7 @@ final class HeldOutput implements Output {
         Objects.requireNonNull(producer, "the producer must not be null");
         Objects.requireNonNull(record, "the record must not be null");
         if (sealed) {
-            throw new IllegalStateException("the handler has returned, and its output with it; send before it returns");
+            throw new IllegalStateException("the output cannot be used after the handler has returned");
         }
         sends.add(new Send<>(producer, record));
     }

@@ -125,7 +125,7 @@ final class Intake {
             try {
                 openAt(answer.join());
             } catch (CompletionException e) {
-                LOG.warn("the listener cannot begin with {} yet: {}", unopened, Answers.explain(e));
+                LOG.warn("the listener cannot start reading {} yet: {}", unopened, Answers.explain(e));
                 nextLookupNanos = clocks.nowNanos() + SECOND_NANOS;
             }
         }

@@ -32,8 +32,8 @@ public record ListenerSettings<K, V>(
     private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]{1,249}");
 
     public ListenerSettings {
-        Objects.requireNonNull(keys, "the deserializer of keys must not be null");
-        Objects.requireNonNull(values, "the deserializer of values must not be null");
+        Objects.requireNonNull(keys, "the key deserializer must not be null");
+        Objects.requireNonNull(values, "the value deserializer must not be null");
         Objects.requireNonNull(handler, "the handler must not be null");
         require(!topics.isEmpty(), "a listener needs a topic; call topics(names)");
         topics.forEach(ListenerSettings::requireTopic);
@@ -64,7 +64,7 @@ public record ListenerSettings<K, V>(
     private static void requireTopic(String name) {
         require(
                 isTopicName(name),
-                "'" + name + "' is no name of a topic: use 1 to 249 letters, digits, dots, underscores and dashes");
+                "'" + name + "' is not a valid topic name: use 1 to 249 letters, digits, dots, underscores and dashes");
     }
 
     private static void require(boolean holds, String otherwise) {

@@ -120,7 +120,7 @@ final class ListenerStatus {
 
     void committed(@Nullable ThalwegException problem) {
         if (problem != null && commitProblem == null) {
-            LOG.warn("a commit of group {} failed; its records may come again: {}", group, problem.getMessage());
+            LOG.warn("a commit of group {} failed; its records may be redelivered: {}", group, problem.getMessage());
         }
         commitProblem = problem;
     }
@@ -132,7 +132,7 @@ final class ListenerStatus {
             return;
         }
         if (sendProblems.isEmpty()) {
-            LOG.warn("output is not acknowledged, and is sent again: {}", problem.getMessage());
+            LOG.warn("output was not acknowledged, and will be resent: {}", problem.getMessage());
         }
         sendProblems.put(task, problem);
     }

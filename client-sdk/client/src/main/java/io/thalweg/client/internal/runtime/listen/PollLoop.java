@@ -124,7 +124,7 @@ final class PollLoop implements RebalanceListener {
     @Override
     public void onLost(Set<TopicPartition> partitions) {
         LOG.warn(
-                "group {} has taken {} from this listener; what it has not committed comes again",
+                "group {}: this listener lost {}; uncommitted records will be redelivered",
                 settings.group(),
                 partitions);
         drop(partitions);
@@ -145,7 +145,7 @@ final class PollLoop implements RebalanceListener {
                     || Thread.currentThread().isInterrupted()) {
                 int left = queue.ask(tasks -> tasks.activeIn(partitions));
                 LOG.warn(
-                        "group {}: {} records did not finish within the drain time; they are interrupted and come again",
+                        "group {}: {} records did not finish within the drain time; they are interrupted and will be redelivered",
                         settings.group(),
                         left);
                 return;
@@ -164,7 +164,7 @@ final class PollLoop implements RebalanceListener {
             } catch (ExecutionException | TimeoutException e) {
                 if (status.timeToEnd().isZero()) {
                     LOG.warn(
-                            "the last commit of group {} failed; its records come again: {}",
+                            "the last commit of group {} failed; its records will be redelivered: {}",
                             settings.group(),
                             Answers.explain(e));
                     return;

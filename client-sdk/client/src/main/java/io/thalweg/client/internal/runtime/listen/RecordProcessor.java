@@ -140,7 +140,7 @@ final class RecordProcessor<K, V> {
             return;
         }
         LOG.info(
-                "{} failed in attempt {}, and is tried again: {}",
+                "{} failed in attempt {}, and will be retried: {}",
                 describe(task),
                 attempts,
                 Failures.describe(failure));
@@ -244,7 +244,7 @@ final class RecordProcessor<K, V> {
             // A missing topic or permission usually affects every record, and must not turn them into dead letters.
             resend(task, named);
         } else {
-            stop(task, reason, "has output that was refused", named);
+            stop(task, reason, "has output that was rejected", named);
         }
     }
 

@@ -114,7 +114,7 @@ public final class Interceptors {
         } catch (Throwable e) {
             long count = failures.incrementAndGet();
             if (Long.bitCount(count) == 1) {
-                LOG.warn("an interceptor failed and is passed over; failures so far: {}", count, e);
+                LOG.warn("an interceptor failed and was skipped; failures so far: {}", count, e);
             }
         }
     }

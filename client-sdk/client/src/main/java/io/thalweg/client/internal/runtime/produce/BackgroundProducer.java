@@ -115,12 +115,12 @@ public final class BackgroundProducer<K, V> implements Producer<K, V> {
             throw closedProducer();
         }
         if (Thread.currentThread().isInterrupted()) {
-            throw ThalwegException.of(ErrorReason.BUFFER_FULL, "interrupted while waiting for memory of the producer");
+            throw ThalwegException.of(ErrorReason.BUFFER_FULL, "interrupted while waiting for producer buffer memory");
         }
         throw ThalwegException.of(
                 ErrorReason.BUFFER_FULL,
-                "the producer holds " + budget.used() + " bytes that are not acknowledged yet, of " + budget.limit()
-                        + " it may",
+                "the producer holds " + budget.used() + " bytes that are not acknowledged yet; its limit is "
+                        + budget.limit() + " bytes",
                 Map.of("limit", Long.toString(budget.limit())),
                 null);
     }
@@ -172,8 +172,8 @@ public final class BackgroundProducer<K, V> implements Producer<K, V> {
             LOG.warn("closed in a callback without waiting for the delivery: {}", e.getMessage());
         } catch (ExecutionException | TimeoutException e) {
             LOG.warn(
-                    "not everything was delivered within {}; the rest fails",
-                    Thread.currentThread().isInterrupted() ? "the time that an interrupt leaves" : timeout);
+                    "some records were not delivered within {}; failing them",
+                    Thread.currentThread().isInterrupted() ? "the grace period after an interrupt" : timeout);
         }
     }
 

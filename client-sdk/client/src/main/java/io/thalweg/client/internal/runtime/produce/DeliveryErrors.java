@@ -99,7 +99,7 @@ final class DeliveryErrors {
         return ThalwegException.of(
                 ErrorReason.SEQUENCE_BROKEN,
                 "the leader of " + partition
-                        + " does not know the sequence of the batches before, and this one may be stored");
+                        + " does not know the sequence numbers of the preceding batches; this batch may have been stored");
     }
 
     /** For a batch that cannot be compressed, as without the native library of the codec. */
@@ -134,7 +134,7 @@ final class DeliveryErrors {
     static ThalwegException topicUnknown(String topic, Duration deliveryTimeout) {
         return ThalwegException.of(
                 ErrorReason.DELIVERY_EXPIRED,
-                "nothing was learned about topic " + topic + " within " + deliveryTimeout,
+                "no metadata received for topic " + topic + " within " + deliveryTimeout,
                 Map.of("topic", topic),
                 null);
     }
