@@ -52,9 +52,9 @@ test("Protobuf is read by its schema, bare or framed, and fields that it lacks b
 });
 
 test("a schema that does not fit says so", () => {
-  assert.throws(() => protobufDecoder(PROTO, "")(ORDER), /sku is no string/);
+  assert.throws(() => protobufDecoder(PROTO, "")(ORDER), /sku is not of type string/);
   assert.throws(() => protobufDecoder(PROTO, "Bill"), /no message Bill/);
-  assert.throws(() => protobufDecoder("message A { int32 a 1; }", ""), /where `=` belongs/);
+  assert.throws(() => protobufDecoder("message A { int32 a 1; }", ""), /expected `=`, but found `1`/);
   assert.throws(() => avroDecoder(AVRO_SCHEMA.replace("city", "town"))(AVRO), /the writer schema is unknown/);
   assert.throws(() => avroDecoder('"int"')(Uint8Array.of(2, 2)), /bytes are left/);
 });
