@@ -40,7 +40,7 @@ final class SecurityUsageTest {
             quota set a --connections -1                     | not a number
             token create a --expires 90                      | such as 15m
             user alter a                                     | either --super
-            profile create ../p -b a.invalid:1               | the name of a profile
+            profile create ../p -b a.invalid:1               | a profile name may contain only
             profile create none -b a.invalid:1               | invalid profile name
             profile create p                                 | specify --bootstrap
             profile create p -b a.invalid:1 --token-file -   | stores paths
