@@ -4,6 +4,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 final class OneRequest extends SimpleChannelInboundHandler<HttpObject> {
     /** Such an answer is always sent: it may tell of a change that was made. */
     private static final int SMALL_BYTES = 16 << 10;
+
+    /** In {@code User-Agent} or {@code Accept}. */
+    private static final Pattern SCRAPER = Pattern.compile("(?i)prometheus|openmetrics|version=0\\.0\\.4|kube-probe");
 
     private static final Answer UNKNOWN_HOST = Answer.text(
             403, "UNKNOWN_HOST: use the broker's IP address or advertised name, or add this name to console.hosts\n");
@@ -69,6 +74,16 @@ final class OneRequest extends SimpleChannelInboundHandler<HttpObject> {
         }
     }
 
+    /**
+     * Scrapers use whatever name their operator chose. A web page can forge the other headers, but cannot keep its
+     * browser from sending {@code Accept-Language}.
+     */
+    private static boolean isScraper(HttpHeaders headers) {
+        String signs = headers.get(HttpHeaderNames.USER_AGENT, "") + " " + headers.get(HttpHeaderNames.ACCEPT, "");
+        return !headers.contains(HttpHeaderNames.ACCEPT_LANGUAGE)
+                && SCRAPER.matcher(signs).find();
+    }
+
     /** Makes room for the body, or returns the refusal. */
     private @Nullable Answer admit(ChannelHandlerContext context, HttpRequest head) {
         if (head.decoderResult().isFailure()) {
@@ -77,6 +92,7 @@ final class OneRequest extends SimpleChannelInboundHandler<HttpObject> {
         if (!ConsoleHost.serves(path(head.uri()))) {
             // A request without the header is not from a browser. The console checks its own requests.
             return encrypted
+                            || isScraper(head.headers())
                             || head.headers().getAll(HttpHeaderNames.HOST).stream()
                                     .allMatch(hosts::allowsMonitoring)
                     ? null

@@ -101,6 +101,17 @@ final class AllowedHostsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"User-Agent: Prometheus/3.5.0", "Accept: text/plain;version=0.0.4", "User-Agent: kube-probe/1.34"
+            })
+    void shouldServeAScraperUnderAnyNameButNoBrowserThatImitatesOne(String sign) throws IOException {
+        String headers = "Host: broker1.corp.test\r\n" + sign + "\r\n";
+
+        assertThat(get("/metrics", headers)).startsWith("HTTP/1.1 200");
+        assertThat(get("/metrics", headers + "Accept-Language: \r\n")).startsWith("HTTP/1.1 403");
+    }
+
     @Test
     void shouldServeAProbeWithoutTheHeader() throws IOException {
         assertThat(get("/health/ready", "")).startsWith("HTTP/1.1 200");
