@@ -9,6 +9,7 @@ import io.thalweg.broker.replication.message.Lane;
 import io.thalweg.broker.replication.message.LeaderMessage;
 import io.thalweg.broker.replication.message.PeerStream;
 import io.thalweg.metadata.model.BrokerId;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -149,11 +150,11 @@ final class FollowingState implements ReplicaState, LeaderMessage.Handler {
     public void matched(LeaderMessage.Matched message) {
         if (message.fromOffset() != context.log().logEnd() || stream == null || context.hasUnhandledFault()) {
             retryLater();
+        } else if (!context.recoveredCuts().mayAdoptStart(message.logStart())) {
+            waitForCopy();
         } else if (context.recoveredCuts().startsTooLate(message.logStart())
                 || context.recoveredCuts().tablesMayDiffer(message.logStart())) {
             beginAnew();
-        } else if (!context.recoveredCuts().mayAdoptStart(message.logStart())) {
-            waitForCopy();
         } else if (context.recoveredCuts().producersAhead()) {
             long kept = Math.min(context.log().highWatermark(), message.highWatermark());
             if (isPlace(kept)) {
@@ -174,7 +175,13 @@ final class FollowingState implements ReplicaState, LeaderMessage.Handler {
         long cut = context.rules().keeps(ReplicationRules.Rule.TRUNCATE_BY_EPOCH)
                 ? TruncationPoint.of(log, message)
                 : log.highWatermark();
-        if (cut == log.logEnd() && log.epochs().endsWithEmptyEpoch(cut)) {
+        OptionalLong epochBelowStart =
+                cut > log.logStart() || context.recoveredCuts().mayCutBelowWatermark()
+                        ? OptionalLong.empty()
+                        : TruncationPoint.epochBelowStart(log, message);
+        if (epochBelowStart.isPresent()) {
+            truncateToStart(epochBelowStart.getAsLong());
+        } else if (cut == log.logEnd() && log.epochs().endsWithEmptyEpoch(cut)) {
             // The log began again here, in an epoch that this leader lacks. Without it the leader sends a new Reset.
             log.truncate(cut, context.outbox());
             follow();
@@ -187,6 +194,15 @@ final class FollowingState implements ReplicaState, LeaderMessage.Handler {
         } else {
             log.truncate(cut, context.outbox());
             follow();
+        }
+    }
+
+    private void truncateToStart(long epochBelowStart) {
+        if (context.recoveredCuts().mayCut(context.log().logStart())) {
+            context.log().truncateToStart(epochBelowStart, context.outbox());
+            follow();
+        } else {
+            waitForCopy();
         }
     }
 

@@ -82,9 +82,9 @@ final class LogReplacement {
 
     /** As {@link #beginAgain}, for a log that is not usable. */
     void dropCurrent(Runnable drop) {
-        boolean compacted = isCompacted();
+        boolean olderStateArrivesLast = isCompacted() || context.view().internal();
         drop.run();
-        current.incomplete(previous != null || (compacted && current.logStart() > 0), context.outbox());
+        current.incomplete(previous != null || (olderStateArrivesLast && current.logStart() > 0), context.outbox());
     }
 
     private boolean isWorthKeeping() {

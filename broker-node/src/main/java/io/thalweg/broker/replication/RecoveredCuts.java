@@ -39,8 +39,9 @@ final class RecoveredCuts {
     boolean mayCut(long from) {
         ReplicaLog log = context.log();
         long recovery = context.view().recoveryEpoch();
-        boolean lost = log.logEnd() > from
-                && (from < log.highWatermark() || log.epochs().lastEpoch() < recovery);
+        boolean committedBeforeRecovery = from < log.highWatermark() && log.watermarkEpoch() < recovery;
+        boolean lost =
+                log.logEnd() > from && (committedBeforeRecovery || log.epochs().lastEpoch() < recovery);
         boolean copied = copiedFor == recovery && copiedFrom <= from && copiedTo == log.logEnd() && !copying;
         if (!lost || recovery == 0 || copied || !context.rules().keeps(ReplicationRules.Rule.QUARANTINE_BEFORE_CUT)) {
             return true;
@@ -78,14 +79,15 @@ final class RecoveredCuts {
     }
 
     /**
-     * Whether this log may later move its start to the leader's. A recovered leader may lack the clean section that
-     * stands for what lies between the two, so the log is copied to quarantine first, as in {@link #mayCut}.
+     * Whether this log may later move its start to the leader's. A recovered leader may lack the clean section or
+     * snapshot that replaces the records between the two, so the log is copied to quarantine first.
      */
     boolean mayAdoptStart(long leaderLogStart) {
         ReplicaLog log = context.log();
         long recovery = context.view().recoveryEpoch();
-        boolean atRisk =
-                context.view().compacted() && log.epochs().lastEpoch() < recovery && log.logStart() < leaderLogStart;
+        boolean atRisk = (context.view().compacted() || context.view().internal())
+                && log.epochs().lastEpoch() < recovery
+                && log.logStart() < leaderLogStart;
         boolean copied = copiedFor == recovery && copiedFrom <= log.logStart() && copiedTo != NOWHERE && !copying;
         return !atRisk || copied || mayCut(log.logStart());
     }

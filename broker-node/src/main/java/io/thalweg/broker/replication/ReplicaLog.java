@@ -1,6 +1,7 @@
 package io.thalweg.broker.replication;
 
 import io.thalweg.broker.producer.ProducerRow;
+import io.thalweg.broker.producer.ProducerRows;
 import io.thalweg.broker.producer.ProducerTable;
 import io.thalweg.broker.record.EpochOffset;
 import io.thalweg.broker.record.RecordBatch;
@@ -188,6 +189,21 @@ final class ReplicaLog {
             outbox.add(new ReplicaAction.SetUnsyncedAcks(true));
         }
         storeProducers(outbox);
+    }
+
+    /**
+     * Removes all batches of a log that has no committed one, and records the epoch in force below its start. The
+     * positions, the chain hash and the committed producer rows stay.
+     */
+    void truncateToStart(long epochBelowStart, Outbox outbox) {
+        long start = logStart();
+        boolean wasIncomplete = incomplete;
+        long chainThere = recentChainAt(start).orElseThrow();
+        List<byte[]> rows =
+                producers.rows(ProducerRows.FIRST, Integer.MAX_VALUE).rows();
+        reset(start, new EpochOffset(epochBelowStart, start, chainThere), watermarkEpoch(), rows, outbox);
+        incomplete(wasIncomplete, outbox);
+        persist(outbox);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.thalweg.broker.replication;
 
 import io.thalweg.broker.record.EpochOffset;
 import io.thalweg.broker.replication.message.LeaderMessage;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,27 @@ final class TruncationPoint {
         }
         long end = cut == null ? log.logEnd() : cut.firstOffset();
         return boundary(log, Math.min(end, diverged.logStart()));
+    }
+
+    /**
+     * The leader's epoch of the last batch below the follower's log start, if the follower needs it. A log that has no
+     * committed batch and no epoch from below its start loses all its epochs in a truncation. A leader with a lower log
+     * start could then match it only below its high watermark. Empty also if the leader lacks that batch.
+     */
+    static OptionalLong epochBelowStart(ReplicaLog log, LeaderMessage.Diverged diverged) {
+        long start = log.logStart();
+        EpochOffset oldest = log.epochs().oldest();
+        boolean needed = oldest != null
+                && oldest.firstOffset() == start
+                && log.highWatermark() == start
+                && diverged.logStart() < start;
+        if (!needed || diverged.epochEnd() < start) {
+            return OptionalLong.empty();
+        }
+        return diverged.entries().stream()
+                .filter(entry -> entry.firstOffset() < start)
+                .mapToLong(EpochOffset::epoch)
+                .findFirst();
     }
 
     /** The leader's log start may lie inside a batch of this other history. */

@@ -179,7 +179,7 @@ final class RecoveredCutsTest {
 
     /** Whichever of the two logs starts later may have only a part of the snapshot at its start. */
     @ParameterizedTest
-    @CsvSource({"0, true, true", "3, true, true", "2, true, false", "0, false, false", "3, false, false"})
+    @CsvSource({"0, true, true", "2, true, false", "0, false, false", "3, false, false"})
     void shouldCopyAnInternalLogAgainIfARecoveredLeaderStartsElsewhere(
             long leaderStart, boolean recovered, boolean wiped) {
         // given

@@ -86,8 +86,8 @@ final class RecoveryLosses {
     }
 
     private static String incompleteness(RecoveryEvidence evidence) {
-        return " is incomplete. If the topic is compacted, it lacks its clean section: the keys that were last written"
-                + " below offset " + evidence.logStart() + ".";
+        return " is incomplete. If the topic is compacted or internal, it lacks its clean section or snapshot: the"
+                + " keys that were last written below offset " + evidence.logStart() + ".";
     }
 
     private static String range(long from, long endExclusive) {
