@@ -1,5 +1,5 @@
-# Alerting rules for Prometheus. Each cluster is a job of its own, with "thalweg" in its name.
-# docs/operations/alerts.md says what to do about each alert. Test: promtool test rules tests/*.yaml
+# Alerting rules for Prometheus. Use one job per cluster, with "thalweg" in the job name.
+# docs/operations/alerts.md is the runbook. Test: promtool test rules tests/*.yaml
 groups:
   - name: thalweg-availability
     rules:
@@ -8,28 +8,28 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "Prometheus knows no Thalweg broker."
+          summary: "Prometheus has no Thalweg targets."
           runbook: docs/operations/alerts.md#thalwegnotscraped
       - alert: ThalwegClusterDown
         expr: max by (job) (up{job=~".*thalweg.*"}) == 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "No broker of {{ $labels.job }} answers."
+          summary: "No broker of {{ $labels.job }} responds to scrapes."
           runbook: docs/operations/alerts.md#thalwegclusterdown
       - alert: ThalwegBrokerDown
         expr: up{job=~".*thalweg.*"} == 0
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} does not answer."
+          summary: "{{ $labels.instance }} does not respond to scrapes."
           runbook: docs/operations/alerts.md#thalwegbrokerdown
       - alert: ThalwegBrokerNotActive
         expr: max by (job) (thalweg_cluster_brokers - thalweg_cluster_brokers_active) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "The cluster does without {{ $value }} of its brokers."
+          summary: "Brokers that are not active: {{ $value }}."
           runbook: docs/operations/alerts.md#thalwegbrokernotactive
       - alert: ThalwegPartitionOffline
         expr: max by (job) (thalweg_cluster_partitions_offline) > 0
@@ -43,28 +43,28 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $value }} partitions have too few replicas in sync to take writes."
+          summary: "{{ $value }} partitions are below min.insync.replicas and reject writes."
           runbook: docs/operations/alerts.md#thalwegtoofewinsync
       - alert: ThalwegUnderReplicated
         expr: max by (job) (thalweg_cluster_partitions_under_replicated) > 0
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} partitions have replicas that are not in sync."
+          summary: "{{ $value }} partitions are under-replicated."
           runbook: docs/operations/alerts.md#thalwegunderreplicated
       - alert: ThalwegNoMetadataLeader
         expr: sum by (job) (thalweg_metadata_leader) == 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "No voter leads the metadata."
+          summary: "The cluster has no metadata leader."
           runbook: docs/operations/alerts.md#thalwegnometadataleader
       - alert: ThalwegVoterMissing
         expr: max by (job) (thalweg_metadata_voters_live > 0 < thalweg_metadata_voters)
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "Only {{ $value }} of the voters live."
+          summary: "A voter is missing. Live voters: {{ $value }}."
           runbook: docs/operations/alerts.md#thalwegvotermissing
       - alert: ThalwegMoveStuck
         expr: >-
@@ -73,7 +73,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "A partition is moving, and nothing is being copied."
+          summary: "A reassignment is making no progress."
           runbook: docs/operations/alerts.md#thalwegmovestuck
       - alert: ThalwegDrainStuck
         expr: >-
@@ -93,14 +93,14 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "Group {{ $labels.group }} does not catch up in {{ $labels.topic }}."
+          summary: "Group {{ $labels.group }} is falling behind on topic {{ $labels.topic }}."
           runbook: docs/operations/alerts.md#thalweggroupfallsbehind
       - alert: ThalwegSlowProduce
         expr: histogram_quantile(0.99, rate(thalweg_produce_latency_seconds_bucket[5m])) > 0.5
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "1 % of the writes to {{ $labels.instance }} take more than 500 ms."
+          summary: "The p99 produce latency of {{ $labels.instance }} is above 500 ms."
           runbook: docs/operations/alerts.md#thalwegslowproduce
       - alert: ThalwegConnectionsNearLimit
         expr: >-
@@ -109,7 +109,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} will soon refuse connections."
+          summary: "{{ $labels.instance }} is close to its connection or open file limit."
           runbook: docs/operations/alerts.md#thalwegconnectionsnearlimit
   - name: thalweg-disks
     rules:
@@ -142,7 +142,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "1 % of the syncs of {{ $labels.instance }} take more than 100 ms."
+          summary: "The p99 fsync latency of {{ $labels.instance }} is above 100 ms."
           runbook: docs/operations/alerts.md#thalwegslowdisk
       - alert: ThalwegReplicaDamaged
         expr: >-
@@ -158,7 +158,7 @@ groups:
           or thalweg_quarantine_records_total > 0 and process_uptime_seconds < 900
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} gave up records after a recovery."
+          summary: "{{ $labels.instance }} quarantined records after a recovery."
           runbook: docs/operations/alerts.md#thalwegrecordsquarantined
   - name: thalweg-security
     rules:
@@ -167,7 +167,7 @@ groups:
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: "The cluster does not enforce access rules."
+          summary: "The cluster does not enforce ACLs."
           runbook: docs/operations/alerts.md#thalwegnotsecured
       - alert: ThalwegCertificateExpires
         expr: >-
@@ -189,11 +189,11 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} cannot read the keys of the issuer."
+          summary: "{{ $labels.instance }} cannot load the keys of the OIDC issuer."
           runbook: docs/operations/alerts.md#thalwegoidckeysstale
       - alert: ThalwegAuditLinesLost
         expr: increase(thalweg_audit_dropped_total[15m]) > 0
         labels: {severity: warning}
         annotations:
-          summary: "The audit log of {{ $labels.instance }} has a gap."
+          summary: "The audit log of {{ $labels.instance }} has dropped events."
           runbook: docs/operations/alerts.md#thalwegauditlineslost

@@ -1,69 +1,69 @@
-# With these values a release named thalweg is deploy/kubernetes/base: three brokers, plaintext and open to all.
-# docs/operations/kubernetes/helm.md has the steps.
+# The defaults are equivalent to deploy/kubernetes/base: three brokers without TLS or authentication.
+# See docs/operations/kubernetes.md#helm.
 
-# A UUID for the life of the cluster (uuidgen). Empty takes the one that all trial clusters share.
+# The cluster ID, a UUID from uuidgen. It cannot be changed later. If empty, a fixed ID for test clusters is used.
 clusterId: ""
-# Decommission a broker before you lower this: docs/operations/kubernetes/scale.md.
+# The number of brokers. Before you lower it, decommission a broker: docs/operations/kubernetes-operations.md#scale-in.
 replicas: 3
-# How many of the first brokers form the cluster: 1, 3 or 5.
+# The number of initial voters: 1, 3 or 5.
 voters: 3
 
 image:
   repository: thalweg/thalweg
-  # Empty is the chart's appVersion.
+  # Defaults to the chart's appVersion.
   tag: ""
-  # Names of Secrets.
+  # Names of image pull Secrets.
   pullSecrets: []
 
-# Keys of docs/operations/configuration.md, such as `session.timeout: 10s`.
+# Broker settings, such as `session.timeout: 10s`. See docs/operations/configuration.md.
 settings: {}
 javaOptions: -Xmx512m -XX:MaxDirectMemorySize=256m
 resources:
   requests: {cpu: 500m, memory: 1536Mi}
   limits: {memory: 1536Mi}
 storage:
-  # To change it later: docs/operations/kubernetes/volumes.md.
+  # To change the size later, see docs/operations/kubernetes-operations.md#expand-the-volumes.
   size: 20Gi
-  # Empty is the default class.
+  # If empty, the default storage class is used.
   className: ""
 
-# With `required` a pod waits rather than share a node, or make the zones uneven.
+# With `required`, a pod stays Pending if it would share a node with another broker, or unbalance the zones.
 antiAffinity: preferred
 zoneSpread: preferred
-# The zone of a broker's node is its rack.
+# Use the zone of a broker's node as its rack.
 rackFromZone: false
-# Before Kubernetes 1.35 that needs this too, and a right: docs/operations/kubernetes.md#zones.
+# Required for rackFromZone before Kubernetes 1.35. Needs permission to get nodes: docs/operations/kubernetes.md#zones.
 zoneLookup: false
 nodeSelector: {}
 tolerations: []
 priorityClassName: ""
 podAnnotations: {}
 podLabels: {}
-# Further entries of the broker's container and pod, as in a manifest.
+# Additional entries for the broker container and pod, in manifest syntax.
 extraEnv: []
 extraVolumeMounts: []
 extraVolumes: []
 
-# TLS and access rules. Needs cert-manager, and the Secret NAME-admin that you create.
+# Enables TLS and ACLs. Requires cert-manager and the Secret NAME-admin that you create.
 certManager:
   enabled: false
 networkPolicy:
   enabled: false
   monitoringNamespace: monitoring
-# Pods log in with their service accounts. Needs certManager.
+# Lets pods authenticate with their service accounts. Requires certManager.
 serviceAccounts:
   enabled: false
   issuer: https://kubernetes.default.svc.cluster.local
 
 monitoring:
   podMonitor: false
-  # Alerts and dashboard cover all clusters of a Prometheus: switch them on in one release.
+  # The alerts and the dashboard cover all clusters that one Prometheus scrapes, so enable them in only one release.
   alerts: false
   dashboard: false
-  # Those by which your Prometheus selects PodMonitors and rules.
+  # The labels by which your Prometheus selects PodMonitors and rules.
   labels: {}
 
-# Clients outside Kubernetes, at bootstrap.DOMAIN and broker-N.DOMAIN. Needs certManager.
+# Access from outside Kubernetes, at bootstrap.DOMAIN and broker-N.DOMAIN. Requires certManager.
 external:
   # none, load-balancers or tls-routes
   type: none
@@ -71,5 +71,5 @@ external:
   # For load-balancers.
   serviceAnnotations: {}
   sourceRanges: []
-  # For tls-routes. An empty namespace is that of the release.
+  # For tls-routes. The namespace defaults to the namespace of the release.
   gateway: {name: "", namespace: "", port: 443}

@@ -15,7 +15,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: Prometheus knows no Thalweg broker.
+              summary: Prometheus has no Thalweg targets.
               runbook: docs/operations/alerts.md#thalwegnotscraped
 
   - interval: 1m
@@ -33,7 +33,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: thalweg}
             exp_annotations:
-              summary: No broker of thalweg answers.
+              summary: No broker of thalweg responds to scrapes.
               runbook: docs/operations/alerts.md#thalwegclusterdown
       - {alertname: ThalwegBrokerDown, eval_time: 2m, exp_alerts: []}
       - alertname: ThalwegBrokerDown
@@ -41,7 +41,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: thalweg, instance: b1}
             exp_annotations:
-              summary: b1 does not answer.
+              summary: b1 does not respond to scrapes.
               runbook: docs/operations/alerts.md#thalwegbrokerdown
 
   - interval: 1m
@@ -57,7 +57,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: thalweg}
             exp_annotations:
-              summary: The cluster does without 1 of its brokers.
+              summary: Brokers that are not active: 1.
               runbook: docs/operations/alerts.md#thalwegbrokernotactive
 
   - interval: 1m
@@ -111,7 +111,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: thalweg}
             exp_annotations:
-              summary: 3 partitions have replicas that are not in sync.
+              summary: 3 partitions are under-replicated.
               runbook: docs/operations/alerts.md#thalwegunderreplicated
 
   - interval: 1m
@@ -129,7 +129,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: thalweg}
             exp_annotations:
-              summary: No voter leads the metadata.
+              summary: The cluster has no metadata leader.
               runbook: docs/operations/alerts.md#thalwegnometadataleader
 
   - interval: 1m
@@ -149,7 +149,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: thalweg}
             exp_annotations:
-              summary: Only 2 of the voters live.
+              summary: A voter is missing. Live voters: 2.
               runbook: docs/operations/alerts.md#thalwegvotermissing
 
   - interval: 1m
@@ -171,7 +171,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: thalweg}
             exp_annotations:
-              summary: A partition is moving, and nothing is being copied.
+              summary: A reassignment is making no progress.
               runbook: docs/operations/alerts.md#thalwegmovestuck
 
   - interval: 1m

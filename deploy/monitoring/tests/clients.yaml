@@ -21,7 +21,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: thalweg, group: billing, topic: orders}
             exp_annotations:
-              summary: Group billing does not catch up in orders.
+              summary: Group billing is falling behind on topic orders.
               runbook: docs/operations/alerts.md#thalweggroupfallsbehind
 
   - interval: 1m
@@ -45,7 +45,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: thalweg, instance: b1}
             exp_annotations:
-              summary: 1 % of the writes to b1 take more than 500 ms.
+              summary: The p99 produce latency of b1 is above 500 ms.
               runbook: docs/operations/alerts.md#thalwegslowproduce
 
   - interval: 1m
@@ -69,9 +69,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: thalweg, instance: b1, port: client}
             exp_annotations:
-              summary: b1 will soon refuse connections.
+              summary: b1 is close to its connection or open file limit.
               runbook: docs/operations/alerts.md#thalwegconnectionsnearlimit
           - exp_labels: {severity: warning, job: thalweg, instance: b2}
             exp_annotations:
-              summary: b2 will soon refuse connections.
+              summary: b2 is close to its connection or open file limit.
               runbook: docs/operations/alerts.md#thalwegconnectionsnearlimit

@@ -55,7 +55,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: thalweg, instance: b1}
             exp_annotations:
-              summary: 1 % of the syncs of b1 take more than 100 ms.
+              summary: The p99 fsync latency of b1 is above 100 ms.
               runbook: docs/operations/alerts.md#thalwegslowdisk
 
   - interval: 1m
@@ -103,11 +103,11 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: thalweg, instance: b1}
             exp_annotations:
-              summary: b1 gave up records after a recovery.
+              summary: b1 quarantined records after a recovery.
               runbook: docs/operations/alerts.md#thalwegrecordsquarantined
           - exp_labels: {severity: critical, job: thalweg, instance: new}
             exp_annotations:
-              summary: new gave up records after a recovery.
+              summary: new quarantined records after a recovery.
               runbook: docs/operations/alerts.md#thalwegrecordsquarantined
 
   - interval: 1m

@@ -19,11 +19,11 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: thalweg}
             exp_annotations:
-              summary: The cluster does not enforce access rules.
+              summary: The cluster does not enforce ACLs.
               runbook: docs/operations/alerts.md#thalwegnotsecured
           - exp_labels: {severity: warning, job: thalweg-2}
             exp_annotations:
-              summary: The cluster does not enforce access rules.
+              summary: The cluster does not enforce ACLs.
               runbook: docs/operations/alerts.md#thalwegnotsecured
 
   - interval: 1m
@@ -73,11 +73,11 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: thalweg, instance: b1}
             exp_annotations:
-              summary: b1 cannot read the keys of the issuer.
+              summary: b1 cannot load the keys of the OIDC issuer.
               runbook: docs/operations/alerts.md#thalwegoidckeysstale
           - exp_labels: {severity: warning, job: thalweg, instance: b2}
             exp_annotations:
-              summary: b2 cannot read the keys of the issuer.
+              summary: b2 cannot load the keys of the OIDC issuer.
               runbook: docs/operations/alerts.md#thalwegoidckeysstale
 
   - interval: 1m
@@ -93,5 +93,5 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: thalweg, instance: b1}
             exp_annotations:
-              summary: The audit log of b1 has a gap.
+              summary: The audit log of b1 has dropped events.
               runbook: docs/operations/alerts.md#thalwegauditlineslost
