@@ -1,5 +1,5 @@
 # What load-balancers and tls-routes share; list one of those, not this. Brokers get the port 7403, whose clients are told
-# broker-N.DOMAIN. The overlay names the domain in a ConfigMap: docs/operations/kubernetes/external-access.md.
+# broker-N.DOMAIN. The overlay names the domain in a ConfigMap: docs/operations/kubernetes.md#clients-outside-kubernetes.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:

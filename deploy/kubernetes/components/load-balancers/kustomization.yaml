@@ -1,5 +1,5 @@
 # Clients outside Kubernetes, by a load balancer for each broker and one for bootstrap.DOMAIN:7400.
-# Try it with the overlay in docs/operations/kubernetes/external-access.md.
+# Try it with the overlay in docs/operations/kubernetes.md#clients-outside-kubernetes.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 components:

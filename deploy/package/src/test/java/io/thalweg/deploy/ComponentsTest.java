@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** All components together, under other names, as kustomize renders them and as a broker reads them. */
 final class ComponentsTest {
-    private static final String PAGE = "kubernetes/external-access.md";
+    private static final String PAGE = "kubernetes.md";
 
     private static Overlays overlays;
     private static RenderedOverlay routed;

@@ -47,7 +47,7 @@ final class HelmChartTest {
     @ParameterizedTest
     @CsvSource({"tls-routes,service-accounts,serviceAccounts.enabled", "load-balancers,zone-lookup,zoneLookup"})
     void shouldRenderAllComponentsAsKustomizeDoes(String type, String component, String value) throws Exception {
-        String page = "kubernetes/external-access.md";
+        String page = "kubernetes.md";
         Overlays overlays = new Overlays(folder);
         overlays.write("external", Overlays.onPage(page, "components/" + type));
         Path all = overlays.write("all", """

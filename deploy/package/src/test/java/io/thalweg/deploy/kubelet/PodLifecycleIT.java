@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** The steps of {@code docs/operations/kubernetes}, under load: no send fails, and no record is lost or doubled. */
+/** The steps of the Kubernetes manual, under load: no send fails, and no record is lost or duplicated. */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 final class PodLifecycleIT {
     private static final String RELEASED = "ca4d684";
@@ -67,8 +67,8 @@ final class PodLifecycleIT {
 
     @Test
     void shouldServeInsideAndOutsideThroughRollingRestartAndNodeLoss() throws Exception {
-        String routed = Overlays.onPage("kubernetes/external-access.md", "components/tls-routes")
-                .replace("443", GATEWAY_PORT);
+        String routed =
+                Overlays.onPage("kubernetes.md", "components/tls-routes").replace("443", GATEWAY_PORT);
         List<JsonNode> objects = apply(routed);
         startApplication("inside", kubelet.dns().seenFrom("shop"), "thalweg.thalweg.svc:7400", credentials());
         startApplication("outside", startGateway(objects), "bootstrap.log.example.com:" + GATEWAY_PORT, credentials());
@@ -103,7 +103,7 @@ final class PodLifecycleIT {
 
     @Test
     void shouldScaleOutAndInAndOutAgain() throws Exception {
-        String four = PRODUCTION + Overlays.onPage("kubernetes/scale.md", "count: 4");
+        String four = PRODUCTION + Overlays.onPage("kubernetes-operations.md", "count: 4");
         apply(PRODUCTION);
         startApplication("orders", kubelet.dns().seenFrom("shop"), "thalweg.thalweg.svc:7400", credentials());
         List<String> before = addresses();
@@ -133,7 +133,7 @@ final class PodLifecycleIT {
         kubelet.apply(Kustomize.render(released.resolve("deploy/kubernetes/base")), released);
         startApplication("orders", kubelet.dns().seenFrom("default"), "thalweg:7400", Map.of());
 
-        apply(Overlays.onPage("kubernetes/upgrade.md", "../../base"));
+        apply(Overlays.onPage("kubernetes-operations.md", "../../base"));
 
         assertThat(thalweg("cluster features --finalise 2")).contains("feature level 2");
         startApplication("elsewhere", kubelet.dns().seenFrom("shop"), "thalweg.default.svc:7400", Map.of());
