@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Proves that a project outside the checkout can depend on Thalweg as docs/dependency.md says:
+# Proves that a project outside the checkout can depend on Thalweg as docs/client.md says:
 #   outside.sh [--installed]     --installed takes what an earlier `mvn install` left in the local repository
 #   1. an application passes its tests with Netty 4.1, protobuf 3, and older Jackson and Guava
 #   2. and with the versions of this build

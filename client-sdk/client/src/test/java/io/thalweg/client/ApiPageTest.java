@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The API page has every method of the main types, and every setting with the default that the builder has. */
 final class ApiPageTest {
-    private static final Path PAGE = Path.of("../../docs/client-api.md");
+    private static final Path PAGE = Path.of("../../docs/client.md");
     private static final Pattern ROW = Pattern.compile("^\\| `(\\w+)` \\| ([^|]*) \\|", Pattern.MULTILINE);
 
     /** Its default depends on another setting, so only what is built tells. */

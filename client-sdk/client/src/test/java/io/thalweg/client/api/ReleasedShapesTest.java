@@ -39,7 +39,7 @@ final class ReleasedShapesTest {
         Files.write(Path.of("target/shapes.txt"), new TreeSet<>(shapes));
 
         assertThat(released)
-                .as("see 'How the API grows' in docs/client-api.md")
+                .as("see 'How the API grows' in docs/compatibility.md")
                 .isNotEmpty()
                 .allMatch(line -> shapes.stream().anyMatch(shape -> keeps(line, shape)));
     }
