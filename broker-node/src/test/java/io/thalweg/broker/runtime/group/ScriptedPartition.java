@@ -24,6 +24,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.NavigableMap;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -86,7 +87,7 @@ final class ScriptedPartition implements PartitionAccess {
     }
 
     /** The table of a replica that has nothing but the committed batches from the log start on. */
-    TreeMap<byte[], byte[]> tableOfNewReplica() {
+    NavigableMap<byte[], byte[]> tableOfNewReplica() {
         var replica = new ScriptedPartition(id);
         var rows = new CommittedRows(replica.reader());
         kept.forEach(batch -> rows.apply(batch, replica.writer()));

@@ -33,7 +33,7 @@ final class JwtFuzzTest implements FuzzRules {
         try {
             IssuerKeys.parse(new String(input, StandardCharsets.UTF_8));
         } catch (ParseException e) {
-            assertThat(e).hasMessageStartingWith("It is no JSON Web Key Set");
+            assertThat(e).hasMessageStartingWith("It is not a JSON Web Key Set");
         }
     }
 
