@@ -57,7 +57,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: thalweg}
             exp_annotations:
-              summary: Brokers that are not active: 1.
+              summary: "Brokers that are not active: 1."
               runbook: docs/operations/alerts.md#thalwegbrokernotactive
 
   - interval: 1m
@@ -93,7 +93,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: thalweg}
             exp_annotations:
-              summary: 3 partitions have too few replicas in sync to take writes.
+              summary: 3 partitions are below min.insync.replicas and reject writes.
               runbook: docs/operations/alerts.md#thalwegtoofewinsync
 
   - interval: 1m
@@ -149,7 +149,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: thalweg}
             exp_annotations:
-              summary: A voter is missing. Live voters: 2.
+              summary: "A voter is missing. Live voters: 2."
               runbook: docs/operations/alerts.md#thalwegvotermissing
 
   - interval: 1m
