@@ -176,7 +176,7 @@ final class OneBrokerIT extends ClusterCommands {
         assertThat(disk.get("liveBytes").asLong())
                 .isBetween(1L, disk.get("sizeBytes").asLong());
         assertThat(CommandRun.of("broker", "describe", "1", "-b", bootstrap()).out())
-                .containsPattern("\n\nDISK +FREE +LIVE +DEAD +RECLAIMED\n");
+                .containsPattern("\n\n *DISK +FREE +LIVE +DEAD +RECLAIMED\n");
     }
 
     @Test
