@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Chooses the tables whose live batches are copied next. docs/design/storage.md gives the reasons for the limits. */
+/** Chooses the tables whose live batches are copied next. See docs/design/garbage-collection.md. */
 final class CollectionPolicy {
     private static final double GARBAGE_PER_LIVE_BYTE = 0.12;
     private static final int TOLERATED_TABLES = 2;

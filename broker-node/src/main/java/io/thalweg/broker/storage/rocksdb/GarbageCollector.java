@@ -12,7 +12,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Runs the passes of garbage collection: deletes dead tables, copies the live batches out of others, and scrubs. The
- * parts are described in docs/design/storage.md. For one thread at a time, except {@link #stop} and {@link #usage}.
+ * parts are described in docs/design/garbage-collection.md. For one thread at a time, except {@link #stop} and
+ * {@link #usage}.
  */
 final class GarbageCollector implements AutoCloseable {
     /** The copier reads every batch of its tables, so it pays to load their indexes: up to 1 MiB for each. */
