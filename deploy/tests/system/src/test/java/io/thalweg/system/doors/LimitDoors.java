@@ -55,9 +55,9 @@ abstract class LimitDoors {
     /** The token is valid, so nothing but its size is against it. */
     @ParameterizedTest
     @EnumSource
-    void shouldRefuseHeadersOver16KiB(Stub.Transport transport) {
+    void shouldRefuseHeadersOver20KiB(Stub.Transport transport) {
         try (Stub stub = new Stub(cluster.showing(null), cluster.port(Listener.CLIENT))) {
-            assertThat(stub.ask(transport, "ProduceStream", paddedJwt(13_000), "topic: 'any'")
+            assertThat(stub.ask(transport, "ProduceStream", paddedJwt(16_000), "topic: 'any'")
                             .code())
                     .isIn(Status.Code.INTERNAL, Status.Code.RESOURCE_EXHAUSTED, Status.Code.UNAVAILABLE);
         }
