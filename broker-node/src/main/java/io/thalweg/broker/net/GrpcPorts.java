@@ -25,7 +25,7 @@ public final class GrpcPorts {
 
     private static final int MOST_MESSAGE_BYTES = 16 << 20;
     /** Room for a token of 16 KiB and the other headers. */
-    private static final int MOST_HEADER_BYTES = 20 << 10;
+    private static final int MAX_HEADER_BYTES = 20 << 10;
 
     private static final int MOST_CALLS = 1_000;
     private static final int MOST_RESETS = 2_000;
@@ -83,7 +83,7 @@ public final class GrpcPorts {
                 .executor(port.executor())
                 .callExecutor(new CallThreads())
                 .maxInboundMessageSize(MOST_MESSAGE_BYTES)
-                .maxInboundMetadataSize(MOST_HEADER_BYTES)
+                .maxInboundMetadataSize(MAX_HEADER_BYTES)
                 .maxConcurrentCallsPerConnection(MOST_CALLS)
                 .maxRstFramesPerWindow(MOST_RESETS, RESET_WINDOW_SECONDS)
                 .flowControlWindow(port.windowBytes())

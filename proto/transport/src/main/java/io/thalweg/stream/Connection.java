@@ -35,7 +35,7 @@ final class Connection extends ChannelDuplexHandler {
     private static final long OPENING_SECONDS = 10;
 
     /** Room for a token of 16 KiB and the other headers. */
-    private static final int MOST_OPENING_BYTES = 20 << 10;
+    private static final int MAX_OPENING_BYTES = 20 << 10;
 
     private static final long PING_SECONDS = 5;
     private static final StreamControl PING = StreamControl.getDefaultInstance();
@@ -117,7 +117,7 @@ final class Connection extends ChannelDuplexHandler {
                         GREETING_SECONDS,
                         TimeUnit.SECONDS);
         if (!dialled) {
-            reader.limit(MOST_OPENING_BYTES);
+            reader.limit(MAX_OPENING_BYTES);
             context.executor().schedule(() -> endUnlessOpened(context), OPENING_SECONDS, TimeUnit.SECONDS);
         }
         lookLater(context);
