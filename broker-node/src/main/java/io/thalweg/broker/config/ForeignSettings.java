@@ -38,10 +38,11 @@ final class ForeignSettings {
                     TOPICS + "retention.ms=7d"),
             entry("min\\.insync\\.replicas", TOPICS + "min.insync.replicas=2"),
             entry("(message\\.max|max\\.message)\\.bytes", TOPICS + "max.message.bytes=1MiB"),
+            entry("compression\\.type", TOPICS + "compression.type=lz4"),
+            entry("(log\\.)?message\\.timestamp\\.type", TOPICS + "message.timestamp.type=LogAppendTime"),
             entry("log\\.flush\\..*|durability", TOPICS + "durability=fsync"),
-            entry("num\\.partitions", "Set it per topic with thalweg topic create NAME --partitions N."),
             entry("default\\.replication\\.factor", "Set it per topic with thalweg topic create NAME --replicas N."),
-            entry("auto\\.create\\.topics\\.enable", "Remove it: create topics with thalweg topic create."),
+            entry("auto\\.create\\.topics\\.enable", "Set kafka.auto.create.topics."),
             entry(
                     "bootstrap\\.servers",
                     "It is a client setting. A broker finds the other brokers through metadata.voters."),

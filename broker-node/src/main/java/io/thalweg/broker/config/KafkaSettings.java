@@ -5,5 +5,6 @@ package io.thalweg.broker.config;
  *
  * @param listener where it listens
  * @param createsTopics whether a topic is created when a client asks for one that is missing
+ * @param defaultPartitions the number of partitions of a new topic if the client names none
  */
-public record KafkaSettings(ListenerSettings listener, boolean createsTopics) {}
+public record KafkaSettings(ListenerSettings listener, boolean createsTopics, int defaultPartitions) {}

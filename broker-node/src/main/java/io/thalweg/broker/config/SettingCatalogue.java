@@ -29,6 +29,7 @@ public final class SettingCatalogue {
     static final String KAFKA_BIND = "listener.kafka.bind";
     static final String KAFKA_ADVERTISED = "listener.kafka.advertised";
     static final String KAFKA_CREATES_TOPICS = "kafka.auto.create.topics";
+    static final String NUM_PARTITIONS = "num.partitions";
     static final String PEER_BIND = "listener.peer.bind";
     static final String PEER_ADVERTISED = "listener.peer.advertised";
     static final String PEER_CONNECTIONS = "listener.peer.connections";
@@ -104,6 +105,12 @@ public final class SettingCatalogue {
                     "true or false",
                     "Whether a missing topic is created when a Kafka client requests it and allows automatic"
                             + " creation."),
+            new Setting(
+                    NUM_PARTITIONS,
+                    "1",
+                    "a whole number from 1 to 10000",
+                    "The number of partitions of a topic that a Kafka client creates without specifying one, also by"
+                            + " automatic creation."),
             new Setting(
                     PEER_BIND, "0.0.0.0:7401", HOST_PORT, "The address on which the broker listens for other brokers."),
             new Setting(

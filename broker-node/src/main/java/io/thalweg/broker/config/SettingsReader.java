@@ -1,6 +1,7 @@
 package io.thalweg.broker.config;
 
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.TopicLimits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -80,9 +81,13 @@ final class SettingsReader {
 
     private @Nullable KafkaSettings kafka() throws SettingsException {
         boolean createsTopics = values.choice(SettingCatalogue.KAFKA_CREATES_TOPICS, new Boolean[] {true, false});
+        int partitions = VotersSetting.positive(values.text(SettingCatalogue.NUM_PARTITIONS));
+        if (partitions < 1 || partitions > TopicLimits.MAX_PARTITIONS) {
+            throw values.notAllowed(SettingCatalogue.NUM_PARTITIONS);
+        }
         ListenerSettings listener =
                 optional("kafka", SettingCatalogue.KAFKA_BIND, SettingCatalogue.KAFKA_ADVERTISED, 9092);
-        return listener == null ? null : new KafkaSettings(listener, createsTopics);
+        return listener == null ? null : new KafkaSettings(listener, createsTopics, partitions);
     }
 
     private @Nullable ListenerSettings optional(String name, String bindKey, String advertisedKey, int usualPort)

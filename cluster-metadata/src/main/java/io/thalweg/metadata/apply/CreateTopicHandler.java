@@ -50,6 +50,10 @@ final class CreateTopicHandler {
         if (problem != null) {
             return CommandReply.rejected(RejectionReason.INVALID_NAME, problem);
         }
+        CommandReply early = command.internal() ? null : TopicSettings.nameRefusal(edit.base(), command.name());
+        if (early != null) {
+            return early;
+        }
         if (edit.base().topic(command.name()) != null) {
             Map<String, String> details = Map.of("topic", command.name());
             String message = "topic '" + command.name() + "' exists";

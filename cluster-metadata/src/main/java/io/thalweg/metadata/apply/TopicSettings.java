@@ -6,18 +6,38 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.InvalidSetting;
 import io.thalweg.metadata.model.TopicConfig;
+import io.thalweg.metadata.model.TopicNames;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What is refused about the settings of a topic, whatever command brings them. */
+/** What is refused about the name and the settings of a topic, whatever command brings them. */
 public final class TopicSettings {
 
     private TopicSettings() {}
 
+    /** Why a client's topic can't have this valid name at the cluster's feature level, or null. */
+    public static CommandReply.@Nullable Rejected nameRefusal(ClusterImage image, String name) {
+        if (!TopicNames.needsLaterLevel(name, image.counters().featureLevel())) {
+            return null;
+        }
+        CommandReply.Rejected early =
+                FinaliseFeaturesHandler.notFinalised("a topic name that starts with '__'", FeatureLevel.KAFKA_TOPICS);
+        return new CommandReply.Rejected(RejectionReason.INVALID_NAME, early.message(), early.details());
+    }
+
     /** Why settings of these names can't be taken at the cluster's feature level, or null. */
     public static CommandReply.@Nullable Rejected levelRefusal(
             ClusterImage image, Map<String, String> changes, Set<String> reset) {
+        String later = Stream.concat(changes.keySet().stream(), reset.stream())
+                .filter(TopicConfig::isOfKafkaTopicsLevel)
+                .min(Comparator.naturalOrder())
+                .orElse(null);
+        if (later != null && image.counters().featureLevel() < FeatureLevel.KAFKA_TOPICS) {
+            return FinaliseFeaturesHandler.notFinalised("topic setting " + later, FeatureLevel.KAFKA_TOPICS);
+        }
         boolean early = image.counters().featureLevel() < FeatureLevel.COMPACTION
                 && TopicConfig.namesCompaction(changes, reset);
         return early ? FinaliseFeaturesHandler.notFinalised("log compaction", FeatureLevel.COMPACTION) : null;

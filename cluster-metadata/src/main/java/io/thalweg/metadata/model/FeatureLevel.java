@@ -24,6 +24,12 @@ public final class FeatureLevel {
     /** Trimming of {@code __coordinator}. It begins when all brokers support the level, finalised or not. */
     public static final int COORDINATOR_SNAPSHOTS = 3;
 
+    /**
+     * Client topics whose names start with two underscores, the settings {@code compression.type} and
+     * {@code message.timestamp.type}, batches with a log append time, and {@link InertSettings}.
+     */
+    public static final int KAFKA_TOPICS = 3;
+
     /** The highest level that this software supports. A new cluster starts at it. */
     public static final int SUPPORTED = 3;
 

@@ -12,8 +12,6 @@ final class ForeignTopicSettings {
             "the replication factor is not a setting: use --replicas when you create the topic";
     private static final String INTERNAL =
             "log segments are not configurable; retention.ms and retention.bytes control retention";
-    private static final String COMPRESSION =
-            "brokers store batches with the producer's compression: set it in the producer";
 
     /** Names of times: what is wanted instead, and the unit that the number had. */
     private static final Map<String, String> TIMES = Map.ofEntries(
@@ -44,7 +42,6 @@ final class ForeignTopicSettings {
             Map.entry("replicas", REPLICAS),
             Map.entry("replication.factor", REPLICAS),
             Map.entry("default.replication.factor", REPLICAS),
-            Map.entry("compression.type", COMPRESSION),
             Map.entry("segment.bytes", INTERNAL),
             Map.entry("segment.ms", INTERNAL),
             Map.entry("roll.hours", INTERNAL),

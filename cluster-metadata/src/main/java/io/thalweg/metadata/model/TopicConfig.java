@@ -14,6 +14,9 @@ import java.util.SortedMap;
  * @param maxMessageBytes {@code max.message.bytes}: largest batch; default 1 MiB, at most 8 MiB
  * @param durability {@code durability}: {@code fsync} (default) or {@code os}
  * @param compaction what applies if the policy compacts
+ * @param compression {@code compression.type}: {@code producer} (default), {@code uncompressed} or a codec
+ * @param timestampType {@code message.timestamp.type}: {@code CreateTime} (default) or {@code LogAppendTime}
+ * @param inert the {@link InertSettings} that were set
  */
 public record TopicConfig(
         long retentionMillis,
@@ -22,7 +25,10 @@ public record TopicConfig(
         CleanupPolicy cleanupPolicy,
         int maxMessageBytes,
         Durability durability,
-        CompactionConfig compaction) {
+        CompactionConfig compaction,
+        TopicCompression compression,
+        TimestampType timestampType,
+        Map<String, String> inert) {
 
     public static final String RETENTION_MS = "retention.ms";
     public static final String RETENTION_BYTES = "retention.bytes";
@@ -30,6 +36,8 @@ public record TopicConfig(
     public static final String CLEANUP_POLICY = "cleanup.policy";
     public static final String MAX_MESSAGE_BYTES = "max.message.bytes";
     public static final String DURABILITY = "durability";
+    public static final String COMPRESSION_TYPE = "compression.type";
+    public static final String TIMESTAMP_TYPE = "message.timestamp.type";
 
     /** Largest allowed {@code max.message.bytes}. */
     public static final int MAX_MESSAGE_BYTES_LIMIT = 8 << 20;
@@ -38,7 +46,16 @@ public record TopicConfig(
 
     /** Settings of a topic created without any. */
     public static final TopicConfig DEFAULT = new TopicConfig(
-            SEVEN_DAYS_MILLIS, -1, 2, CleanupPolicy.DELETE, 1 << 20, Durability.FSYNC, CompactionConfig.DEFAULT);
+            SEVEN_DAYS_MILLIS,
+            -1,
+            2,
+            CleanupPolicy.DELETE,
+            1 << 20,
+            Durability.FSYNC,
+            CompactionConfig.DEFAULT,
+            TopicCompression.PRODUCER,
+            TimestampType.CREATE_TIME,
+            Map.of());
 
     /** Throws {@code IllegalArgumentException} for a value out of range. */
     public TopicConfig {
@@ -47,6 +64,7 @@ public record TopicConfig(
         Require.atLeast(minInsyncReplicas, 1, MIN_INSYNC_REPLICAS);
         Require.atLeast(maxMessageBytes, 1, MAX_MESSAGE_BYTES);
         Require.that(maxMessageBytes <= MAX_MESSAGE_BYTES_LIMIT, MAX_MESSAGE_BYTES + " must be at most 8 MiB");
+        inert = Map.copyOf(inert);
     }
 
     /** Reads settings by name, with units; a key that is absent has its default. */
@@ -73,17 +91,25 @@ public record TopicConfig(
                         .anyMatch(key -> changes.containsKey(key) || reset.contains(key));
     }
 
+    /** Whether software below {@link FeatureLevel#KAFKA_TOPICS} refuses a command that names this setting. */
+    public static boolean isOfKafkaTopicsLevel(String name) {
+        return name.equals(COMPRESSION_TYPE) || name.equals(TIMESTAMP_TYPE) || InertSettings.has(name);
+    }
+
     /**
-     * The settings as commands, images and digests hold them; {@link #parse} reads it back. Those of the
-     * {@link CompactionConfig} are left out where they have their default, so that software without them agrees.
+     * The settings as commands, images and digests hold them; {@link #parse} reads it back. Those that feature level 1
+     * does not have are left out where they have their default, so that software without them agrees.
      */
     public SortedMap<String, String> toMap() {
         SortedMap<String, String> map = everySetting();
         map.entrySet().removeAll(CompactionConfig.DEFAULT.toMap().entrySet());
+        map.remove(COMPRESSION_TYPE, TopicCompression.PRODUCER.text());
+        map.remove(TIMESTAMP_TYPE, TimestampType.CREATE_TIME.text());
+        map.putAll(inert);
         return map;
     }
 
-    /** Every setting by name, in plain milliseconds, bytes and counts. */
+    /** Every setting that has an effect, by name, in plain milliseconds, bytes and counts. */
     public SortedMap<String, String> everySetting() {
         SortedMap<String, String> map = compaction.toMap();
         map.put(RETENTION_MS, Long.toString(retentionMillis));
@@ -92,11 +118,22 @@ public record TopicConfig(
         map.put(CLEANUP_POLICY, cleanupPolicy.text());
         map.put(MAX_MESSAGE_BYTES, Integer.toString(maxMessageBytes));
         map.put(DURABILITY, durability == Durability.FSYNC ? "fsync" : "os");
+        map.put(COMPRESSION_TYPE, compression.text());
+        map.put(TIMESTAMP_TYPE, timestampType.text());
         return map;
     }
 
     public TopicConfig withMinInsyncReplicas(int next) {
         return new TopicConfig(
-                retentionMillis, retentionBytes, next, cleanupPolicy, maxMessageBytes, durability, compaction);
+                retentionMillis,
+                retentionBytes,
+                next,
+                cleanupPolicy,
+                maxMessageBytes,
+                durability,
+                compaction,
+                compression,
+                timestampType,
+                inert);
     }
 }

@@ -6,14 +6,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Reads topic settings. Stops at the first problem in alphabetical order of the keys, so every replica finds the same.
  */
 final class TopicConfigParser {
 
-    private static final List<String> KEYS =
+    static final List<String> KEYS =
             List.copyOf(TopicConfig.DEFAULT.everySetting().keySet());
 
     private static final Pattern DECIMAL =
@@ -28,7 +30,7 @@ final class TopicConfigParser {
     static TopicConfigParse parse(Map<String, String> settings) {
         Map<String, String> sorted = new TreeMap<>(settings);
         for (String key : sorted.keySet()) {
-            if (!KEYS.contains(key)) {
+            if (!KEYS.contains(key) && !InertSettings.has(key)) {
                 InvalidSetting foreign = ForeignTopicSettings.of(key, sorted.getOrDefault(key, ""));
                 if (foreign != null) {
                     return new TopicConfigParse.Invalid(foreign);
@@ -48,16 +50,20 @@ final class TopicConfigParser {
 
     static TopicConfigParse parse(TopicConfig before, Map<String, String> changes, Set<String> reset) {
         Map<String, String> settings = new TreeMap<>(before.everySetting());
+        settings.putAll(before.inert());
         for (String key : new TreeSet<>(reset)) {
             if (changes.containsKey(key)) {
                 String message = "topic setting '" + key + "' cannot be both changed and reset to its default";
                 return new TopicConfigParse.Invalid(new InvalidSetting(key, key, message));
             }
             // An unknown key stays in, so that it is refused like any other.
-            if (settings.remove(key) == null) {
+            if (settings.remove(key) == null && !InertSettings.has(key)) {
                 settings.put(key, "");
             }
         }
+        // A declaration ends with the value that it describes.
+        reset.forEach(key -> settings.remove(InertSettings.declarationOf(key)));
+        changes.forEach((key, value) -> settings.remove(InertSettings.declarationOf(key)));
         settings.putAll(changes);
         return parse(settings);
     }
@@ -78,7 +84,37 @@ final class TopicConfigParser {
                         TopicConfig.DEFAULT.maxMessageBytes(),
                         TopicConfig.MAX_MESSAGE_BYTES_LIMIT),
                 durability(),
-                compaction());
+                compaction(),
+                choice(TopicConfig.COMPRESSION_TYPE, List.of(TopicCompression.values()), TopicCompression::text),
+                choice(TopicConfig.TIMESTAMP_TYPE, List.of(TimestampType.values()), TimestampType::text),
+                inert());
+    }
+
+    /** The first choice is the default. */
+    private <T> T choice(String key, List<T> choices, Function<T, String> text) throws BadValue {
+        String wanted = settings.getOrDefault(key, text.apply(choices.get(0))).strip();
+        for (T choice : choices) {
+            if (text.apply(choice).equalsIgnoreCase(wanted)) {
+                return choice;
+            }
+        }
+        throw new BadValue(key, "must be one of " + choices.stream().map(text).collect(Collectors.joining(", ")));
+    }
+
+    private Map<String, String> inert() throws BadValue {
+        Map<String, String> inert = new TreeMap<>();
+        for (Map.Entry<String, String> entry : settings.entrySet()) {
+            String key = entry.getKey();
+            if (InertSettings.has(key)) {
+                String value = InertSettings.canonical(key, entry.getValue());
+                String problem = InertSettings.problem(key, value);
+                if (problem != null) {
+                    throw new BadValue(key, problem);
+                }
+                inert.put(key, value);
+            }
+        }
+        return inert;
     }
 
     private long unlimitedOr(String key, Quantity.Unit unit, long absent) throws BadValue {

@@ -1,5 +1,6 @@
 package io.thalweg.metadata.model;
 
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Rules of topic names. */
@@ -8,10 +9,27 @@ public final class TopicNames {
     /** Longest name. */
     public static final int MAX_LENGTH = 249;
 
-    /** Start of the names of internal topics, which clients can't use. */
-    public static final String INTERNAL_PREFIX = "__";
+    /** Every internal topic's name starts with this. Below {@link FeatureLevel#KAFKA_TOPICS}, no other name does. */
+    private static final String UNDERSCORES = "__";
+
+    /** Reserved for the internal topics of later versions. */
+    private static final String RESERVED_PREFIX = "__thalweg";
+
+    /** Our internal topic, and Kafka's: a tool that reads one of those must fail rather than find it empty. */
+    private static final Set<String> RESERVED = Set.of(
+            "__coordinator", "__consumer_offsets", "__transaction_state", "__share_group_state", "__cluster_metadata");
 
     private TopicNames() {}
+
+    /** Whether no client can create a topic of this name. The names of all internal topics are reserved. */
+    public static boolean isReserved(String name) {
+        return RESERVED.contains(name) || name.startsWith(RESERVED_PREFIX);
+    }
+
+    /** Whether a cluster at this feature level rejects the name of a client's topic, which a later level accepts. */
+    public static boolean needsLaterLevel(String name, int featureLevel) {
+        return featureLevel < FeatureLevel.KAFKA_TOPICS && name.startsWith(UNDERSCORES);
+    }
 
     /** What is wrong with the name, or null. Letters, digits, dot, underscore and hyphen of ASCII are allowed. */
     public static @Nullable String problem(String name, boolean internal) {
@@ -24,8 +42,11 @@ public final class TopicNames {
         if (!name.chars().allMatch(TopicNames::allowed)) {
             return "topic name '" + name + "' has characters other than letters, digits, '.', '_' and '-'";
         }
-        if (name.startsWith(INTERNAL_PREFIX) != internal) {
-            return "only the names of internal topics start with '" + INTERNAL_PREFIX + "'";
+        if (internal && !name.startsWith(UNDERSCORES)) {
+            return "the name of an internal topic must start with '" + UNDERSCORES + "'";
+        }
+        if (!internal && isReserved(name)) {
+            return "topic name '" + name + "' is reserved for an internal topic";
         }
         return null;
     }

@@ -11,6 +11,7 @@ import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicLimits;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -84,11 +85,12 @@ public final class AlterationPlanner {
 
     /** Applies the command to the image at hand, which refuses whatever the state machine would refuse. */
     private AlterationPlan checked(List<List<BrokerId>> added) {
+        StorableSettings storable = StorableSettings.of(image, request.config(), request.reset());
         Command.AlterTopic command = new Command.AlterTopic(
                 topic.id(),
                 topic.version(),
-                request.config(),
-                request.reset(),
+                storable.config(),
+                storable.reset(),
                 topic.partitions().size(),
                 added);
         Applied applied = CommandApply.apply(image, command, image.index() + 1);
@@ -99,12 +101,13 @@ public final class AlterationPlanner {
         if (after == null) {
             throw new IllegalStateException("an accepted change left no topic " + topic.id());
         }
+        List<String> warnings = new ArrayList<>(storable.warnings());
+        warnings.addAll(TopicRisks.ofChange(image, topic, after));
         // With a unit a number can be too long to be read back from a snapshot. The state machine must go on taking it,
         // as that of feature level 1 does, so it is kept out here.
         return TopicConfig.parse(after.config().toMap())
                 .fold(
-                        same -> new AlterationPlan.Planned(
-                                command, topic, after, TopicRisks.ofChange(image, topic, after)),
+                        same -> new AlterationPlan.Planned(command, topic, after, warnings),
                         problem -> refused(
                                 RejectionReason.INVALID_CONFIG,
                                 problem.key() + " is too large; -1 means no limit",

@@ -52,7 +52,17 @@ public final class TopicPlanner {
      * @param seed decides between brokers that are equally good
      */
     public static TopicPlan plan(ClusterImage image, TopicRequest request, TopicId id, long seed) {
-        return new TopicPlanner(image, id, seed).plan(request, false);
+        StorableSettings storable = StorableSettings.of(image, request.config(), Set.of());
+        TopicPlanner planner = new TopicPlanner(image, id, seed);
+        planner.warnings.addAll(storable.warnings());
+        return planner.plan(
+                new TopicRequest(
+                        request.name(),
+                        request.partitions(),
+                        request.replicas(),
+                        storable.config(),
+                        request.placement()),
+                false);
     }
 
     /**
@@ -81,6 +91,10 @@ public final class TopicPlanner {
         String problem = TopicNames.problem(request.name(), internal);
         if (problem != null) {
             return refused(RejectionReason.INVALID_NAME, problem, Map.of());
+        }
+        CommandReply.Rejected early = internal ? null : TopicSettings.nameRefusal(image, request.name());
+        if (early != null) {
+            return new TopicPlan.Refused(early);
         }
         if (image.topic(request.name()) != null) {
             String message = "topic '" + request.name() + "' exists";

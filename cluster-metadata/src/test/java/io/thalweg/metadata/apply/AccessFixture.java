@@ -28,9 +28,14 @@ public final class AccessFixture {
 
     /** An open cluster at the feature level of access, with active brokers that require TLS. */
     public static ClusterFixture withBrokers(int count) {
+        return withBrokers(count, FeatureLevel.ACCESS);
+    }
+
+    /** The same at another feature level. */
+    public static ClusterFixture withBrokers(int count, int level) {
         ClusterFixture cluster = new ClusterFixture();
         for (int id = 1; id <= count; id++) {
-            cluster.accept(life(id, 1, FeatureLevel.ACCESS, BrokerSecurity.TLS_REQUIRED));
+            cluster.accept(life(id, 1, level, BrokerSecurity.TLS_REQUIRED));
             cluster.activate(id);
         }
         return cluster;

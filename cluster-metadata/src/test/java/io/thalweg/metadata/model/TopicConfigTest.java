@@ -63,6 +63,10 @@ final class TopicConfigTest {
         "min.cleanable.dirty.ratio, -0.1",
         "min.cleanable.dirty.ratio, NaN",
         "min.cleanable.dirty.ratio, 50%",
+        "compression.type, brotli",
+        "message.timestamp.type, AppendTime",
+        "message.format.version, 1234567890123456789012345678901234567890123456789",
+        "declared.retention.ms, 1234567890123456789012345678901234567890123456789",
         "durability, none"
     })
     void shouldRefuseBadValuesAndNameTheKey(String key, String value) {
@@ -99,8 +103,8 @@ final class TopicConfigTest {
         "log.cleaner.min.cleanable.ratio, 0.1, min.cleanable.dirty.ratio=0.1",
         "replication.factor, 3, --replicas",
         "num.partitions, 3, --partitions",
-        "compression.type, lz4, in the producer",
-        "segment.ms, 5, retention.ms and retention.bytes"
+        "log.message.timestamp.type, LogAppendTime, message.timestamp.type=LogAppendTime",
+        "log.segment.ms, 5, retention.ms and retention.bytes"
     })
     void shouldSayWhatAnotherSystemsSettingIsCalledHere(String key, String value, String wanted) {
         InvalidSetting problem = invalid(Map.of(key, value));
@@ -142,6 +146,19 @@ final class TopicConfigTest {
         assertThat(config.everySetting()).containsEntry(key, kept);
         assertThat(valid(config.toMap())).isEqualTo(config);
         assertThat(valid(config.everySetting())).isEqualTo(config);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "segment.bytes, big, whole number",
+        "message.timestamp.after.max.ms, 3600000, do not validate",
+        "unclean.leader.election.enable, true, partition recover",
+        "remote.storage.enable, true, tiered storage is not supported",
+        "follower.replication.throttled.replicas, 0:1, --throttle",
+        "max.decompressed.message.bytes, 1000000, max.message.bytes"
+    })
+    void shouldRefuseKafkasSettingsThatAskForWhatWouldNotHappen(String name, String value, String why) {
+        assertThat(invalid(Map.of(name, value)).message()).contains(name, value, why);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.thalweg.broker.kafka.admin;
 
 import io.thalweg.broker.kafka.ApiTable;
 import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.kafka.NewTopics;
 import thalweg.shaded.kafka.common.message.AlterConfigsRequestData;
 import thalweg.shaded.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import thalweg.shaded.kafka.common.message.CreatePartitionsRequestData;
@@ -21,9 +22,8 @@ public final class AdminApis {
 
     private AdminApis() {}
 
-    /** @param createsTopics whether this broker creates a topic when a client asks for it */
-    public static void addTo(ApiTable table, KafkaParts parts, boolean createsTopics) {
-        table.add(ApiKeys.CREATE_TOPICS, 2, 7, CreateTopicsRequestData.class, new CreateTopicsApi(parts));
+    public static void addTo(ApiTable table, KafkaParts parts, NewTopics newTopics) {
+        table.add(ApiKeys.CREATE_TOPICS, 2, 7, CreateTopicsRequestData.class, new CreateTopicsApi(parts, newTopics));
         table.add(ApiKeys.DELETE_TOPICS, 1, 6, DeleteTopicsRequestData.class, new DeleteTopicsApi(parts));
         table.add(ApiKeys.CREATE_PARTITIONS, 0, 3, CreatePartitionsRequestData.class, new CreatePartitionsApi(parts));
         table.add(ApiKeys.DELETE_RECORDS, 0, 2, DeleteRecordsRequestData.class, new DeleteRecordsApi(parts));
@@ -34,7 +34,7 @@ public final class AdminApis {
                 1,
                 4,
                 DescribeConfigsRequestData.class,
-                new DescribeConfigsApi(parts, createsTopics));
+                new DescribeConfigsApi(parts, newTopics));
         table.add(ApiKeys.ALTER_CONFIGS, 0, 2, AlterConfigsRequestData.class, configs::replace);
         table.add(ApiKeys.INCREMENTAL_ALTER_CONFIGS, 0, 1, IncrementalAlterConfigsRequestData.class, configs::edit);
 

@@ -11,7 +11,6 @@ import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.proto.v1.AdminServiceGrpc;
 import io.thalweg.proto.v1.AlterTopicRequest;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import thalweg.shaded.kafka.common.message.AlterConfigsRequestData;
@@ -109,11 +108,7 @@ final class AlterConfigsApi {
     private static AlterTopicRequest change(ClusterImage image, Alteration wanted, boolean validateOnly)
             throws RejectedException {
         Topic topic = wanted.resource().topic(image);
-        int replicas = topic.partitions().stream()
-                .mapToInt(uid -> Objects.requireNonNull(image.partition(uid)).fewestReplicas())
-                .min()
-                .orElseThrow();
-        ConfigChanges changes = new ConfigChanges(topic.config(), replicas);
+        ConfigChanges changes = new ConfigChanges(topic.config(), ConfigResource.fewestReplicas(image, topic));
         for (Edit edit : wanted.edits()) {
             switch (edit.operation()) {
                 case SET -> changes.set(edit.name(), edit.value());

@@ -8,6 +8,7 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.Operation;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import thalweg.shaded.kafka.common.protocol.Errors;
 
@@ -46,5 +47,13 @@ record ConfigResource(byte type, String name) {
 
     ItemError error(@Nullable Throwable problem) {
         return isTopic() ? ItemError.ofTopic(problem) : ItemError.of(problem, Map.of());
+    }
+
+    /** The lowest number of replicas among the partitions of a topic. */
+    static int fewestReplicas(ClusterImage image, Topic topic) {
+        return topic.partitions().stream()
+                .mapToInt(uid -> Objects.requireNonNull(image.partition(uid)).fewestReplicas())
+                .min()
+                .orElseThrow();
     }
 }

@@ -4,6 +4,7 @@ import io.thalweg.broker.kafka.ApiTable;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaIds;
 import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.kafka.NewTopics;
 import io.thalweg.broker.kafka.admin.config.ConfigChanges;
 import io.thalweg.broker.kafka.admin.config.ShownConfig;
 import io.thalweg.broker.kafka.admin.config.ShownConfigs;
@@ -19,6 +20,7 @@ import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.ReplicaPlacement;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -39,9 +41,11 @@ final class CreateTopicsApi implements ApiTable.Handler<CreateTopicsRequestData>
     private static final int UNSAID = -1;
 
     private final KafkaParts parts;
+    private final NewTopics newTopics;
 
-    CreateTopicsApi(KafkaParts parts) {
+    CreateTopicsApi(KafkaParts parts, NewTopics newTopics) {
         this.parts = parts;
+        this.newTopics = newTopics;
     }
 
     @Override
@@ -58,7 +62,7 @@ final class CreateTopicsApi implements ApiTable.Handler<CreateTopicsRequestData>
         });
     }
 
-    private static CreateTopicRequest creation(CreatableTopic topic, boolean validateOnly) throws RejectedException {
+    private CreateTopicRequest creation(CreatableTopic topic, boolean validateOnly) throws RejectedException {
         if (topic.numPartitions() < 1 && topic.numPartitions() != UNSAID) {
             throw Errors.INVALID_PARTITIONS.exception(
                     "The number of partitions must be at least 1, or -1 for the default.");
@@ -67,18 +71,23 @@ final class CreateTopicsApi implements ApiTable.Handler<CreateTopicsRequestData>
             throw Errors.INVALID_REPLICATION_FACTOR.exception(
                     "The replication factor must be at least 1, or -1 for the default.");
         }
+        Map<String, String> configs = configs(topic);
+        return CreateTopicRequest.newBuilder()
+                .setName(topic.name())
+                .setPartitions(topic.numPartitions() == UNSAID ? newTopics.defaultPartitions() : topic.numPartitions())
+                .setReplicas(Math.max(0, topic.replicationFactor()))
+                .addAllPlacement(placement(topic))
+                .putAllConfig(configs)
+                .setValidateOnly(validateOnly)
+                .build();
+    }
+
+    private static Map<String, String> configs(CreatableTopic topic) throws RejectedException {
         ConfigChanges configs = ConfigChanges.ofNewTopic();
         for (CreatableTopicConfig config : topic.configs()) {
             configs.set(config.name(), config.value());
         }
-        return CreateTopicRequest.newBuilder()
-                .setName(topic.name())
-                .setPartitions(Math.max(0, topic.numPartitions()))
-                .setReplicas(Math.max(0, topic.replicationFactor()))
-                .addAllPlacement(placement(topic))
-                .putAllConfig(configs.changed())
-                .setValidateOnly(validateOnly)
-                .build();
+        return configs.changed();
     }
 
     private static List<ReplicaPlacement> placement(CreatableTopic topic) {
@@ -127,7 +136,10 @@ final class CreateTopicsApi implements ApiTable.Handler<CreateTopicsRequestData>
         if (!call.caller().may(Right.topic(Operation.DESCRIBE_CONFIGS, topic.name()))) {
             return result.setTopicConfigErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
         }
-        for (ShownConfig config : ShownConfigs.ofTopic(created.getConfigMap())) {
+        // The native response leaves out the declarations.
+        Map<String, String> stored = new HashMap<>(created.getConfigMap());
+        topic.configs().forEach(config -> ConfigChanges.declare(config.name(), config.value(), stored));
+        for (ShownConfig config : ShownConfigs.ofTopic(stored, created.getReplicas())) {
             result.configs()
                     .add(new CreatableTopicConfigs()
                             .setName(config.key().name())

@@ -3,12 +3,14 @@ package io.thalweg.broker.kafka.admin;
 import io.thalweg.broker.kafka.ApiTable;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.kafka.NewTopics;
 import io.thalweg.broker.kafka.admin.config.ConfigKey;
 import io.thalweg.broker.kafka.admin.config.ShownConfig;
 import io.thalweg.broker.kafka.admin.config.ShownConfigs;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
+import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.Operation;
 import java.util.HashSet;
 import java.util.List;
@@ -33,11 +35,11 @@ final class DescribeConfigsApi implements ApiTable.Handler<DescribeConfigsReques
     private static final long FRESH_IMAGE_SECONDS = 2;
 
     private final KafkaParts parts;
-    private final boolean createsTopics;
+    private final NewTopics newTopics;
 
-    DescribeConfigsApi(KafkaParts parts, boolean createsTopics) {
+    DescribeConfigsApi(KafkaParts parts, NewTopics newTopics) {
         this.parts = parts;
-        this.createsTopics = createsTopics;
+        this.newTopics = newTopics;
     }
 
     @Override
@@ -78,7 +80,8 @@ final class DescribeConfigsApi implements ApiTable.Handler<DescribeConfigsReques
 
     private List<ShownConfig> configs(ClusterImage image, ConfigResource resource) throws RejectedException {
         if (resource.isTopic()) {
-            return ShownConfigs.ofTopic(resource.topic(image).config().toMap());
+            Topic topic = resource.topic(image);
+            return ShownConfigs.ofTopic(topic.config().toMap(), ConfigResource.fewestReplicas(image, topic));
         }
         if (resource.name().isEmpty()) {
             // What was set for all brokers while they run.
@@ -89,7 +92,7 @@ final class DescribeConfigsApi implements ApiTable.Handler<DescribeConfigsReques
             throw Errors.INVALID_REQUEST.exception("This is broker " + parts.self() + "; send the request to broker "
                     + resource.name() + " to describe its settings.");
         }
-        return ShownConfigs.ofBroker(image, self, createsTopics);
+        return ShownConfigs.ofBroker(image, self, newTopics);
     }
 
     private static DescribeConfigsResourceResult entry(ShownConfig config, DescribeConfigsRequestData request) {

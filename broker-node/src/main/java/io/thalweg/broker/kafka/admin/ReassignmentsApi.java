@@ -129,7 +129,7 @@ final class ReassignmentsApi {
 
     private static Predicate<PartitionMove> asked(ListPartitionReassignmentsRequestData request) {
         if (request.topics() == null) {
-            return move -> !move.getTopic().startsWith(TopicNames.INTERNAL_PREFIX);
+            return move -> !TopicNames.isReserved(move.getTopic());
         }
         Set<Map.Entry<String, Integer>> named = new HashSet<>();
         request.topics()

@@ -2,6 +2,7 @@ package io.thalweg.broker.kafka.cluster;
 
 import io.thalweg.broker.kafka.ApiTable;
 import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.kafka.NewTopics;
 import java.util.concurrent.CompletableFuture;
 import thalweg.shaded.kafka.common.message.ApiVersionsRequestData;
 import thalweg.shaded.kafka.common.message.ApiVersionsResponseData;
@@ -13,15 +14,14 @@ public final class ClusterApis {
 
     private ClusterApis() {}
 
-    /** @param createsTopics whether a client may have a topic created by asking for it */
-    public static void addTo(ApiTable table, KafkaParts parts, boolean createsTopics) {
+    public static void addTo(ApiTable table, KafkaParts parts, NewTopics newTopics) {
         table.add(
                 ApiKeys.API_VERSIONS,
                 0,
                 4,
                 ApiVersionsRequestData.class,
                 (request, call) -> CompletableFuture.completedFuture(versions(table)));
-        table.add(ApiKeys.METADATA, 0, 13, MetadataRequestData.class, new MetadataApi(parts, createsTopics));
+        table.add(ApiKeys.METADATA, 0, 13, MetadataRequestData.class, new MetadataApi(parts, newTopics));
     }
 
     private static ApiVersionsResponseData versions(ApiTable table) {

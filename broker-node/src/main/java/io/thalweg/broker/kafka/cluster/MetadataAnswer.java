@@ -96,15 +96,21 @@ final class MetadataAnswer {
             error = Errors.TOPIC_AUTHORIZATION_FAILED;
         } else if (topic != null && !topic.internal()) {
             return describe(topic);
-        } else if (TopicNames.problem(name, name.startsWith(TopicNames.INTERNAL_PREFIX)) != null) {
+        } else if (TopicNames.problem(name, TopicNames.isReserved(name)) != null) {
             error = Errors.INVALID_TOPIC_EXCEPTION;
-        } else if (name.startsWith(TopicNames.INTERNAL_PREFIX) && request.allowAutoTopicCreation()) {
+        } else if (!isCreatable(image, name) && request.allowAutoTopicCreation()) {
             // A producer would wait for it in vain. Tools that merely look for Kafka's own topics hear "unknown".
             error = Errors.INVALID_TOPIC_EXCEPTION;
         } else {
             error = whyMissing.getOrDefault(name, Errors.UNKNOWN_TOPIC_OR_PARTITION);
         }
         return new MetadataResponseTopic().setName(name).setErrorCode(error.code());
+    }
+
+    /** Whether a client's topic can have this name. */
+    static boolean isCreatable(ClusterImage image, String name) {
+        return TopicNames.problem(name, false) == null
+                && !TopicNames.needsLaterLevel(name, image.counters().featureLevel());
     }
 
     private MetadataResponseTopic byId(Uuid id) {

@@ -3,10 +3,10 @@ package io.thalweg.broker.kafka.cluster;
 import io.thalweg.broker.kafka.ApiTable;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.kafka.NewTopics;
 import io.thalweg.broker.rpc.Replies;
 import io.thalweg.broker.security.authorization.Right;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.TopicNames;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.proto.v1.AdminServiceGrpc;
 import io.thalweg.proto.v1.CreateTopicRequest;
@@ -33,11 +33,11 @@ final class MetadataApi implements ApiTable.Handler<MetadataRequestData> {
     private static final int MOST_CREATIONS = 20;
 
     private final KafkaParts parts;
-    private final boolean createsTopics;
+    private final NewTopics newTopics;
 
-    MetadataApi(KafkaParts parts, boolean createsTopics) {
+    MetadataApi(KafkaParts parts, NewTopics newTopics) {
         this.parts = parts;
-        this.createsTopics = createsTopics;
+        this.newTopics = newTopics;
     }
 
     @Override
@@ -59,7 +59,7 @@ final class MetadataApi implements ApiTable.Handler<MetadataRequestData> {
                 .orTimeout(FRESH_IMAGE_MILLIS, TimeUnit.MILLISECONDS)
                 .handle((image, problem) -> null)
                 .thenCompose(fresh -> CompletableFuture.allOf(missing(request, call).stream()
-                        .limit(createsTopics && request.allowAutoTopicCreation() ? MOST_CREATIONS : 0)
+                        .limit(newTopics.autoCreate() && request.allowAutoTopicCreation() ? MOST_CREATIONS : 0)
                         .map(name -> create(name, call, whyMissing))
                         .toArray(CompletableFuture<?>[]::new)));
     }
@@ -72,15 +72,17 @@ final class MetadataApi implements ApiTable.Handler<MetadataRequestData> {
         ClusterImage image = parts.view().image();
         return request.topics().stream()
                 .map(MetadataRequestTopic::name)
-                .filter(name -> name != null && image.topic(name) == null && TopicNames.problem(name, false) == null)
+                .filter(name -> name != null && image.topic(name) == null && MetadataAnswer.isCreatable(image, name))
                 .filter(name -> call.caller().may(Right.topic(Operation.DESCRIBE, name)))
                 .distinct()
                 .toList();
     }
 
     private CompletableFuture<?> create(String name, KafkaCall call, Map<String, Errors> whyMissing) {
-        CreateTopicRequest creation =
-                CreateTopicRequest.newBuilder().setName(name).build();
+        CreateTopicRequest creation = CreateTopicRequest.newBuilder()
+                .setName(name)
+                .setPartitions(newTopics.defaultPartitions())
+                .build();
         return parts.nativeCalls()
                 .call(call, AdminServiceGrpc.getCreateTopicMethod(), creation)
                 .thenCompose(created -> parts.view()

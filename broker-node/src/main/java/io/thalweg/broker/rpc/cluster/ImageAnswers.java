@@ -5,6 +5,7 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Endpoint;
+import io.thalweg.metadata.model.InertSettings;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.Topic;
@@ -72,6 +73,7 @@ public final class ImageAnswers {
     public static Map<String, String> settings(Map<String, String> all) {
         Map<String, String> settings = new TreeMap<>(all);
         settings.entrySet().removeAll(TopicConfig.DEFAULT.toMap().entrySet());
+        settings.keySet().removeIf(InertSettings::isDeclaration);
         return settings;
     }
 

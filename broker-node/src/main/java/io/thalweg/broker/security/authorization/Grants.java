@@ -73,7 +73,7 @@ public final class Grants {
 
     /** An internal topic holds the members and offsets of every group: "all topics" must not hand those out. */
     private static boolean reaches(AccessRule rule, Operation wanted, String name) {
-        boolean internal = rule.resourceType() == ResourceType.TOPIC && name.startsWith(TopicNames.INTERNAL_PREFIX);
+        boolean internal = rule.resourceType() == ResourceType.TOPIC && TopicNames.isReserved(name);
         return !internal
                 || wanted == Operation.DESCRIBE
                 || (rule.patternType() == PatternType.LITERAL

@@ -76,7 +76,7 @@ final class KafkaAdminIT {
         assertThat(checked.replicationFactor("changelog").get()).isEqualTo(3);
         var created = admin.createTopics(List.of(wanted));
 
-        Map<String, String> own = Map.of("cleanup.policy", "compact,delete", "retention.ms", "-1");
+        Map<String, String> own = wanted.configs();
         assertThat(created.numPartitions("changelog").get()).isEqualTo(1);
         assertThat(own(created.config("changelog").get())).isEqualTo(own);
         assertThat(own(config("changelog"))).isEqualTo(own);
@@ -95,7 +95,7 @@ final class KafkaAdminIT {
         Map<NewTopic, Errors> refused = Map.of(
                 topic("taken"),
                 Errors.TOPIC_ALREADY_EXISTS,
-                topic("__reserved"),
+                topic("__consumer_offsets"),
                 Errors.INVALID_TOPIC_EXCEPTION,
                 new NewTopic("none", 0, (short) 1),
                 Errors.INVALID_PARTITIONS,
@@ -107,7 +107,7 @@ final class KafkaAdminIT {
                 Errors.INVALID_REPLICA_ASSIGNMENT,
                 new NewTopic("holes", Map.of(1, List.of(1))),
                 Errors.INVALID_REPLICA_ASSIGNMENT,
-                topic("zipped").configs(Map.of("compression.type", "gzip")),
+                topic("zipped").configs(Map.of("compression.type", "brotli")),
                 Errors.INVALID_CONFIG,
                 topic("typo").configs(Map.of("x".repeat(Short.MAX_VALUE), "1")),
                 Errors.INVALID_CONFIG);

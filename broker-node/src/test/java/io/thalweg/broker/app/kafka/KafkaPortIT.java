@@ -81,7 +81,9 @@ final class KafkaPortIT {
 
         assertThat(metadata("on-demand", false).partitions()).hasSize(1);
         assertThat(metadata("no spaces", true).errorCode()).isEqualTo(Errors.INVALID_TOPIC_EXCEPTION.code());
-        assertThat(metadata("__mine", true).errorCode()).isEqualTo(Errors.INVALID_TOPIC_EXCEPTION.code());
+        assertThat(metadata("__consumer_offsets", true).errorCode()).isEqualTo(Errors.INVALID_TOPIC_EXCEPTION.code());
+        assertThat(metadata("__consumer_offsets", false).errorCode())
+                .isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
     }
 
     @Test

@@ -119,6 +119,17 @@ final class GrantsTest {
         assertThat(decide("bob", read).allowed()).isTrue();
     }
 
+    @Test
+    void shouldTreatOtherNamesWithTwoUnderscoresLikeAnyTopic() {
+        access.change(edit -> edit.put(forEveryone(PatternType.PREFIXED, "__")));
+
+        assertThat(decide("alice", Right.topic(Operation.READ, "__debezium-heartbeat.shop"))
+                        .allowed())
+                .isTrue();
+        assertThat(decide("alice", Right.topic(Operation.READ, "__coordinator")).allowed())
+                .isFalse();
+    }
+
     private Decision decide(String user, Right right) {
         return access.authorizer.policy().grants(user).decide(right.operation(), right.type(), right.name());
     }

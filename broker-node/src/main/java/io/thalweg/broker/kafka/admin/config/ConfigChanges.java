@@ -3,6 +3,7 @@ package io.thalweg.broker.kafka.admin.config;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.metadata.model.CompactionConfig;
+import io.thalweg.metadata.model.InertSettings;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.proto.v1.ErrorReason;
 import java.util.HashSet;
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,13 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConfigChanges {
 
-    private static final Set<String> OURS =
-            Set.copyOf(TopicConfig.DEFAULT.everySetting().keySet());
-
-    /** Programs write the largest long for "for ever", and Kafka takes every negative size for "no limit". */
-    private static final Pattern ENDLESS_TIME = Pattern.compile("[1-9][0-9]{18}");
-
-    private static final Pattern ENDLESS_SIZE = Pattern.compile("[1-9][0-9]{18}|-[1-9][0-9]{0,18}");
+    private static final List<String> FLUSHING = List.of("flush.messages", "flush.ms");
+    private static final String ENDLESS = Long.toString(Long.MAX_VALUE);
 
     private final Map<String, String> before;
     private final int replicas;
@@ -37,22 +32,31 @@ public final class ConfigChanges {
     /** @param replicas fewest that a partition of the topic has */
     public ConfigChanges(TopicConfig before, int replicas) {
         this.before = before.everySetting();
+        this.before.putAll(before.inert());
         this.replicas = replicas;
     }
 
     /** For a topic that is to be created. */
     public static ConfigChanges ofNewTopic() {
-        return new ConfigChanges(TopicConfig.DEFAULT, Integer.MAX_VALUE);
+        return new ConfigChanges(TopicConfig.DEFAULT, Short.MAX_VALUE);
     }
 
     public void set(String name, @Nullable String value) throws RejectedException {
         once(name);
         String text = given(name, value);
-        boolean endless = name.equals(TopicConfig.RETENTION_MS)
-                ? ENDLESS_TIME.matcher(text).matches()
-                : name.equals(TopicConfig.RETENTION_BYTES)
-                        && ENDLESS_SIZE.matcher(text).matches();
-        changed.put(name, endless ? "-1" : text);
+        if (InertSettings.isDeclaration(name)) {
+            throw invalid("unknown topic setting '" + name + "'");
+        }
+        changed.put(name, DeclaredValues.translated(name, text, replicas));
+        declare(name, text, changed);
+    }
+
+    /** Adds the declaration that a setting needs in order to be described as the client wrote it, if any. */
+    public static void declare(String name, @Nullable String value, Map<String, String> settings) {
+        String declared = value == null ? null : DeclaredValues.toStore(name, value.strip());
+        if (declared != null) {
+            settings.put(InertSettings.declarationOf(name), declared);
+        }
     }
 
     /**
@@ -63,7 +67,7 @@ public final class ConfigChanges {
         once(name);
         if (name.equals(TopicConfig.MIN_INSYNC_REPLICAS) && replicas < TopicConfig.DEFAULT.minInsyncReplicas()) {
             changed.put(name, Integer.toString(replicas));
-        } else if (OURS.contains(name) && !isUnusedCompactionSetting(name)) {
+        } else if (before.containsKey(name) && !isUnusedCompactionSetting(name)) {
             reset.add(name);
         }
     }
@@ -71,13 +75,15 @@ public final class ConfigChanges {
     /** To name one is refused below the feature level of compaction, even where nothing would change. */
     private boolean isUnusedCompactionSetting(String name) {
         String usual = CompactionConfig.DEFAULT.toMap().get(name);
-        return usual != null && usual.equals(before.get(name));
+        return usual != null
+                && usual.equals(before.get(name))
+                && !before.containsKey(InertSettings.declarationOf(name));
     }
 
     /** Sets back all that were not named so far. */
     public void deleteOthers() throws RejectedException {
-        for (String name : OURS) {
-            if (!named.contains(name)) {
+        for (String name : before.keySet()) {
+            if (!named.contains(name) && !InertSettings.isDeclaration(name)) {
                 delete(name);
             }
         }
@@ -97,22 +103,20 @@ public final class ConfigChanges {
         set(name, String.join(",", list));
     }
 
-    /** The new values, without those that are taken and forgotten; refuses what asks for something that we don't do. */
+    /** The new values; refuses to promise flushes of a topic that does not sync. */
     public Map<String, String> changed() throws RejectedException {
         String durability = TopicConfig.DURABILITY;
         boolean syncs =
                 reset.contains(durability) || !"os".equals(changed.getOrDefault(durability, before.get(durability)));
-        Map<String, String> ours = new TreeMap<>();
-        for (Map.Entry<String, String> entry : changed.entrySet()) {
-            String problem = KafkaOnlyConfigs.problem(entry.getKey(), entry.getValue(), syncs);
-            if (problem != null) {
-                throw invalid("bad value '" + entry.getValue() + "' of " + entry.getKey() + ": " + problem);
-            }
-            if (!KafkaOnlyConfigs.has(entry.getKey())) {
-                ours.put(entry.getKey(), entry.getValue());
+        for (String name : FLUSHING) {
+            String value = changed.getOrDefault(name, ENDLESS);
+            if (!syncs && !value.equals(ENDLESS)) {
+                throw invalid(
+                        "bad value '" + value + "' of " + name
+                                + ": with durability=os the operating system decides when to sync; set durability=fsync instead");
             }
         }
-        return ours;
+        return new TreeMap<>(changed);
     }
 
     /** Those that go back to their default. */

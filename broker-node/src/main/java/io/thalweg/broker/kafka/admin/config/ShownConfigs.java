@@ -1,10 +1,12 @@
 package io.thalweg.broker.kafka.admin.config;
 
+import io.thalweg.broker.kafka.NewTopics;
 import io.thalweg.broker.kafka.admin.config.ConfigKey.ValueType;
 import io.thalweg.broker.kafka.admin.config.ShownConfig.Source;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.CompactionConfig;
+import io.thalweg.metadata.model.InertSettings;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.planning.TopicPlanner;
 import java.util.ArrayList;
@@ -67,53 +69,65 @@ public final class ShownConfigs {
                     TopicConfig.RETENTION_MS,
                     "log.retention.ms",
                     ValueType.LONG,
-                    "The age at which records are deleted; -1 for no limit."));
+                    "The age at which records are deleted; -1 for no limit."),
+            new ConfigKey(
+                    TopicConfig.COMPRESSION_TYPE,
+                    TopicConfig.COMPRESSION_TYPE,
+                    ValueType.STRING,
+                    "The codec with which batches are stored; producer keeps the codec of each batch."),
+            new ConfigKey(
+                    TopicConfig.TIMESTAMP_TYPE,
+                    "log.message.timestamp.type",
+                    ValueType.STRING,
+                    "CreateTime keeps the producer's timestamps; LogAppendTime replaces them with the leader's time."));
 
-    /** Choices in Kafka that are none here, and that tools look at. */
-    private static final List<ShownConfig> FIXED = List.of(
-            fixed(
-                    "compression.type",
-                    "",
-                    ValueType.STRING,
-                    "producer",
-                    "Batches are stored with the producer's compression."),
-            fixed(
-                    "message.timestamp.type",
-                    "log.",
-                    ValueType.STRING,
-                    "CreateTime",
-                    "Records keep the producer's timestamp."),
-            fixed(
-                    "unclean.leader.election.enable",
-                    "",
-                    ValueType.BOOLEAN,
-                    "false",
-                    "An out-of-sync replica is never elected automatically."));
+    private static final String NO_EFFECT = "Stored for Kafka's tools; this setting has no effect in Thalweg.";
 
     private ShownConfigs() {}
 
-    private static ShownConfig fixed(String name, String brokerPrefix, ValueType type, String value, String meaning) {
-        return ShownConfig.fixed(new ConfigKey(name, brokerPrefix + name, type, meaning), value);
+    private static ShownConfig fixed(String name, ValueType type, String value, String meaning) {
+        return ShownConfig.fixed(new ConfigKey(name, name, type, meaning), value);
     }
 
     /**
-     * Every setting of a topic. One that has its default value counts as not set, whether it was named or not.
+     * Every setting of a topic. Kafka's settings without effect are listed even if they are not set, because Spring's
+     * {@code KafkaAdmin} refuses to change a setting that is not described.
      *
-     * @param own in canonical form; those with their default may be missing
+     * @param stored in canonical form; those with their default may be missing
+     * @param replicas fewest that a partition of the topic has
      */
-    public static List<ShownConfig> ofTopic(Map<String, String> own) {
+    public static List<ShownConfig> ofTopic(Map<String, String> stored, int replicas) {
         List<ShownConfig> shown = new ArrayList<>();
-        for (ConfigKey key : OURS) {
-            String usual = DEFAULTS.getOrDefault(key.name(), "");
-            String value = own.getOrDefault(key.name(), usual);
-            shown.add(new ShownConfig(key, value, usual, value.equals(usual) ? Source.DEFAULT : Source.TOPIC, false));
+        OURS.forEach(key -> shown.add(ours(key, stored, replicas)));
+        for (InertSettings.Setting setting : InertSettings.ofKafka()) {
+            String name = setting.name();
+            String value = stored.get(name);
+            ConfigKey key =
+                    new ConfigKey(name, name, ValueType.valueOf(setting.type().name()), NO_EFFECT);
+            if (value != null) {
+                shown.add(new ShownConfig(key, value, null, Source.TOPIC, false));
+            } else if (setting.defaultValue() != null) {
+                shown.add(new ShownConfig(key, setting.defaultValue(), null, Source.DEFAULT, false));
+            }
         }
-        shown.addAll(FIXED);
         return shown;
     }
 
+    /** A setting counts as set if it differs from its default, or a Kafka client has declared it. */
+    private static ShownConfig ours(ConfigKey key, Map<String, String> stored, int replicas) {
+        String name = key.name();
+        String defaultValue = DEFAULTS.getOrDefault(name, "");
+        String value = stored.getOrDefault(name, defaultValue);
+        String declared = stored.get(InertSettings.declarationOf(name));
+        if (declared != null && value.equals(DeclaredValues.inEffect(name, declared, replicas))) {
+            return new ShownConfig(key, declared, defaultValue, Source.TOPIC, false);
+        }
+        String unset = DeclaredValues.translated(name, defaultValue, replicas);
+        return new ShownConfig(key, value, unset, value.equals(unset) ? Source.DEFAULT : Source.TOPIC, false);
+    }
+
     /** Who a broker is, and what new topics get. None of it can be changed through this port. */
-    public static List<ShownConfig> ofBroker(ClusterImage image, Broker broker, boolean createsTopics) {
+    public static List<ShownConfig> ofBroker(ClusterImage image, Broker broker, NewTopics newTopics) {
         List<ShownConfig> shown = new ArrayList<>();
         String id = broker.id().toString();
         shown.add(own("broker.id", ValueType.INT, id, "The broker's id."));
@@ -125,28 +139,30 @@ public final class ShownConfigs {
                 ValueType.INT,
                 Integer.toString(TopicPlanner.defaultReplicas(image)),
                 "The default replication factor: 3, or the number of available brokers if that is lower."));
-        shown.add(fixed(
+        shown.add(own(
                 "num.partitions",
-                "",
                 ValueType.INT,
-                Integer.toString(TopicPlanner.DEFAULT_PARTITIONS),
+                Integer.toString(newTopics.defaultPartitions()),
                 "The default number of partitions of a new topic."));
         shown.add(own(
                 "auto.create.topics.enable",
                 ValueType.BOOLEAN,
-                Boolean.toString(createsTopics),
+                Boolean.toString(newTopics.autoCreate()),
                 "Whether a missing topic is created when a client requests it."));
-        shown.add(fixed("delete.topic.enable", "", ValueType.BOOLEAN, "true", "Topics can be deleted."));
+        shown.add(fixed("delete.topic.enable", ValueType.BOOLEAN, "true", "Topics can be deleted."));
         shown.add(fixed(
                 "auto.leader.rebalance.enable",
-                "",
                 ValueType.BOOLEAN,
                 "true",
                 "Leadership returns to the preferred replicas automatically."));
-        for (ShownConfig usual : ofTopic(Map.of())) {
-            ConfigKey key = usual.key();
+        shown.add(fixed(
+                "unclean.leader.election.enable",
+                ValueType.BOOLEAN,
+                "false",
+                "An out-of-sync replica is never elected automatically."));
+        for (ConfigKey key : OURS) {
             ConfigKey renamed = new ConfigKey(key.brokerName(), key.brokerName(), key.type(), key.meaning());
-            shown.add(new ShownConfig(renamed, usual.value(), usual.usual(), Source.DEFAULT, true));
+            shown.add(ShownConfig.fixed(renamed, DEFAULTS.getOrDefault(key.name(), "")));
         }
         return shown;
     }

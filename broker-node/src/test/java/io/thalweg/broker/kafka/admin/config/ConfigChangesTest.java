@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.metadata.model.InertSettings;
 import io.thalweg.metadata.model.TopicConfig;
 import java.lang.reflect.Field;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,39 +19,52 @@ final class ConfigChangesTest {
 
     private final ConfigChanges changes = ConfigChanges.ofNewTopic();
 
+    /** What Terraform and Spring's KafkaAdmin need in order to converge. */
     @ParameterizedTest
     @CsvSource({
-        "segment.bytes, 52428800",
-        "segment.ms, 600000",
-        "flush.messages, 1",
-        "message.timestamp.type, CreateTime",
-        "message.timestamp.after.max.ms, 9223372036854775807",
-        "compression.type, producer",
-        "unclean.leader.election.enable, FALSE",
-        "leader.replication.throttled.replicas, ''",
-        "message.format.version, 3.0-IV1"
+        "segment.bytes, 52428800, 3",
+        "segment.ms, 604800000, 3",
+        "flush.messages, 1, 3",
+        "message.timestamp.type, CreateTime, 3",
+        "message.timestamp.type, LogAppendTime, 3",
+        "message.timestamp.after.max.ms, 9223372036854775807, 3",
+        "compression.type, producer, 3",
+        "compression.type, zstd, 3",
+        "unclean.leader.election.enable, false, 3",
+        "leader.replication.throttled.replicas, '', 3",
+        "message.format.version, 3.0-IV1, 3",
+        "cleanup.policy, delete, 3",
+        "cleanup.policy, 'delete,compact', 3",
+        "retention.ms, 604800000, 3",
+        "retention.ms, 9223372036854775807, 3",
+        "delete.retention.ms, 86400000, 3",
+        "min.cleanable.dirty.ratio, 1.0, 3",
+        "min.insync.replicas, 2, 3",
+        "min.insync.replicas, 1, 1",
+        "min.insync.replicas, 2, 1"
     })
-    void shouldTakeAndForgetWhatChangesNothingHere(String name, String value) throws RejectedException {
-        changes.set(name, value);
+    void shouldDescribeExactlyWhatWasSetUntilItIsDeleted(String name, String value, int replicas)
+            throws RejectedException {
+        TopicConfig unset = TopicConfig.DEFAULT.withMinInsyncReplicas(Math.min(2, replicas));
+        ConfigChanges setting = new ConfigChanges(unset, replicas);
+        setting.set(name, value);
+        TopicConfig set = applied(unset, setting);
+        ConfigChanges deleting = new ConfigChanges(set, replicas);
+        deleting.deleteOthers();
 
-        assertThat(changes.changed()).isEmpty();
+        assertThat(describedAsSet(set, replicas)).isEqualTo(Map.of(name, value));
+        assertThat(applied(set, deleting)).isEqualTo(unset);
+        assertThat(describedAsSet(unset, replicas)).isEmpty();
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "segment.bytes, big, whole number",
-        "message.timestamp.type, LogAppendTime, only CreateTime",
-        "message.timestamp.after.max.ms, 3600000, do not validate",
-        "compression.type, zstd, in the producer",
-        "unclean.leader.election.enable, true, partition recover",
-        "remote.storage.enable, true, tiered storage is not supported",
-        "follower.replication.throttled.replicas, 0:1, --throttle",
-        "max.decompressed.message.bytes, 1000000, max.message.bytes"
-    })
-    void shouldRefuseWhatWouldNotHappen(String name, String value, String why) throws RejectedException {
-        changes.set(name, value);
+    @Test
+    void shouldDescribeTheValueInEffectIfTheDeclarationMeansAnother() throws RejectedException {
+        ConfigChanges single = new ConfigChanges(TopicConfig.DEFAULT, 1);
+        single.set("min.insync.replicas", "2");
+        single.set("retention.ms", "7d");
 
-        assertThatThrownBy(changes::changed).hasMessageContainingAll(name, value, why);
+        assertThat(describedAsSet(applied(TopicConfig.DEFAULT, single), 3))
+                .isEqualTo(Map.of("min.insync.replicas", "1", "retention.ms", "604800000"));
     }
 
     @Test
@@ -72,7 +87,7 @@ final class ConfigChangesTest {
     void shouldPassOnInOurWords(String name, String value, String ours) throws RejectedException {
         changes.set(name, value);
 
-        assertThat(changes.changed()).isEqualTo(Map.of(name, ours));
+        assertThat(changes.changed()).containsEntry(name, ours);
     }
 
     @Test
@@ -85,7 +100,13 @@ final class ConfigChangesTest {
 
         assertThat(single.changed()).isEqualTo(Map.of("retention.ms", "1000", "min.insync.replicas", "1"));
         assertThat(single.reset())
-                .containsExactlyInAnyOrder("durability", "cleanup.policy", "retention.bytes", "max.message.bytes");
+                .containsExactlyInAnyOrder(
+                        "durability",
+                        "cleanup.policy",
+                        "retention.bytes",
+                        "max.message.bytes",
+                        "compression.type",
+                        "message.timestamp.type");
     }
 
     @Test
@@ -103,17 +124,30 @@ final class ConfigChangesTest {
         for (Field field : org.apache.kafka.common.config.TopicConfig.class.getFields()) {
             if (field.getName().endsWith("_CONFIG")) {
                 assertThat((String) field.get(null))
-                        .matches(name -> OURS.containsKey(name) || KafkaOnlyConfigs.has(name));
+                        .matches(name -> OURS.containsKey(name) || InertSettings.isOfKafka(name));
             }
         }
     }
 
     @Test
     void shouldShowAllOurSettingsAndTakeBackWhatItShows() throws RejectedException {
-        for (ShownConfig shown : ShownConfigs.ofTopic(Map.of())) {
+        for (ShownConfig shown : ShownConfigs.ofTopic(Map.of(), 3)) {
             changes.set(shown.key().name(), shown.value());
         }
 
-        assertThat(changes.changed()).isEqualTo(OURS);
+        assertThat(applied(TopicConfig.DEFAULT, changes).everySetting()).isEqualTo(OURS);
+        assertThat(changes.changed()).containsAllEntriesOf(OURS).containsKey("segment.ms");
+    }
+
+    private static TopicConfig applied(TopicConfig before, ConfigChanges changes) throws RejectedException {
+        return before.altered(changes.changed(), changes.reset()).fold(config -> config, problem -> {
+            throw new AssertionError(problem.message());
+        });
+    }
+
+    private static Map<String, String> describedAsSet(TopicConfig config, int replicas) {
+        return ShownConfigs.ofTopic(config.toMap(), replicas).stream()
+                .filter(shown -> shown.source() == ShownConfig.Source.TOPIC)
+                .collect(Collectors.toMap(shown -> shown.key().name(), shown -> String.valueOf(shown.value())));
     }
 }

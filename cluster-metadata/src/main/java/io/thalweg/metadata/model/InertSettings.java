@@ -1,0 +1,160 @@
+package io.thalweg.metadata.model;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entries of a topic's configuration that are stored but have no effect, so that tools which manage topics
+ * declaratively read back what they wrote. There are two kinds:
+ *
+ * <ul>
+ *   <li>Kafka's topic settings that Thalweg does not have. A value is accepted if it concerns only Kafka's files, or
+ *       asks for what happens anyway.
+ *   <li>Declarations: {@code declared.NAME} is the text that a Kafka client wrote for Thalweg's setting NAME.
+ * </ul>
+ *
+ * <p>The names are a fixed set and each value has at most {@link #MAX_VALUE_LENGTH} characters, which bounds the size.
+ * Pure.
+ */
+public final class InertSettings {
+
+    /** Maximum length of a value. */
+    public static final int MAX_VALUE_LENGTH = 48;
+
+    private static final String DECLARED = "declared.";
+    private static final String ENDLESS = Long.toString(Long.MAX_VALUE);
+
+    /** The type of a setting in Kafka, with the values that have that type. */
+    public enum Type {
+        INT("-?[0-9]{1,10}", "expected a whole number"),
+        LONG("-?[0-9]{1,19}", "expected a whole number"),
+        BOOLEAN("true|false", "expected true or false"),
+        STRING("[ -~]*", "expected ASCII text"),
+        LIST("[ -~]*", "expected ASCII text");
+
+        private final Pattern values;
+        private final String expectation;
+
+        Type(String values, String expectation) {
+            this.values = Pattern.compile(values);
+            this.expectation = expectation;
+        }
+    }
+
+    /**
+     * One of Kafka's topic settings.
+     *
+     * @param defaultValue its default in Kafka, or the only value that is true here; null if Kafka 4 does not list it
+     * @param accepted the values that are accepted
+     * @param otherwise why other values are rejected
+     */
+    public record Setting(String name, Type type, @Nullable String defaultValue, Pattern accepted, String otherwise) {}
+
+    private static final SortedMap<String, Setting> SETTINGS = new TreeMap<>();
+
+    static {
+        any("segment.bytes", Type.INT, "1073741824");
+        any("segment.ms", Type.LONG, "604800000");
+        any("segment.jitter.ms", Type.LONG, "0");
+        any("segment.index.bytes", Type.INT, "10485760");
+        any("internal.segment.bytes", Type.INT, null);
+        any("index.interval.bytes", Type.INT, "4096");
+        any("file.delete.delay.ms", Type.LONG, "60000");
+        any("preallocate", Type.BOOLEAN, "false");
+        any("flush.messages", Type.LONG, ENDLESS);
+        any("flush.ms", Type.LONG, ENDLESS);
+        any("compression.gzip.level", Type.INT, "-1");
+        any("compression.lz4.level", Type.INT, "9");
+        any("compression.zstd.level", Type.INT, "3");
+        any("local.retention.ms", Type.LONG, "-2");
+        any("local.retention.bytes", Type.LONG, "-2");
+        any("remote.copy.lag.ms", Type.LONG, "0");
+        any("remote.copy.lag.bytes", Type.LONG, "-1");
+        any("remote.log.copy.disable", Type.BOOLEAN, "false");
+        any("remote.log.delete.on.disable", Type.BOOLEAN, "false");
+        any("message.downconversion.enable", Type.BOOLEAN, null);
+        any("message.format.version", Type.STRING, null);
+
+        String timestamps = "brokers do not validate record timestamps, and retention uses the append time";
+        only("message.timestamp.before.max.ms", Type.LONG, ENDLESS, timestamps);
+        only("message.timestamp.after.max.ms", Type.LONG, ENDLESS, timestamps);
+        add("message.timestamp.difference.max.ms", Type.LONG, null, ENDLESS, supportsOnly(ENDLESS, timestamps));
+        String recovery = "an out-of-sync replica becomes the leader only through `thalweg partition recover`";
+        only("unclean.leader.election.enable", Type.BOOLEAN, "false", recovery);
+        only("remote.storage.enable", Type.BOOLEAN, "false", "tiered storage is not supported");
+        only("errors.deadletterqueue.group.enable", Type.BOOLEAN, "false", "share groups are not supported");
+        String throttle = "throttle a reassignment with `thalweg partition reassign --throttle`";
+        add("leader.replication.throttled.replicas", Type.LIST, "", "", throttle);
+        add("follower.replication.throttled.replicas", Type.LIST, "", "", throttle);
+        // Kafka's default, the size of the largest array, is a few bytes below the largest int.
+        add(
+                "max.decompressed.message.bytes",
+                Type.INT,
+                "2147483639",
+                "21474836[34][0-9]",
+                "brokers do not check the decompressed size on append; max.message.bytes limits the batch size");
+    }
+
+    private InertSettings() {}
+
+    /** Kafka's settings that have no effect, in order of their names. */
+    public static Collection<Setting> ofKafka() {
+        return Collections.unmodifiableCollection(SETTINGS.values());
+    }
+
+    /** Whether this is the name of one of {@link #ofKafka}. */
+    public static boolean isOfKafka(String name) {
+        return SETTINGS.containsKey(name);
+    }
+
+    /** The name under which the declared text of one of Thalweg's settings is stored. */
+    public static String declarationOf(String name) {
+        return DECLARED + name;
+    }
+
+    public static boolean isDeclaration(String name) {
+        return name.startsWith(DECLARED) && TopicConfigParser.KEYS.contains(name.substring(DECLARED.length()));
+    }
+
+    static boolean has(String name) {
+        return isOfKafka(name) || isDeclaration(name);
+    }
+
+    /** The form in which a value is stored. */
+    static String canonical(String name, String value) {
+        Setting setting = SETTINGS.get(name);
+        return setting != null && setting.type() == Type.BOOLEAN
+                ? value.strip().toLowerCase(Locale.ROOT)
+                : value.strip();
+    }
+
+    /** Why a value in canonical form is rejected, or null. */
+    static @Nullable String problem(String name, String value) {
+        Setting setting = SETTINGS.get(name);
+        if (setting != null && !setting.accepted().matcher(value).matches()) {
+            return setting.otherwise();
+        }
+        return value.length() > MAX_VALUE_LENGTH ? "must have at most " + MAX_VALUE_LENGTH + " characters" : null;
+    }
+
+    private static void any(String name, Type type, @Nullable String defaultValue) {
+        SETTINGS.put(name, new Setting(name, type, defaultValue, type.values, type.expectation));
+    }
+
+    private static void only(String name, Type type, String value, String why) {
+        add(name, type, value, value, supportsOnly(value, why));
+    }
+
+    private static String supportsOnly(String value, String why) {
+        return "Thalweg supports only " + value + ": " + why;
+    }
+
+    private static void add(String name, Type type, @Nullable String defaultValue, String accepted, String otherwise) {
+        SETTINGS.put(name, new Setting(name, type, defaultValue, Pattern.compile(accepted), otherwise));
+    }
+}

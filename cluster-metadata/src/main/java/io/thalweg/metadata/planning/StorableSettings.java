@@ -1,0 +1,45 @@
+package io.thalweg.metadata.planning;
+
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.InertSettings;
+import io.thalweg.metadata.model.TopicConfig;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The part of a request's settings that goes into the command. Below {@link FeatureLevel#KAFKA_TOPICS}, the settings of
+ * that level are left out if they are valid and change no behavior, so that such a request succeeds during an upgrade.
+ * Pure.
+ */
+record StorableSettings(Map<String, String> config, Set<String> reset, List<String> warnings) {
+
+    static StorableSettings of(ClusterImage image, Map<String, String> config, Set<String> reset) {
+        boolean stores = image.counters().featureLevel() >= FeatureLevel.KAFKA_TOPICS;
+        Map<String, String> kept = new TreeMap<>(config);
+        Set<String> keptReset = new TreeSet<>(reset);
+        if (!stores) {
+            kept.entrySet().removeIf(entry -> changesNothing(entry.getKey(), entry.getValue()));
+            keptReset.removeIf(TopicConfig::isOfKafkaTopicsLevel);
+        }
+        List<String> inert = config.keySet().stream()
+                .filter(InertSettings::isOfKafka)
+                .sorted()
+                .toList();
+        String fate =
+                stores ? "stored for Kafka's tools" : "not stored below feature level " + FeatureLevel.KAFKA_TOPICS;
+        String warning = "These settings have no effect, and are " + fate + ": " + String.join(", ", inert) + ".";
+        return new StorableSettings(kept, keptReset, inert.isEmpty() ? List.of() : List.of(warning));
+    }
+
+    private static boolean changesNothing(String name, String value) {
+        return TopicConfig.isOfKafkaTopicsLevel(name)
+                && TopicConfig.parse(Map.of(name, value))
+                        .fold(
+                                config -> config.everySetting().equals(TopicConfig.DEFAULT.everySetting()),
+                                problem -> false);
+    }
+}
