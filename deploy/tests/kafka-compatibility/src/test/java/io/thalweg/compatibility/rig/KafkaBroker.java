@@ -11,8 +11,13 @@ public final class KafkaBroker implements AutoCloseable {
     private final Running process;
 
     public KafkaBroker() {
-        Path settings =
-                Scratch.write("kafka.properties", """
+        this("");
+    }
+
+    /** @param furtherSettings lines of a properties file, which override the defaults */
+    public KafkaBroker(String furtherSettings) {
+        Path settings = Scratch.write(
+                "kafka.properties", """
                 process.roles=broker,controller
                 node.id=1
                 controller.quorum.voters=1@127.0.0.1:%2$d
@@ -22,7 +27,7 @@ public final class KafkaBroker implements AutoCloseable {
                 offsets.topic.replication.factor=1
                 offsets.topic.num.partitions=1
                 group.initial.rebalance.delay.ms=0
-                """.formatted(bootstrap(), ports.get(1), Scratch.path("kafka")));
+                """.formatted(bootstrap(), ports.get(1), Scratch.path("kafka")) + furtherSettings);
         String jars = Jars.classPath("server", Jars.version("kafka.version"));
         Program.java(jars, "kafka.tools.StorageTool")
                 .with("format", "--cluster-id=" + Uuid.randomUuid(), "-c", settings)
