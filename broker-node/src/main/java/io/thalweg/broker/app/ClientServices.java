@@ -23,6 +23,7 @@ import io.thalweg.broker.rpc.produce.AppendBudget;
 import io.thalweg.broker.rpc.produce.ProduceEndpoint;
 import io.thalweg.broker.rpc.produce.ProduceParts;
 import io.thalweg.broker.rpc.produce.ProducerIds;
+import io.thalweg.broker.rpc.produce.RewriteQueues;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.stream.Payload;
@@ -46,6 +47,7 @@ final class ClientServices {
      * @param view the image
      * @param partitions the data plane
      * @param appends bounds what producers may have under way
+     * @param rewrites where batches wait that must be encoded again
      * @param membership the way to the metadata leader and to other brokers
      * @param blocks blocks of producer ids
      * @param groups coordinators of consumer groups
@@ -57,6 +59,7 @@ final class ClientServices {
             ImageView view,
             PartitionAccess partitions,
             AppendBudget appends,
+            RewriteQueues rewrites,
             NodeMembership membership,
             ProducerBlocks blocks,
             NodeGroups groups,
@@ -147,7 +150,8 @@ final class ClientServices {
 
     private ProduceParts produceParts(String listenerName) {
         LeaderHints hints = new LeaderHints(sources.view(), listenerName);
-        return new ProduceParts(sources.view(), sources.partitions(), hints, listener, sources.appends());
+        return new ProduceParts(
+                sources.view(), sources.partitions(), hints, listener, sources.appends(), sources.rewrites());
     }
 
     private BindableService fetch(String listenerName) {

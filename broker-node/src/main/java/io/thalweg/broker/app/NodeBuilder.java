@@ -25,6 +25,7 @@ import io.thalweg.broker.rpc.admin.SecurityCensus;
 import io.thalweg.broker.rpc.peer.PeerSettings;
 import io.thalweg.broker.rpc.peer.PeerStreams;
 import io.thalweg.broker.rpc.produce.AppendBudget;
+import io.thalweg.broker.rpc.produce.RewriteQueues;
 import io.thalweg.broker.runtime.BrokerRuntime;
 import io.thalweg.broker.runtime.RuntimeCallbacks;
 import io.thalweg.broker.runtime.RuntimePorts;
@@ -320,6 +321,8 @@ final class NodeBuilder {
                 view,
                 runtime.access(),
                 appends,
+                new RewriteQueues(
+                        threads.pool("rewrite", Math.max(1, Runtime.getRuntime().availableProcessors() / 2))),
                 membership,
                 blocks,
                 groups,

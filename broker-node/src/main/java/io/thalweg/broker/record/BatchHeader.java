@@ -4,7 +4,7 @@ package io.thalweg.broker.record;
 final class BatchHeader {
     static final int MAGIC_OFFSET = 0;
     static final int ATTRIBUTES_OFFSET = 1;
-    static final int RESERVED_BYTE_OFFSET = 3;
+    static final int FLAGS_OFFSET = 3;
     static final int LENGTH_OFFSET = 4;
     static final int BASE_OFFSET_OFFSET = 8;
     static final int LEADER_EPOCH_OFFSET = 16;
@@ -28,6 +28,9 @@ final class BatchHeader {
     static final int CONTROL_BIT = 1 << 5;
     static final int KAFKA_RECORDS_BIT = 1 << 8;
     static final int KNOWN_ATTRIBUTES = CODEC_MASK | TRANSACTIONAL_BIT | CONTROL_BIT | KAFKA_RECORDS_BIT;
+
+    /** Not among the attributes, because released clients reject a batch with an attribute that they do not know. */
+    static final byte LOG_APPEND_TIME_FLAG = 1;
 
     private BatchHeader() {}
 }

@@ -114,6 +114,9 @@ public final class BatchValidator {
         if (batch.hasKafkaRecords()) {
             return invalidHeader("Kafka records (attribute bit 8) are accepted only on the Kafka port");
         }
+        if (batch.hasLogAppendTime()) {
+            return invalidHeader("the log append time is set by brokers only");
+        }
         if (batch.isControl()) {
             return invalidHeader("control batches are written by brokers only");
         }

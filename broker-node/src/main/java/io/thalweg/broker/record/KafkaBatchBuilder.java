@@ -12,6 +12,7 @@ public final class KafkaBatchBuilder {
     private final long baseOffset;
     private final SectionWriter writer = new SectionWriter(1024);
     private Codec codec = Codec.NONE;
+    private boolean logAppendTime;
     private int records;
     private long lastOffset;
     private long baseCreateTimeMillis;
@@ -32,7 +33,7 @@ public final class KafkaBatchBuilder {
 
     /**
      * A builder for a batch that takes the place of another. It has the other's base offset, codec, leader epoch,
-     * append time and producer, or for a copy its source offset.
+     * append time, timestamp type and producer, or for a copy its source offset.
      */
     public static KafkaBatchBuilder inPlaceOf(RecordBatch original, BatchSeed seed) {
         return inPlaceOf(original, seed, original.baseOffset());
@@ -44,6 +45,7 @@ public final class KafkaBatchBuilder {
                 new KafkaBatchBuilder(seed, baseOffset).stamp(original.leaderEpoch(), original.appendTimeMillis());
         Codec codec = Codec.ofId(original.codecId());
         builder.codec = codec == null ? Codec.NONE : codec;
+        builder.logAppendTime = original.hasLogAppendTime();
         builder.producerId = original.producerId();
         builder.producerEpoch = original.producerEpoch();
         builder.baseSequence = original.sequenceAt(baseOffset);
@@ -117,6 +119,7 @@ public final class KafkaBatchBuilder {
         ByteBuffer bytes = ByteBuffer.wrap(writer.copyFrom(0));
         bytes.put(BatchHeader.MAGIC_OFFSET, BatchHeader.MAGIC);
         bytes.putShort(BatchHeader.ATTRIBUTES_OFFSET, (short) (BatchHeader.KAFKA_RECORDS_BIT | codec.id()));
+        bytes.put(BatchHeader.FLAGS_OFFSET, logAppendTime ? BatchHeader.LOG_APPEND_TIME_FLAG : 0);
         bytes.putInt(BatchHeader.LENGTH_OFFSET, bytes.capacity());
         bytes.putInt(BatchHeader.RECORD_COUNT_OFFSET, records);
         bytes.putInt(BatchHeader.LAST_OFFSET_DELTA_OFFSET, delta(lastFilledOffset));

@@ -27,6 +27,7 @@ public final class KafkaHeader {
 
     static final byte MAGIC = 2;
 
+    private static final int LOG_APPEND_TIME_BIT = 1 << 3;
     private static final int UNKNOWN_EPOCH = -1;
 
     private KafkaHeader() {}
@@ -67,7 +68,7 @@ public final class KafkaHeader {
     /** A copy has its source offset in place of a sequence, and a compacted native batch may have wider numbers. */
     private static void writeSummed(RecordBatch batch, ByteBuffer into) {
         boolean producer = batch.hasProducer();
-        into.putShort((short) (batch.attributes() & ~BatchHeader.KAFKA_RECORDS_BIT))
+        into.putShort((short) ((batch.attributes() & ~BatchHeader.KAFKA_RECORDS_BIT) | timestampType(batch)))
                 .putInt(batch.lastOffsetDelta())
                 .putLong(batch.baseCreateTimeMillis())
                 .putLong(batch.maxCreateTimeMillis())
@@ -85,12 +86,22 @@ public final class KafkaHeader {
      */
     static RecordBatch seal(ByteBuffer bytes, BatchSeed seed, int sectionSum) {
         RecordBatch batch = RecordBatch.wrap(bytes, 0);
-        ByteBuffer summed = ByteBuffer.allocate(BYTES - ATTRIBUTES_OFFSET);
-        writeSummed(batch, summed);
         int sectionBytes = batch.length() - RecordBatch.HEADER_BYTES;
-        bytes.putInt(BatchHeader.KAFKA_CRC_OFFSET, Crc32cSum.append(sum(summed.flip()), sectionSum, sectionBytes));
+        bytes.putInt(BatchHeader.KAFKA_CRC_OFFSET, Crc32cSum.append(headerSum(batch), sectionSum, sectionBytes));
         batch.seal(seed, sectionSum);
         return batch;
+    }
+
+    /** The attribute bit by which Kafka's clients know the timestamp type. */
+    static short timestampType(RecordBatch batch) {
+        return batch.hasLogAppendTime() ? (short) LOG_APPEND_TIME_BIT : 0;
+    }
+
+    /** CRC-32C of the part of Kafka's header that its checksum covers. */
+    static int headerSum(RecordBatch batch) {
+        ByteBuffer summed = ByteBuffer.allocate(BYTES - ATTRIBUTES_OFFSET);
+        writeSummed(batch, summed);
+        return sum(summed.flip());
     }
 
     /** CRC-32C of what remains in a buffer, which is used up. */

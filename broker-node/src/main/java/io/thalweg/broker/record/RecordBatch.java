@@ -110,6 +110,11 @@ public final class RecordBatch {
         return (attributes() & BatchHeader.KAFKA_RECORDS_BIT) != 0;
     }
 
+    /** Whether all its records have the max create time as their timestamp; see {@link LogAppendTime}. */
+    public boolean hasLogAppendTime() {
+        return (bytes.get(start + BatchHeader.FLAGS_OFFSET) & BatchHeader.LOG_APPEND_TIME_FLAG) != 0;
+    }
+
     /** Whether some of its offsets have no record, as after compaction. Only with Kafka records. */
     public boolean isSparse() {
         return recordCount() - 1 != lastOffsetDelta();
@@ -204,7 +209,8 @@ public final class RecordBatch {
     }
 
     /**
-     * Writes the leader's fields, which the checksum leaves out.
+     * Writes the leader's fields, which the checksum leaves out. A batch with {@link LogAppendTime} also gets the
+     * append time as its timestamp, unless it is a copy.
      *
      * @throws java.nio.ReadOnlyBufferException if the buffer cannot be written
      */
@@ -212,6 +218,13 @@ public final class RecordBatch {
         bytes.putLong(start + BatchHeader.BASE_OFFSET_OFFSET, baseOffset);
         bytes.putLong(start + BatchHeader.LEADER_EPOCH_OFFSET, leaderEpoch);
         bytes.putLong(start + BatchHeader.APPEND_TIME_OFFSET, appendTimeMillis);
+        if (hasLogAppendTime() && !isCopy()) {
+            int change = LogAppendTime.write(this, appendTimeMillis);
+            SummedEnd known = summedEnd;
+            if (known != null) {
+                remember(known.before(), known.whole() ^ change);
+            }
+        }
     }
 
     /** The chain hash after this batch, given the one before it. Covers the stamped fields, so stamp first. */
@@ -279,7 +292,7 @@ public final class RecordBatch {
     }
 
     int reservedBits() {
-        return bytes.get(start + BatchHeader.RESERVED_BYTE_OFFSET)
+        return (bytes.get(start + BatchHeader.FLAGS_OFFSET) & ~BatchHeader.LOG_APPEND_TIME_FLAG)
                 | (hasKafkaRecords() ? 0 : kafkaCrc())
                 | (attributes() & ~BatchHeader.KNOWN_ATTRIBUTES);
     }

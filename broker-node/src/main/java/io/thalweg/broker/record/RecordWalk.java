@@ -26,6 +26,7 @@ public final class RecordWalk implements AutoCloseable {
 
     private final RecordBatch batch;
     private final boolean kafka;
+    private final boolean logAppendTime;
     private final int count;
     private final SectionWindow window;
     private final ProtobufReader reader;
@@ -47,6 +48,7 @@ public final class RecordWalk implements AutoCloseable {
     private RecordWalk(RecordBatch batch, int maxSectionBytes) {
         this.batch = batch;
         this.kafka = batch.hasKafkaRecords();
+        this.logAppendTime = batch.hasLogAppendTime();
         this.count = batch.recordCount();
         this.window = SectionWindow.of(batch, maxSectionBytes);
         this.reader = new ProtobufReader(window.bytes());
@@ -196,9 +198,9 @@ public final class RecordWalk implements AutoCloseable {
         return batch.baseOffset() + offsetDelta;
     }
 
-    /** The producer's clock, milliseconds since the epoch. */
+    /** The record's timestamp in milliseconds since the epoch: the producer's clock, or the {@link LogAppendTime}. */
     public long createTimeMillis() {
-        return batch.baseCreateTimeMillis() + createTimeDelta;
+        return logAppendTime ? batch.maxCreateTimeMillis() : batch.baseCreateTimeMillis() + createTimeDelta;
     }
 
     /** The size of the record as it is encoded, uncompressed. */

@@ -59,6 +59,7 @@ final class BackupIT {
     private static String token = "";
     private static List<NavigableMap<Long, String>> orders;
     private static NavigableMap<Long, String> moved;
+    private static NavigableMap<Long, String> timed;
     private static JsonNode first;
     private static JsonNode second;
     private static CommandRun secondMirror;
@@ -70,6 +71,7 @@ final class BackupIT {
         fresh = new CopiedCluster(folder.resolve("new"));
         try (var old = new CopiedCluster(folder.resolve("old"))) {
             fill(old);
+            timed = old.records("__timed", 0);
             first = old.run("backup create", store).ended(0).json();
             old.produce("orders", 400, 100, Compression.ZSTD);
             old.run("topic alter orders --config max.message.bytes=1024").ended(0);
@@ -102,6 +104,10 @@ final class BackupIT {
         LogName aged = old.log("orders", 1);
         new TargetLog(old.client().copying(), aged, aged.topicId(), Checkpoint.first("none"), false).startAt(LOG_START);
         old.produce("orders", 0, 400, Compression.NONE);
+        old.run("topic create __timed --partitions 2 --config message.timestamp.type=LogAppendTime"
+                        + " --config compression.type=gzip --config segment.ms=600000")
+                .ended(0);
+        old.produce("__timed", 0, 10, Compression.LZ4);
         AccessAdmin access = old.client().access();
         access.createUser(NewUser.named("shop").password(PASSWORD)).join();
         access.addRules(List.of(RULE)).join();
@@ -132,6 +138,12 @@ final class BackupIT {
     @AfterAll
     static void stop() {
         fresh.close();
+    }
+
+    @Test
+    void shouldKeepTheLogAppendTimesOfATopicWithTwoUnderscores() {
+        assertThat(fresh.records("__timed", 0)).hasSize(5).isEqualTo(timed);
+        fresh.run("topic describe __timed").ended(0, "message.timestamp.type=LogAppendTime", "segment.ms=600000");
     }
 
     @Test

@@ -19,6 +19,7 @@ import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.producer.RecordMetadata;
 import io.thalweg.client.api.serde.Serdes;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -64,6 +65,30 @@ final class AlterTopicIT {
 
     private static Producer<String, String> producer() {
         return cluster.client().producer(Serdes.string(), Serdes.string()).build();
+    }
+
+    @Test
+    void shouldReportAndDeliverTheLogAppendTimeOfRecompressedRecords() {
+        create("timed", 1);
+        alter(TopicAlteration.of("timed")
+                .config("message.timestamp.type", "LogAppendTime")
+                .config("compression.type", "snappy"));
+        long start = System.currentTimeMillis();
+
+        try (Producer<String, String> producer = producer();
+                var consumer = cluster.client()
+                        .consumer(Serdes.string(), Serdes.string())
+                        .build()) {
+            RecordMetadata sent = producer.sendAndWait(
+                    ProducerRecord.<String, String>of("timed", "old").createdAt(Instant.EPOCH));
+            consumer.assign(List.of(sent.topicPartition()));
+
+            assertThat(sent.timestamp()).isGreaterThanOrEqualTo(start);
+            assertThat(consumer.poll(LONGEST)).singleElement().satisfies(record -> {
+                assertThat(record.value()).isEqualTo("old");
+                assertThat(record.timestamp()).isEqualTo(sent.timestamp()).isEqualTo(record.appendTimestamp());
+            });
+        }
     }
 
     @Test

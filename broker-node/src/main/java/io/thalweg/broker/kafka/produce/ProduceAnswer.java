@@ -144,6 +144,9 @@ final class ProduceAnswer {
                 result.setErrorCode(Errors.DUPLICATE_SEQUENCE_NUMBER.code()).setBaseOffset(NO_OFFSET);
             } else {
                 result.setBaseOffset(offset);
+                if (outcome.response().getLogAppendTime()) {
+                    result.setLogAppendTimeMs(outcome.response().getAppendTimeMillis());
+                }
             }
             closeOne();
         }

@@ -1,5 +1,6 @@
 package io.thalweg.broker.rpc.produce;
 
+import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.Appended;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RefusalMapper;
@@ -8,9 +9,14 @@ import io.thalweg.broker.rpc.authorization.TopicCheck;
 import io.thalweg.broker.runtime.access.AppendListener;
 import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.broker.runtime.access.Refusal;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.Topic;
+import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.ProduceResponse;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -60,8 +66,17 @@ public final class Appender {
 
     /** As the other, for a request that is checked. */
     public void append(AppendRequest request, Consumer<Outcome> answer) {
-        if (parts.budget().take(request.batch().length())) {
-            parts.partitions().append(request, new Completion(request, answer, nanos.getAsLong()));
+        RecordBatch batch = request.batch();
+        ClusterImage image = parts.view().image();
+        if (batch.hasLogAppendTime() && image.counters().featureLevel() < FeatureLevel.KAFKA_TOPICS) {
+            String message =
+                    "Copying batches with a log append time needs feature level " + FeatureLevel.KAFKA_TOPICS + ".";
+            refuse(Failure.of(ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED, message), answer);
+        } else if (parts.budget().take(batch.length())) {
+            Topic topic = image.topic(request.partition().topic());
+            TopicConfig config = topic == null ? TopicConfig.DEFAULT : topic.config();
+            Completion completion = new Completion(request, config, answer, nanos.getAsLong());
+            parts.rewrites().run(request.partition(), StoredForm.needsRewrite(batch, config), completion);
         } else {
             refuse(overloaded(), answer);
         }
@@ -89,21 +104,78 @@ public final class Appender {
         answer.accept(new Outcome(ProduceResponse.getDefaultInstance(), failure));
     }
 
-    private final class Completion implements AppendListener {
+    /** One batch from its admission to its outcome; running it hands the batch to its partition's loop. */
+    private final class Completion implements Runnable, AppendListener {
 
         private final AppendRequest request;
+        private final TopicConfig config;
         private final Consumer<Outcome> answer;
         private final long startNanos;
+        private int growthBytes;
+        private boolean logAppendTime;
 
-        Completion(AppendRequest request, Consumer<Outcome> answer, long startNanos) {
+        Completion(AppendRequest request, TopicConfig config, Consumer<Outcome> answer, long startNanos) {
             this.request = request;
+            this.config = config;
             this.answer = answer;
             this.startNanos = startNanos;
         }
 
         @Override
+        public void run() {
+            AppendRequest prepared;
+            try {
+                prepared = prepare();
+            } catch (RejectedException e) {
+                fail(e.failure());
+                return;
+            } catch (RuntimeException e) {
+                fail(Failure.of(ErrorReason.ERROR_REASON_INTERNAL, "The batch could not be encoded again."));
+                throw e;
+            }
+            parts.partitions().append(prepared, this);
+        }
+
+        private AppendRequest prepare() throws RejectedException {
+            RecordBatch sent = request.batch();
+            if (StoredForm.needsRewrite(sent, config) && waitedMillis() >= request.timeoutMillis()) {
+                throw new RejectedException(Failure.of(
+                        ErrorReason.ERROR_REASON_OVERLOADED,
+                        "The batch waited too long for the broker to apply the topic's compression.type or"
+                                + " message.timestamp.type; send it again later."));
+            }
+            RecordBatch stored = StoredForm.of(sent, BatchIntake.seed(request.partition()), config);
+            logAppendTime = stored.hasLogAppendTime();
+            int growth = stored.length() - sent.length();
+            if (growth > 0) {
+                if (!parts.budget().take(growth)) {
+                    throw new RejectedException(overloaded());
+                }
+                growthBytes = growth;
+                parts.rewrites().grow(request.partition(), growth);
+            }
+            return stored == sent ? request : request.withBatch(stored);
+        }
+
+        private long waitedMillis() {
+            return TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - startNanos);
+        }
+
+        private void release() {
+            if (growthBytes > 0) {
+                parts.rewrites().grow(request.partition(), -growthBytes);
+            }
+            parts.budget().giveBack((long) request.batch().length() + growthBytes);
+        }
+
+        private void fail(Failure failure) {
+            release();
+            refuse(failure, answer);
+        }
+
+        @Override
         public void appended(Appended outcome) {
-            parts.budget().giveBack(request.batch().length());
+            release();
             parts.listener()
                     .onAppended(
                             request.partition().topic(),
@@ -116,14 +188,14 @@ public final class Appender {
                             .setLeaderEpoch(outcome.leaderEpoch())
                             .setAppendTimeMillis(outcome.appendTimeMillis())
                             .setDuplicate(outcome.duplicate())
+                            .setLogAppendTime(logAppendTime)
                             .build(),
                     null));
         }
 
         @Override
         public void refused(Refusal refusal) {
-            parts.budget().giveBack(request.batch().length());
-            refuse(RefusalMapper.failure(refusal, request.partition(), parts.hints()), answer);
+            fail(RefusalMapper.failure(refusal, request.partition(), parts.hints()));
         }
     }
 }

@@ -13,6 +13,12 @@ import io.thalweg.broker.runtime.access.PartitionAccess;
  * @param hints where to go instead
  * @param listener hears of batches and errors
  * @param budget bounds what is not answered yet
+ * @param rewrites where batches wait that must be encoded again
  */
 public record ProduceParts(
-        ImageView view, PartitionAccess partitions, LeaderHints hints, RequestListener listener, AppendBudget budget) {}
+        ImageView view,
+        PartitionAccess partitions,
+        LeaderHints hints,
+        RequestListener listener,
+        AppendBudget budget,
+        RewriteQueues rewrites) {}

@@ -44,6 +44,11 @@ public record AppendRequest(
         this(partition, batch, acks, expectedLogEnd, timeoutMillis, predecessor, false);
     }
 
+    /** The same request for another form of its batch. */
+    public AppendRequest withBatch(RecordBatch other) {
+        return new AppendRequest(partition, other, acks, expectedLogEnd, timeoutMillis, predecessor, mayUseReserve);
+    }
+
     /** After whatever batch. */
     public AppendRequest(
             PartitionId partition, RecordBatch batch, Acks acks, OptionalLong expectedLogEnd, int timeoutMillis) {

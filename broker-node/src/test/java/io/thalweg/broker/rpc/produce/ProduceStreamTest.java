@@ -87,7 +87,8 @@ final class ProduceStreamTest {
                 nothing(PartitionAccess.class),
                 new LeaderHints(view, "client"),
                 nothing(RequestListener.class),
-                budget);
+                budget,
+                new RewriteQueues(Runnable::run));
         return new Appender(parts, new BatchIntake(view, () -> 0), () -> 0);
     }
 

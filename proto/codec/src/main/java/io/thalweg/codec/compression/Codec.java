@@ -96,7 +96,8 @@ public enum Codec {
         return compressed.toByteArray();
     }
 
-    private OutputStream compressor(OutputStream out) throws IOException {
+    /** Returns a compressing stream, which must be closed. Not for {@link #NONE} and {@link #SNAPPY}. */
+    public OutputStream compressor(OutputStream out) throws IOException {
         return switch (this) {
             case GZIP -> new GZIPOutputStream(out, GZIP_BUFFER_BYTES);
             // The writer allocates buffers of the block size for every batch, and the default is 4 MiB.

@@ -111,9 +111,9 @@ public final class ConfigChanges {
         for (String name : FLUSHING) {
             String value = changed.getOrDefault(name, ENDLESS);
             if (!syncs && !value.equals(ENDLESS)) {
-                throw invalid(
-                        "bad value '" + value + "' of " + name
-                                + ": with durability=os the operating system decides when to sync; set durability=fsync instead");
+                throw invalid("bad value '" + value + "' of " + name
+                        + ": with durability=os the operating system decides when to sync;"
+                        + " set durability=fsync instead");
             }
         }
         return new TreeMap<>(changed);

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param origin the attributes that the record shares with the rest of its batch
  * @param offset its offset in the partition
- * @param timestamp create time in milliseconds since the epoch, by the producer's clock
+ * @param timestamp create time in milliseconds since the epoch, by the producer's clock; the append time if the topic
+ *     has {@code message.timestamp.type=LogAppendTime}
  * @param key the key, or null if it has none
  * @param value the value, or null for a tombstone
  * @param headers the headers

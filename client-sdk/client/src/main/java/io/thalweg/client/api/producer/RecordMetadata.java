@@ -8,7 +8,8 @@ import java.time.Instant;
  *
  * @param topicPartition the partition
  * @param offset the offset, or -1 if the batch was a duplicate whose original offset the broker no longer knows
- * @param timestamp create time of the record in milliseconds since the epoch
+ * @param timestamp create time of the record in milliseconds since the epoch, or its append time if the topic has
+ *     {@code message.timestamp.type=LogAppendTime}
  */
 public record RecordMetadata(TopicPartition topicPartition, long offset, long timestamp) {
     /** Creates metadata for tests, with a timestamp of 0. */

@@ -36,6 +36,7 @@ final class ProduceMapping {
                 response.getCorrelationId(),
                 response.getBaseOffset(),
                 response.hasError() ? StatusMapper.toError(response.getError()) : null,
-                response.getThrottleMillis());
+                response.getThrottleMillis(),
+                response.getLogAppendTime() ? response.getAppendTimeMillis() : -1);
     }
 }

@@ -168,6 +168,9 @@ final class BrokerConnection {
             if (answer.error() == null) {
                 lastProgressNanos = nanoClock.getAsLong();
             }
+            if (answer.logAppendTime() >= 0) {
+                known.batch.reportTimestamp(answer.logAppendTime());
+            }
             partialBatches.ended(known.batch);
             known.sender.answered(known.batch, answer.baseOffset(), answer.error());
             partialBatches.resumeWaiting();

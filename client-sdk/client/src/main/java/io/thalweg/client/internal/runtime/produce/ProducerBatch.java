@@ -234,6 +234,11 @@ final class ProducerBatch {
         return done;
     }
 
+    /** The broker has stored all records with this timestamp. */
+    void reportTimestamp(long timeMillis) {
+        Arrays.fill(createTimes, timeMillis);
+    }
+
     Completion succeeded(TopicPartition partition, long baseOffset) {
         return completion((future, index) -> {
             long offset = baseOffset < 0 ? -1 : baseOffset + index;

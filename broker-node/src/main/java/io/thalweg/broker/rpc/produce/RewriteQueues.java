@@ -1,0 +1,98 @@
+package io.thalweg.broker.rpc.produce;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.thalweg.metadata.model.PartitionId;
+import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One queue for each partition whose batches are being rewritten on worker threads. A partition's tasks run one at a
+ * time and in order, and partitions take turns. A batch that needs no rewriting also waits in the queue if there is
+ * one, so that it overtakes none. The {@link AppendBudget} bounds what waits.
+ *
+ * <p>Producers are slowed down by the size that they sent. A queue therefore pauses while its uncommitted batches have
+ * grown by too much, or the leader would have to refuse them. Thread-safe.
+ */
+public final class RewriteQueues {
+    private static final Logger LOG = LoggerFactory.getLogger(RewriteQueues.class);
+
+    /** A quarter of what a leader accepts. */
+    static final long MAX_GROWTH_BYTES = 4 << 20;
+
+    private static final class Waiting {
+        private final Queue<Runnable> tasks = new ArrayDeque<>();
+        private boolean running;
+        private long growthBytes;
+    }
+
+    private final Executor workers;
+    private final Object lock = new Object();
+
+    /** Changed, like its values, only under the lock. */
+    private final Map<PartitionId, Waiting> queues = new ConcurrentHashMap<>();
+
+    public RewriteQueues(Executor workers) {
+        this.workers = workers;
+    }
+
+    /** Runs the task on this thread, unless it is slow or the partition has a queue. */
+    void run(PartitionId partition, boolean slow, Runnable task) {
+        if (!slow && !queues.containsKey(partition)) {
+            task.run();
+            return;
+        }
+        change(partition, queue -> queue.tasks.add(task));
+    }
+
+    /** Counts bytes by which a batch has grown; negative when that batch has its outcome. */
+    void grow(PartitionId partition, long bytes) {
+        change(partition, queue -> queue.growthBytes += bytes);
+    }
+
+    private void change(PartitionId partition, Consumer<Waiting> change) {
+        Runnable next;
+        synchronized (lock) {
+            Waiting queue = queues.computeIfAbsent(partition, any -> new Waiting());
+            change.accept(queue);
+            next = next(partition, queue);
+        }
+        if (next != null) {
+            start(partition, next);
+        }
+    }
+
+    @GuardedBy("lock")
+    private @Nullable Runnable next(PartitionId partition, Waiting queue) {
+        if (queue.running || queue.growthBytes > MAX_GROWTH_BYTES) {
+            return null;
+        }
+        Runnable next = queue.tasks.poll();
+        queue.running = next != null;
+        if (next == null && queue.growthBytes == 0) {
+            queues.remove(partition);
+        }
+        return next;
+    }
+
+    private void start(PartitionId partition, Runnable task) {
+        try {
+            workers.execute(() -> {
+                try {
+                    task.run();
+                } finally {
+                    change(partition, queue -> queue.running = false);
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            LOG.debug("Dropped the waiting batches of {}, because the broker is stopping.", partition, e);
+        }
+    }
+}

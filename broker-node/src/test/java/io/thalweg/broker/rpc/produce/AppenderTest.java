@@ -1,0 +1,163 @@
+package io.thalweg.broker.rpc.produce;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.broker.record.BatchBuilder;
+import io.thalweg.broker.record.BatchRewrite;
+import io.thalweg.broker.record.CopiedBatches;
+import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.replication.action.Acks;
+import io.thalweg.broker.replication.action.Appended;
+import io.thalweg.broker.rpc.Failure;
+import io.thalweg.broker.rpc.ImageView;
+import io.thalweg.broker.rpc.LeaderHints;
+import io.thalweg.broker.rpc.RequestListener;
+import io.thalweg.broker.rpc.admin.LaggingMetadata;
+import io.thalweg.broker.runtime.access.AppendListener;
+import io.thalweg.broker.runtime.access.AppendRequest;
+import io.thalweg.broker.runtime.access.PartitionAccess;
+import io.thalweg.codec.compression.Codec;
+import io.thalweg.metadata.apply.CommandApply;
+import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.TopicId;
+import io.thalweg.proto.v1.ErrorReason;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** How batches get the codec and the timestamps of their topic. */
+final class AppenderTest {
+
+    private static final PartitionId PARTITION = new PartitionId(new TopicId(new UUID(7, 7)), 0);
+    private static final int TIMEOUT_MILLIS = 1_000;
+
+    private final AppendBudget budget = new AppendBudget(200_000, 1);
+    private final Deque<Runnable> workers = new ArrayDeque<>();
+    private final List<RecordBatch> stored = new ArrayList<>();
+    private final List<AppendListener> uncommitted = new ArrayList<>();
+    private final List<ErrorReason> errors = new ArrayList<>();
+    private long nanos;
+
+    @Test
+    void shouldRecompressOnAWorkerAndCountWhatGrowsUntilItIsCommitted() {
+        Appender appender = appender(FeatureLevel.KAFKA_TOPICS, Map.of("compression.type", "uncompressed"));
+
+        append(appender, batch(150_000));
+        append(appender, batch(150_000));
+        assertThat(stored).isEmpty();
+        work();
+
+        assertThat(stored).map(RecordBatch::codecId).containsExactly(Codec.NONE.id());
+        assertThat(errors).containsExactly(ErrorReason.ERROR_REASON_OVERLOADED);
+        assertThat(budget.held()).isEqualTo(stored.get(0).length());
+        uncommitted.get(0).appended(new Appended(0, 1, 1, false));
+        assertThat(budget.held()).isZero();
+    }
+
+    @Test
+    void shouldKeepTheProducersCodecIfTheTopicsWouldExceedTheSizeLimit() {
+        Map<String, String> settings = Map.of(
+                "compression.type", "uncompressed",
+                "max.message.bytes", "1000",
+                "message.timestamp.type", "LogAppendTime");
+
+        append(appender(FeatureLevel.KAFKA_TOPICS, settings), batch(150_000));
+        work();
+
+        assertThat(stored).map(RecordBatch::codecId).containsExactly(Codec.ZSTD.id());
+        assertThat(stored).allMatch(RecordBatch::hasLogAppendTime);
+    }
+
+    @Test
+    void shouldRefuseWhatWaitedForAWorkerUntilItsTimeout() {
+        append(appender(FeatureLevel.KAFKA_TOPICS, Map.of("compression.type", "gzip")), batch(10));
+        nanos += TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS);
+
+        work();
+
+        assertThat(stored).isEmpty();
+        assertThat(errors).containsExactly(ErrorReason.ERROR_REASON_OVERLOADED);
+        assertThat(budget.held()).isZero();
+    }
+
+    @Test
+    void shouldStoreCopiesAsTheyAre() {
+        Map<String, String> settings = Map.of("compression.type", "gzip", "message.timestamp.type", "LogAppendTime");
+        RecordBatch copy = CopiedBatches.copy(batch(10), BatchIntake.seed(PARTITION));
+
+        append(appender(FeatureLevel.KAFKA_TOPICS, settings), copy);
+
+        assertThat(stored).containsExactly(copy);
+        assertThat(copy.hasLogAppendTime()).isFalse();
+    }
+
+    @Test
+    void shouldKeepCopiesWithALogAppendTimeFromFollowersThatWouldRejectThem() {
+        RecordBatch marked = BatchRewrite.of(batch(10), BatchIntake.seed(PARTITION), Codec.NONE, true, 1_000);
+        RecordBatch copy = CopiedBatches.copy(Objects.requireNonNull(marked), BatchIntake.seed(PARTITION));
+
+        append(appender(FeatureLevel.KAFKA_TOPICS - 1, Map.of()), copy);
+
+        assertThat(stored).isEmpty();
+        assertThat(errors).containsExactly(ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED);
+    }
+
+    private static RecordBatch batch(int valueBytes) {
+        return new BatchBuilder(BatchIntake.seed(PARTITION))
+                .codec(Codec.ZSTD)
+                .add(new byte[1], new byte[valueBytes], 5)
+                .build();
+    }
+
+    private void append(Appender appender, RecordBatch batch) {
+        appender.append(
+                new AppendRequest(PARTITION, batch, Acks.ALL, OptionalLong.empty(), TIMEOUT_MILLIS), outcome -> {
+                    Failure failure = outcome.failure();
+                    if (failure != null) {
+                        errors.add(failure.reason());
+                    }
+                });
+    }
+
+    private void work() {
+        while (!workers.isEmpty()) {
+            workers.remove().run();
+        }
+    }
+
+    private Appender appender(int level, Map<String, String> settings) {
+        ClusterImage image = new LaggingMetadata(2, level).image();
+        List<List<BrokerId>> replicas = List.of(List.of(new BrokerId(1), new BrokerId(2)));
+        Command creation = new Command.CreateTopic(PARTITION.topic(), "t", false, settings, replicas);
+        ImageView view = new ImageView(
+                CommandApply.apply(image, creation, image.index() + 1).image());
+        PartitionAccess partitions = port(PartitionAccess.class, (proxy, method, arguments) -> {
+            stored.add(((AppendRequest) arguments[0]).batch());
+            uncommitted.add((AppendListener) arguments[1]);
+            return null;
+        });
+        RequestListener listener = port(RequestListener.class, (proxy, method, arguments) -> null);
+        LeaderHints hints = new LeaderHints(view, "client");
+        return Appender.of(
+                new ProduceParts(view, partitions, hints, listener, budget, new RewriteQueues(workers::add)),
+                () -> 0,
+                () -> nanos);
+    }
+
+    private static <T> T port(Class<T> type, InvocationHandler calls) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
+    }
+}
