@@ -47,7 +47,7 @@ public final class BatchRewrite {
             bytes.put(0, batch.bytes().slice(), 0, BatchHeader.BYTES);
             bytes.putLong(BatchHeader.MAX_CREATE_TIME_OFFSET, maxTimeMillis);
             bytes.put(BatchHeader.FLAGS_OFFSET, logAppendTime ? BatchHeader.LOG_APPEND_TIME_FLAG : 0);
-            return seal(bytes, batch.attributes() & ~BatchHeader.CODEC_MASK | codec.id(), seed);
+            return seal(bytes, (batch.attributes() & ~BatchHeader.CODEC_MASK) | codec.id(), seed);
         }
     }
 

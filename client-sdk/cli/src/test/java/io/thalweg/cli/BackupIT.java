@@ -143,7 +143,9 @@ final class BackupIT {
     @Test
     void shouldKeepTheLogAppendTimesOfATopicWithTwoUnderscores() {
         assertThat(fresh.records("__timed", 0)).hasSize(5).isEqualTo(timed);
-        fresh.run("topic describe __timed").ended(0, "message.timestamp.type=LogAppendTime", "segment.ms=600000");
+        assertThat(fresh.client().admin().describeTopic("__timed").join().config())
+                .containsEntry("message.timestamp.type", "LogAppendTime")
+                .containsEntry("segment.ms", "600000");
     }
 
     @Test

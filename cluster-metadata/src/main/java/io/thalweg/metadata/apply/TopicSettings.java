@@ -28,7 +28,7 @@ public final class TopicSettings {
         return new CommandReply.Rejected(RejectionReason.INVALID_NAME, early.message(), early.details());
     }
 
-    /** Why settings of these names can't be taken at the cluster's feature level, or null. */
+    /** Why these settings can't be taken at the cluster's feature level, or null. */
     public static CommandReply.@Nullable Rejected levelRefusal(
             ClusterImage image, Map<String, String> changes, Set<String> reset) {
         String later = Stream.concat(changes.keySet().stream(), reset.stream())
@@ -37,6 +37,10 @@ public final class TopicSettings {
                 .orElse(null);
         if (later != null && image.counters().featureLevel() < FeatureLevel.KAFKA_TOPICS) {
             return FinaliseFeaturesHandler.notFinalised("topic setting " + later, FeatureLevel.KAFKA_TOPICS);
+        }
+        if (TopicConfig.allowsLargeBatches(changes) && image.counters().featureLevel() < FeatureLevel.KAFKA_TOPICS) {
+            return FinaliseFeaturesHandler.notFinalised(
+                    TopicConfig.MAX_MESSAGE_BYTES + " above 8 MiB", FeatureLevel.KAFKA_TOPICS);
         }
         boolean early = image.counters().featureLevel() < FeatureLevel.COMPACTION
                 && TopicConfig.namesCompaction(changes, reset);

@@ -26,7 +26,8 @@ public final class FeatureLevel {
 
     /**
      * Client topics whose names start with two underscores, the settings {@code compression.type} and
-     * {@code message.timestamp.type}, batches with a log append time, and {@link InertSettings}.
+     * {@code message.timestamp.type}, batches with a log append time or above 8 MiB, and
+     * {@link InertSettings}.
      */
     public static final int KAFKA_TOPICS = 3;
 

@@ -11,7 +11,7 @@ import java.util.SortedMap;
  * @param retentionBytes {@code retention.bytes}: size per partition above which the oldest go, -1 for none (default)
  * @param minInsyncReplicas {@code min.insync.replicas}: fewest validated holders that may commit; default 2
  * @param cleanupPolicy {@code cleanup.policy}: {@code delete} (default), {@code compact} or {@code compact,delete}
- * @param maxMessageBytes {@code max.message.bytes}: largest batch; default 1 MiB, at most 8 MiB
+ * @param maxMessageBytes {@code max.message.bytes}: largest batch; default 1 MiB, at most 15 MiB
  * @param durability {@code durability}: {@code fsync} (default) or {@code os}
  * @param compaction what applies if the policy compacts
  * @param compression {@code compression.type}: {@code producer} (default), {@code uncompressed} or a codec
@@ -39,8 +39,11 @@ public record TopicConfig(
     public static final String COMPRESSION_TYPE = "compression.type";
     public static final String TIMESTAMP_TYPE = "message.timestamp.type";
 
-    /** Largest allowed {@code max.message.bytes}. */
-    public static final int MAX_MESSAGE_BYTES_LIMIT = 8 << 20;
+    /** Largest allowed {@code max.message.bytes}: a batch must fit the 16 MiB messages of brokers and all clients. */
+    public static final int MAX_MESSAGE_BYTES_LIMIT = 15 << 20;
+
+    /** The limit below {@link FeatureLevel#KAFKA_TOPICS}, and for a compacted topic at every level. */
+    public static final int SMALL_MESSAGE_BYTES_LIMIT = 8 << 20;
 
     private static final long SEVEN_DAYS_MILLIS = 7L * 24 * 60 * 60 * 1000;
 
@@ -63,7 +66,7 @@ public record TopicConfig(
         Require.atLeast(retentionBytes, -1, RETENTION_BYTES);
         Require.atLeast(minInsyncReplicas, 1, MIN_INSYNC_REPLICAS);
         Require.atLeast(maxMessageBytes, 1, MAX_MESSAGE_BYTES);
-        Require.that(maxMessageBytes <= MAX_MESSAGE_BYTES_LIMIT, MAX_MESSAGE_BYTES + " must be at most 8 MiB");
+        Require.that(maxMessageBytes <= MAX_MESSAGE_BYTES_LIMIT, MAX_MESSAGE_BYTES + " must be at most 15 MiB");
         inert = Map.copyOf(inert);
     }
 
@@ -94,6 +97,12 @@ public record TopicConfig(
     /** Whether software below {@link FeatureLevel#KAFKA_TOPICS} refuses a command that names this setting. */
     public static boolean isOfKafkaTopicsLevel(String name) {
         return name.equals(COMPRESSION_TYPE) || name.equals(TIMESTAMP_TYPE) || InertSettings.has(name);
+    }
+
+    /** Whether software below {@link FeatureLevel#KAFKA_TOPICS} refuses the size limit among these settings. */
+    public static boolean allowsLargeBatches(Map<String, String> settings) {
+        return Quantity.parse(settings.getOrDefault(MAX_MESSAGE_BYTES, "1"), Quantity.Unit.BYTES)
+                > SMALL_MESSAGE_BYTES_LIMIT;
     }
 
     /**

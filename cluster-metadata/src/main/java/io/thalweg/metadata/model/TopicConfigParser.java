@@ -78,16 +78,25 @@ final class TopicConfigParser {
                         TopicConfig.DEFAULT.minInsyncReplicas(),
                         Short.MAX_VALUE),
                 cleanupPolicy(),
-                (int) inRange(
-                        TopicConfig.MAX_MESSAGE_BYTES,
-                        Quantity.Unit.BYTES,
-                        TopicConfig.DEFAULT.maxMessageBytes(),
-                        TopicConfig.MAX_MESSAGE_BYTES_LIMIT),
+                maxMessageBytes(),
                 durability(),
                 compaction(),
                 choice(TopicConfig.COMPRESSION_TYPE, List.of(TopicCompression.values()), TopicCompression::text),
                 choice(TopicConfig.TIMESTAMP_TYPE, List.of(TimestampType.values()), TimestampType::text),
                 inert());
+    }
+
+    private int maxMessageBytes() throws BadValue {
+        String key = TopicConfig.MAX_MESSAGE_BYTES;
+        long bytes = inRange(
+                key, Quantity.Unit.BYTES, TopicConfig.DEFAULT.maxMessageBytes(), TopicConfig.MAX_MESSAGE_BYTES_LIMIT);
+        if (bytes > TopicConfig.SMALL_MESSAGE_BYTES_LIMIT && cleanupPolicy().compacts()) {
+            throw new BadValue(
+                    key,
+                    "must be at most " + TopicConfig.SMALL_MESSAGE_BYTES_LIMIT
+                            + " in a compacted topic, because compaction cannot remove a larger record");
+        }
+        return (int) bytes;
     }
 
     /** The first choice is the default. */

@@ -52,7 +52,7 @@ final class TopicConfigTest {
         "retention.bytes, 999999999TB",
         "min.insync.replicas, 0",
         "min.insync.replicas, 2s",
-        "max.message.bytes, 9MiB",
+        "max.message.bytes, 16MiB",
         "max.message.bytes, 0",
         "cleanup.policy, compacted",
         "cleanup.policy, 'compact,'",
@@ -159,6 +159,15 @@ final class TopicConfigTest {
     })
     void shouldRefuseKafkasSettingsThatAskForWhatWouldNotHappen(String name, String value, String why) {
         assertThat(invalid(Map.of(name, value)).message()).contains(name, value, why);
+    }
+
+    @Test
+    void shouldAllowLargeBatchesUnlessTheTopicIsCompacted() {
+        assertThat(valid(Map.of("max.message.bytes", "10485760")).maxMessageBytes())
+                .isEqualTo(10 << 20);
+        assertThat(invalid(Map.of("max.message.bytes", "10485760", "cleanup.policy", "compact"))
+                        .message())
+                .contains("at most 8388608 in a compacted topic");
     }
 
     @Test

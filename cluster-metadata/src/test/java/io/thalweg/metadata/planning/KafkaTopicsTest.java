@@ -79,6 +79,7 @@ final class KafkaTopicsTest {
     @CsvSource({
         "compression.type, lz4, --finalise 3",
         "message.timestamp.type, LogAppendTime, --finalise 3",
+        "max.message.bytes, 9MiB, --finalise 3",
         "remote.storage.enable, true, not supported"
     })
     void shouldNotDropOtherSettingsBelowTheLevel(String key, String value, String why) {

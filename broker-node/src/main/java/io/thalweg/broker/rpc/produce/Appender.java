@@ -68,9 +68,9 @@ public final class Appender {
     public void append(AppendRequest request, Consumer<Outcome> answer) {
         RecordBatch batch = request.batch();
         ClusterImage image = parts.view().image();
-        if (batch.hasLogAppendTime() && image.counters().featureLevel() < FeatureLevel.KAFKA_TOPICS) {
-            String message =
-                    "Copying batches with a log append time needs feature level " + FeatureLevel.KAFKA_TOPICS + ".";
+        if (StoredForm.needsKafkaTopicsLevel(batch) && image.counters().featureLevel() < FeatureLevel.KAFKA_TOPICS) {
+            String message = "Copying a batch with a log append time or above 8 MiB needs feature level "
+                    + FeatureLevel.KAFKA_TOPICS + ".";
             refuse(Failure.of(ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED, message), answer);
         } else if (parts.budget().take(batch.length())) {
             Topic topic = image.topic(request.partition().topic());

@@ -13,6 +13,7 @@ import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.proto.v1.CopyBatchesRequest;
 import io.thalweg.proto.v1.CopyBatchesResponse;
 import io.thalweg.proto.v1.ErrorReason;
@@ -27,7 +28,8 @@ final class CopyPlan {
 
     static final int MOST_APPENDS = 2_048;
 
-    private static final int MOST_BATCH_BYTES = (8 << 20) + KafkaBatchValidator.MOST_EXCESS_BYTES;
+    private static final int MOST_BATCH_BYTES =
+            TopicConfig.MAX_MESSAGE_BYTES_LIMIT + KafkaBatchValidator.MOST_EXCESS_BYTES;
     private static final int TIMEOUT_MILLIS = 30_000;
 
     private final PartitionId partition;

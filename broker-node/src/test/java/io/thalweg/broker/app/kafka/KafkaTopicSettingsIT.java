@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -187,6 +188,42 @@ final class KafkaTopicSettingsIT {
             assertThat(raw.ask(request, 11, ProduceResponseData.class)).isEqualTo(first);
             assertThat(stored(name)).hasSize(1);
         }
+    }
+
+    @Test
+    void shouldKeepTheAppendTimeThroughCompaction() throws Exception {
+        String name = "table";
+        create(
+                name,
+                Map.of(
+                        "message.timestamp.type",
+                        "LogAppendTime",
+                        "cleanup.policy",
+                        "compact",
+                        "max.compaction.lag.ms",
+                        "1"));
+        Future<RecordMetadata> last;
+        try (var producer = cluster.producer("linger.ms", "60000")) {
+            producer.send(new ProducerRecord<>(name, 0, 5L, "key", "old"));
+            last = producer.send(new ProducerRecord<>(name, 0, 6L, "key", "new"));
+        }
+
+        TestCluster.soon(() -> assertThat(read(name, 1))
+                .extracting(ConsumerRecord::value, ConsumerRecord::timestampType, ConsumerRecord::timestamp)
+                .containsExactly(
+                        tuple("new", TimestampType.LOG_APPEND_TIME, last.get().timestamp())));
+    }
+
+    @Test
+    void shouldReplicateAndDeliverTheLargestBatch() throws Exception {
+        create("large", Map.of("max.message.bytes", "15728640", "min.insync.replicas", "3"));
+        String value = "x".repeat((15 << 20) - 200);
+
+        try (var producer = cluster.producer("max.request.size", "15728640")) {
+            producer.send(new ProducerRecord<>("large", value)).get();
+        }
+
+        assertThat(read("large", 1)).map(record -> value.equals(record.value())).containsExactly(true);
     }
 
     private int leaderId(String topic) {

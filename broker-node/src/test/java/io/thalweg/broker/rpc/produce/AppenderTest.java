@@ -2,6 +2,7 @@ package io.thalweg.broker.rpc.produce;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.BatchRewrite;
 import io.thalweg.broker.record.CopiedBatches;
@@ -11,6 +12,7 @@ import io.thalweg.broker.replication.action.Appended;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.LeaderHints;
+import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.RequestListener;
 import io.thalweg.broker.rpc.admin.LaggingMetadata;
 import io.thalweg.broker.runtime.access.AppendListener;
@@ -23,7 +25,9 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicId;
+import io.thalweg.proto.v1.CopyBatchesRequest;
 import io.thalweg.proto.v1.ErrorReason;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -113,6 +117,24 @@ final class AppenderTest {
 
         assertThat(stored).isEmpty();
         assertThat(errors).containsExactly(ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED);
+    }
+
+    @Test
+    void shouldCopyTheLargestBatchOnlyAtTheLevel() throws RejectedException {
+        RecordBatch large = new BatchBuilder(BatchIntake.seed(PARTITION))
+                .add(new byte[1], new byte[TopicConfig.MAX_MESSAGE_BYTES_LIMIT - 200], 5)
+                .build();
+        CopyBatchesRequest request = CopyBatchesRequest.newBuilder()
+                .setSourceTopicId(ByteString.copyFrom(PARTITION.topic().toBytes()))
+                .setBatches(ByteString.copyFrom(large.bytes()))
+                .build();
+        RecordBatch copy = CopyPlan.of(PARTITION, request).appends().get(0).batch();
+
+        append(appender(FeatureLevel.KAFKA_TOPICS - 1, Map.of()), copy);
+        append(appender(FeatureLevel.KAFKA_TOPICS, Map.of()), copy);
+
+        assertThat(errors).containsExactly(ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED);
+        assertThat(stored).containsExactly(copy);
     }
 
     private static RecordBatch batch(int valueBytes) {

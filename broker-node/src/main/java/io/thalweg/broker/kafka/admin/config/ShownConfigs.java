@@ -44,7 +44,7 @@ public final class ShownConfigs {
                     TopicConfig.MAX_MESSAGE_BYTES,
                     "message.max.bytes",
                     ValueType.INT,
-                    "The maximum batch size, up to 8 MiB."),
+                    "The maximum batch size, up to 15 MiB; up to 8 MiB in a compacted topic."),
             new ConfigKey(
                     CompactionConfig.MIN_DIRTY_RATIO,
                     "log.cleaner.min.cleanable.ratio",

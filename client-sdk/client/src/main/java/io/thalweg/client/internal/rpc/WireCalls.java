@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 public final class WireCalls {
     private static final int MOST_ANSWER_BYTES = 4 << 20;
     /** The largest batch, and what stands around it. */
-    private static final int MOST_FETCHED_BYTES = 9 << 20;
+    private static final int MOST_FETCHED_BYTES = 16 << 20;
 
     private final ClientCore core;
 
