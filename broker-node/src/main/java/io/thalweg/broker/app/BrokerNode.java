@@ -10,7 +10,7 @@ import java.util.function.Consumer;
  * One broker in this process: a data folder, the data plane, the metadata voter if it is one, and its ports. Several
  * may live in one process. Thread-safe.
  *
- * <p>States: starting (ports bound, looking for the cluster), serving, ready (its replicas were in sync once),
+ * <p>States: starting (ports bound, looking for the cluster), serving, ready (see {@link ReadinessRules}),
  * stopping, stopped. {@link #start} returns in the first, because a cluster forms only when several brokers start
  * together.
  */
@@ -37,8 +37,8 @@ public final class BrokerNode implements AutoCloseable {
     }
 
     /**
-     * Completes when the broker serves and all its replicas were in sync once; fails with {@link StartRefusal} when the
-     * cluster will not have it.
+     * Completes when the broker first has its vote and all its replicas in sync; fails with {@link StartRefusal}
+     * when the cluster will not have it.
      */
     public CompletableFuture<Void> ready() {
         return parts.state().ready().copy();

@@ -63,7 +63,7 @@ final class ClientServices {
             NodeMembership membership,
             ProducerBlocks blocks,
             NodeGroups groups,
-            int coordinatorReplicas,
+            IntSupplier coordinatorReplicas,
             IntSupplier metadataLeader,
             Payload.Source memory) {}
 
@@ -188,7 +188,8 @@ final class ClientServices {
     private BindableService groups(String listenerName) {
         CoordinatorTopic topic = new CoordinatorTopic(
                 new MetadataChanges(sources.membership().proposer(), sources.view()),
-                image -> planning().planCoordinator(image, sources.coordinatorReplicas()));
+                image -> planning()
+                        .planCoordinator(image, sources.coordinatorReplicas().getAsInt()));
         return sources.groups().service(self(), topic, listenerName);
     }
 

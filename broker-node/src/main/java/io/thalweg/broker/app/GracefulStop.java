@@ -34,7 +34,8 @@ final class GracefulStop {
         }
         parts.state().onStopping();
         parts.client().announceStop();
-        new OrderlyStop(new StopRules(parts.self()), parts.view(), this::propose, timeout).await();
+        VoterAccess voters = parts.membership().voters();
+        new OrderlyStop(new StopRules(parts.self()), parts.view(), this::propose, voters::list, timeout).await();
         sayFarewell();
         closeClient(CALL_GRACE);
         parts.voter().close();
@@ -59,7 +60,10 @@ final class GracefulStop {
     }
 
     private CompletableFuture<CommandReply> propose(Command command, long timeoutMillis) {
-        return parts.proposer().propose(command, false, timeoutMillis).thenApply(Proposed::reply);
+        return parts.membership()
+                .proposer()
+                .propose(command, false, timeoutMillis)
+                .thenApply(Proposed::reply);
     }
 
     private void closeClient(Duration grace) {

@@ -43,6 +43,7 @@ import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.Voter;
 import io.thalweg.metadata.model.access.AccessMode;
+import io.thalweg.metadata.planning.CoordinatorGrowth;
 import io.thalweg.proto.v1.CreateTopicRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -147,6 +148,7 @@ final class NodeBuilder {
         MetadataSession session = createSession(membership, runtime, events, registration(listeners, bound, voter));
         events.connect(session, blocks);
         admitClientsWhenServing(clientPort);
+        membership.startUpkeep(state, view, events, voter);
         startSession(session, voter);
         preloadDescriptors(readers);
 
@@ -156,7 +158,7 @@ final class NodeBuilder {
                 storage,
                 voter,
                 view,
-                membership.proposer(),
+                membership,
                 session,
                 clientPort,
                 bound,
@@ -326,14 +328,16 @@ final class NodeBuilder {
                 membership,
                 blocks,
                 groups,
-                coordinatorReplicas(),
+                () -> coordinatorReplicas(events),
                 events::metadataLeader,
                 listeners.clientLoops().payloads());
     }
 
-    /** As many as topics get by default, fewer in a smaller cluster. */
-    private int coordinatorReplicas() {
-        return Math.min(3, settings.quorum().voters().size());
+    private int coordinatorReplicas(SessionEvents events) {
+        return CoordinatorGrowth.initialReplicas(
+                view.image(),
+                events.voters().brokerCount(),
+                settings.quorum().voters().size());
     }
 
     private NodeStatistics startStatistics(NodeGroups groups, BrokerRuntime runtime, Listeners listeners) {

@@ -10,16 +10,21 @@ import io.thalweg.broker.membership.MetadataSession;
 import io.thalweg.broker.membership.OwnAddressCheck;
 import io.thalweg.broker.membership.ProcessClock;
 import io.thalweg.broker.membership.Proposer;
+import io.thalweg.broker.membership.VoteKeeper;
 import io.thalweg.broker.membership.VoterCalls;
 import io.thalweg.broker.net.PeerDialler;
 import io.thalweg.broker.net.VoterChannels;
+import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.peer.PeerSettings;
+import io.thalweg.metadata.app.MetadataNode;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerRegistration;
 import io.thalweg.metadata.model.Endpoint;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,6 +87,14 @@ final class NodeMembership {
 
     VoterAccess voters() {
         return new VoterAccess(voterCalls);
+    }
+
+    /** Starts the periodic duties, on the session's thread. */
+    void startUpkeep(NodeState state, ImageView view, SessionEvents events, MetadataNode voter) {
+        LongSupplier nowMillis =
+                () -> TimeUnit.NANOSECONDS.toMillis(clock.nanos().getAsLong());
+        VoteKeeper vote = new VoteKeeper(self(), voter::localVote, events::voters, voterCalls, executor, nowMillis);
+        new NodeUpkeep(self(), state, view, events, vote, proposer, nowMillis).start(executor);
     }
 
     /** Creates the session of this process; it is not started yet. */

@@ -1,7 +1,6 @@
 package io.thalweg.broker.app;
 
 import io.thalweg.broker.membership.MetadataSession;
-import io.thalweg.broker.membership.Proposer;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.metadata.app.MetadataNode;
 import io.thalweg.metadata.model.BrokerId;
@@ -14,7 +13,7 @@ import io.thalweg.metadata.model.BrokerId;
  * @param storage the data directory and the store
  * @param voter its part in the metadata quorum, whether it votes or not
  * @param view the metadata image that requests see
- * @param proposer sends commands to the metadata leader
+ * @param membership sends commands and requests to the metadata leader
  * @param session the session with the metadata leader
  * @param client the client port
  * @param ports the ports that were bound
@@ -27,7 +26,7 @@ record NodeParts(
         NodeStorage storage,
         MetadataNode voter,
         ImageView view,
-        Proposer proposer,
+        NodeMembership membership,
         MetadataSession session,
         ClientPort client,
         NodePorts ports,

@@ -4,22 +4,22 @@ import io.thalweg.broker.net.http.Readiness;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
-import io.thalweg.metadata.model.Partition;
-import io.thalweg.metadata.model.Reassignment;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * How far this broker is: starting, serving (registered and active), ready (its replicas were in sync once since the
- * start), stopping. Moves forward only. Readiness is about this broker, not about the cluster. One thread moves it, any
- * may look.
+ * The phase of this broker: starting, serving (registered and active) or stopping. While it serves,
+ * {@link ReadinessRules} decide whether it is ready. The session's thread updates the state; any thread may read it.
  */
 final class NodeState {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeState.class);
 
     private enum Phase {
         STARTING,
         SERVING,
-        READY,
         STOPPING
     }
 
@@ -29,6 +29,7 @@ final class NodeState {
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<StartRefusal> removed = new CompletableFuture<>();
     private volatile Phase phase = Phase.STARTING;
+    private volatile Readiness whileServing = ReadinessRules.CATCHING_UP;
 
     NodeState(BrokerId self, UUID incarnation) {
         this.self = self;
@@ -40,7 +41,7 @@ final class NodeState {
         return serving;
     }
 
-    /** Completes when the broker is ready; fails when it never will be. */
+    /** Completes when the broker is first ready; fails when it never will be. */
     CompletableFuture<Void> ready() {
         return ready;
     }
@@ -53,20 +54,32 @@ final class NodeState {
     Readiness readiness() {
         return switch (phase) {
             case STARTING -> Readiness.not("starting: not an active member of the cluster yet");
-            case SERVING -> Readiness.not("catching up: a replica here is not in sync yet");
-            case READY -> Readiness.serving();
+            case SERVING -> whileServing;
             case STOPPING -> Readiness.not("stopping");
         };
     }
 
-    /** Looks whether the image says that this process is active, and then whether its replicas are in sync. */
+    /** Begins to serve once the image shows this process as active. */
     void onImage(ClusterImage image) {
         if (phase == Phase.STARTING && isActive(image)) {
             phase = Phase.SERVING;
             serving.complete(null);
         }
-        if (phase == Phase.SERVING && isCaughtUp(image)) {
-            phase = Phase.READY;
+    }
+
+    boolean isServing() {
+        return phase == Phase.SERVING;
+    }
+
+    void onReadiness(Readiness next) {
+        boolean changed = ready.isDone() && next.ready() != whileServing.ready();
+        whileServing = next;
+        if (changed && next.ready()) {
+            LOG.info("Broker {} is ready again", self);
+        } else if (changed) {
+            LOG.warn("Broker {} is not ready: {}", self, next.reason());
+        }
+        if (next.ready()) {
             ready.complete(null);
         }
     }
@@ -74,21 +87,6 @@ final class NodeState {
     private boolean isActive(ClusterImage image) {
         Broker broker = image.broker(self);
         return broker != null && broker.active() && broker.incarnation().equals(incarnation);
-    }
-
-    /**
-     * A partition without a leader takes nobody back in, so it does not count; nor does a replica that is just being
-     * made.
-     */
-    private boolean isCaughtUp(ClusterImage image) {
-        for (Partition partition : image.partitionsOf(self)) {
-            Reassignment move = partition.reassignment();
-            boolean added = move != null && move.adding().contains(self);
-            if (partition.leader() != null && !added && !image.inSync(partition).contains(self)) {
-                return false;
-            }
-        }
-        return true;
     }
 
     void onStopping() {

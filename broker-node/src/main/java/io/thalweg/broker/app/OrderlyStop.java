@@ -6,30 +6,34 @@ import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
+import io.thalweg.proto.v1.DescribeVotersResponse;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Takes a broker that stops out of the way: waits until no other broker stops, because they stop one at a time, then
- * until it leads nothing and no replica that is catching up needs it. Whatever cannot be had in time is left, with a
- * warning.
+ * until it leads nothing, no replica that is catching up needs it, and the quorum does not depend on it while a voter
+ * is rejoining. Whatever cannot be had in time is left, with a warning.
  */
 final class OrderlyStop {
 
     private static final Logger LOG = LoggerFactory.getLogger(OrderlyStop.class);
     private static final long LONGEST_PROPOSAL_MILLIS = 5_000;
     private static final long LONGEST_LOOK_MILLIS = 2_000;
+    private static final long VOTER_POLL_MILLIS = 250;
 
     private final StopRules rules;
     private final ImageView view;
     private final Proposals proposals;
+    private final Supplier<CompletableFuture<DescribeVotersResponse>> voters;
     private final long deadlineNanos;
 
     /** Brings a command to the metadata leader; fails when nobody answers in time. */
@@ -38,10 +42,16 @@ final class OrderlyStop {
         CompletableFuture<CommandReply> propose(Command command, long timeoutMillis);
     }
 
-    OrderlyStop(StopRules rules, ImageView view, Proposals proposals, Duration timeout) {
+    OrderlyStop(
+            StopRules rules,
+            ImageView view,
+            Proposals proposals,
+            Supplier<CompletableFuture<DescribeVotersResponse>> voters,
+            Duration timeout) {
         this.rules = rules;
         this.view = view;
         this.proposals = proposals;
+        this.voters = voters;
         this.deadlineNanos = System.nanoTime() + timeout.toNanos();
     }
 
@@ -54,9 +64,38 @@ final class OrderlyStop {
                                 + " accept writes without this broker",
                         rules.leadersToMove(view.image()),
                         rules.replicasToAwait(view.image()));
+            } else {
+                awaitVoters();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private void awaitVoters() throws InterruptedException {
+        if (!quorumNeedsThisBroker()) {
+            return;
+        }
+        LOG.info("waiting to stop: the metadata quorum needs this broker until another broker votes again");
+        do {
+            until(image -> !rules.othersServe(image), Math.min(leftMillis(), VOTER_POLL_MILLIS));
+        } while (leftMillis() > 0 && quorumNeedsThisBroker());
+        if (leftMillis() == 0) {
+            LOG.warn("stopping although the remaining voters may not form a majority");
+        }
+    }
+
+    /** Without a response there is no quorum to protect. */
+    private boolean quorumNeedsThisBroker() throws InterruptedException {
+        if (!rules.othersServe(view.image())) {
+            return false;
+        }
+        try {
+            DescribeVotersResponse listed = voters.get().get(leftMillis(), TimeUnit.MILLISECONDS);
+            return rules.awaitsVoter(view.image(), listed.getVotersList());
+        } catch (TimeoutException | ExecutionException e) {
+            LOG.info("stopping without having checked the voters: {}", e.toString());
+            return false;
         }
     }
 
@@ -114,7 +153,7 @@ final class OrderlyStop {
         } catch (TimeoutException e) {
             return false;
         } catch (ExecutionException e) {
-            throw new IllegalStateException("nobody fails this", e);
+            throw new IllegalStateException("this future is never completed exceptionally", e);
         } finally {
             unsubscribe.run();
         }

@@ -31,6 +31,7 @@ final class SessionEvents implements MembershipListener {
     private volatile @Nullable BrokerRuntime runtime;
     private volatile @Nullable MetadataSession session;
     private volatile @Nullable ProducerBlocks blocks;
+    private volatile VoterSet knownVoters = VoterSet.UNKNOWN;
 
     SessionEvents(
             ImageView view, NodeState state, NodeStorage storage, MetadataNode voter, Consumer<Throwable> onFatal) {
@@ -63,6 +64,7 @@ final class SessionEvents implements MembershipListener {
 
     @Override
     public void onVoters(VoterSet voters) {
+        knownVoters = voters;
         storage.onVoters(voters);
         voter.onVoters(voters);
     }
@@ -121,6 +123,11 @@ final class SessionEvents implements MembershipListener {
                         + " `thalweg access open` first, while the brokers still require TLS.";
             default -> "See the log of the metadata leader.";
         };
+    }
+
+    /** The voter set that the session last delivered. */
+    VoterSet voters() {
+        return knownVoters;
     }
 
     long appliedIndex() {

@@ -4,7 +4,10 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Partition;
+import io.thalweg.proto.v1.VoterInfo;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +48,26 @@ record StopRules(BrokerId self) {
         return image.partitionsOf(self).stream()
                 .filter(partition -> isNeeded(image, partition))
                 .count();
+    }
+
+    /**
+     * Whether the live voters would lose their majority without this broker, while a broker that is running has yet to
+     * regain its vote. A voter that is down is not awaited, or a cluster could not be shut down.
+     */
+    boolean awaitsVoter(ClusterImage image, List<VoterInfo> voters) {
+        Set<Integer> all = brokersOf(voters.stream());
+        Set<Integer> live = brokersOf(voters.stream().filter(VoterInfo::getLive));
+        return live.contains(self.value())
+                && 2 * (live.size() - 1) <= all.size()
+                && others(image)
+                        .filter(broker -> broker.active() && !broker.stopping())
+                        .map(broker -> broker.id().value())
+                        .anyMatch(id -> all.contains(id) && !live.contains(id));
+    }
+
+    /** During a replacement, a broker is listed under both of its peer ids. */
+    private static Set<Integer> brokersOf(Stream<VoterInfo> voters) {
+        return voters.map(VoterInfo::getBrokerId).collect(Collectors.toSet());
     }
 
     private boolean isNeeded(ClusterImage image, Partition partition) {

@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the metadata leader about the voters, wherever it is. Thread-safe; nothing blocks. */
-public final class VoterCalls {
+public final class VoterCalls implements VoterRequests {
 
     private static final long LIST_MILLIS = 5_000;
     /** A living voter answers within milliseconds; a frozen one never does. */
@@ -40,6 +40,7 @@ public final class VoterCalls {
     }
 
     /** The voters as the metadata leader sees them; fails with {@link VoterRefusal}. */
+    @Override
     public CompletableFuture<DescribeVotersResponse> list() {
         return start(leader()).outcome;
     }
@@ -58,6 +59,7 @@ public final class VoterCalls {
      * refused for the first one's success; so it goes to a leader that has just answered. Fails with
      * {@link VoterRefusal}.
      */
+    @Override
     public CompletableFuture<ChangeVotersResponse> change(ChangeVotersRequest request) {
         Attempts<DescribeVotersResponse> leader = start(leader());
         return leader.outcome.thenComposeAsync(

@@ -6,10 +6,13 @@ import static org.awaitility.Awaitility.await;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.proto.v1.DescribeVotersResponse;
+import io.thalweg.proto.v1.VoterInfo;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 final class OrderlyStopTest {
@@ -18,6 +21,8 @@ final class OrderlyStopTest {
 
     private final ThreeRegistered cluster = new ThreeRegistered();
     private final BlockingQueue<CommandReply> replies = new LinkedBlockingQueue<>();
+    private final AtomicInteger listings = new AtomicInteger();
+    private volatile boolean thirdVotes = true;
 
     @Test
     void shouldWaitForItsTurnUntilTheOtherIsFenced() throws InterruptedException {
@@ -63,6 +68,35 @@ final class OrderlyStopTest {
     }
 
     @Test
+    void shouldWaitUntilARunningBrokerVotesAgain() {
+        thirdVotes = false;
+
+        Thread turn = begin(2, LONG);
+
+        await().until(() -> listings.get() > 2);
+        assertThat(turn.isAlive()).isTrue();
+        thirdVotes = true;
+        awaitEnd(turn);
+    }
+
+    @Test
+    void shouldWaitForAVoteOnlyUntilTheTimeout() {
+        thirdVotes = false;
+
+        awaitEnd(begin(2, Duration.ofMillis(300)));
+    }
+
+    @Test
+    void shouldNotWaitForAVoterThatIsDown() {
+        thirdVotes = false;
+        cluster.fence(3);
+
+        awaitEnd(begin(2, LONG));
+
+        assertThat(listings).hasValue(1);
+    }
+
+    @Test
     void shouldGoWithoutAnAnswer() {
         stop(1, LONG, (command, millis) -> CompletableFuture.failedFuture(new IllegalStateException("no quorum")))
                 .await();
@@ -97,6 +131,16 @@ final class OrderlyStopTest {
     }
 
     private OrderlyStop stop(int broker, Duration timeout, OrderlyStop.Proposals proposals) {
-        return new OrderlyStop(new StopRules(new BrokerId(broker)), cluster.view(), proposals, timeout);
+        return new OrderlyStop(
+                new StopRules(new BrokerId(broker)), cluster.view(), proposals, this::listVoters, timeout);
+    }
+
+    private CompletableFuture<DescribeVotersResponse> listVoters() {
+        listings.incrementAndGet();
+        DescribeVotersResponse.Builder voters = DescribeVotersResponse.newBuilder();
+        for (int id = 1; id <= 3; id++) {
+            voters.addVoters(VoterInfo.newBuilder().setBrokerId(id).setLive(id != 3 || thirdVotes));
+        }
+        return CompletableFuture.completedFuture(voters.build());
     }
 }

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.proto.v1.VoterInfo;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class StopRulesTest {
@@ -33,6 +36,26 @@ final class StopRulesTest {
 
         cluster.join(3);
         assertThat(second.replicasToAwait(cluster.image())).isEqualTo(1);
+    }
+
+    @Test
+    void shouldAwaitAVoterOnlyIfTheMajorityDependsOnThisBroker() {
+        cluster.join(4);
+
+        assertThat(first.awaitsVoter(cluster.image(), voters(3, 3))).isTrue();
+        assertThat(first.awaitsVoter(cluster.image(), voters(3, 1))).isFalse();
+        assertThat(first.awaitsVoter(cluster.image(), voters(5, 3))).isFalse();
+        assertThat(new StopRules(new BrokerId(4)).awaitsVoter(cluster.image(), voters(3, 3)))
+                .isFalse();
+    }
+
+    private static List<VoterInfo> voters(int count, int silent) {
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(id -> VoterInfo.newBuilder()
+                        .setBrokerId(id)
+                        .setLive(id != silent)
+                        .build())
+                .toList();
     }
 
     @Test

@@ -112,7 +112,8 @@ public final class TestCluster implements AutoCloseable {
         further.put(id, settings);
     }
 
-    private void begin(int id) {
+    /** Starts a broker without waiting until it is ready. */
+    void begin(int id) {
         Map<String, String> all = settings(id);
         all.putAll(further.getOrDefault(id, Map.of()));
         try {

@@ -5,12 +5,15 @@ import io.thalweg.broker.runtime.testing.DirectMetadata;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.command.HandOffProposal;
+import io.thalweg.metadata.command.HolderProposal;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.BrokerRegistration;
+import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.RestartKind;
 import io.thalweg.metadata.model.TopicId;
 import java.util.HashMap;
@@ -31,10 +34,33 @@ final class ThreeRegistered {
     ThreeRegistered() {
         metadata.connect(1, view::publish);
         IntStream.rangeClosed(1, 3).forEach(this::join);
-        List<BrokerId> replicas =
-                IntStream.rangeClosed(1, 3).mapToObj(BrokerId::new).toList();
+        createTopic("t", 1, 2, 3);
+    }
+
+    /** Creates a topic with one partition, which the first replica leads. */
+    void createTopic(String name, int... replicas) {
         metadata.apply(new Command.CreateTopic(
-                new TopicId(new UUID(2, 2)), "t", false, Map.of("min.insync.replicas", "2"), List.of(replicas)));
+                new TopicId(new UUID(2, name.hashCode())),
+                name,
+                false,
+                Map.of("min.insync.replicas", "2"),
+                List.of(IntStream.of(replicas).mapToObj(BrokerId::new).toList())));
+    }
+
+    /** Partitions are numbered from 1, in the order of their creation. */
+    Partition partition(int number) {
+        return Objects.requireNonNull(image().partition(new PartitionUid(number)));
+    }
+
+    /** The leader of the partition replaces its holder set. */
+    void setHolders(int number, int... ids) {
+        Partition partition = partition(number);
+        List<Holder> holders = IntStream.of(ids)
+                .mapToObj(id -> new Holder(new BrokerId(id), identity(id).epoch()))
+                .toList();
+        apply(new Command.ProposeHolders(
+                identity(Objects.requireNonNull(partition.leader()).value()),
+                List.of(new HolderProposal(partition.uid(), partition.leaderEpoch(), partition.version(), holders))));
     }
 
     /** Follows every change. */

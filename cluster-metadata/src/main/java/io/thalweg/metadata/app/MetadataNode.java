@@ -6,6 +6,7 @@ import io.thalweg.metadata.consensus.ConsensusListener;
 import io.thalweg.metadata.consensus.RaftVoter;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.metrics.MetadataMeters;
+import io.thalweg.metadata.model.LocalVote;
 import io.thalweg.metadata.model.Voter;
 import io.thalweg.metadata.model.VoterSet;
 import io.thalweg.metadata.quorum.FatalListener;
@@ -95,6 +96,11 @@ public final class MetadataNode implements AutoCloseable {
     /** Whether this broker votes, or may be about to form the cluster. */
     public boolean mayVote() {
         return lifecycle.mayVote();
+    }
+
+    /** Returns the state of this broker's Raft server. Does not block. */
+    public LocalVote localVote() {
+        return lifecycle.localVote();
     }
 
     /** The newest voters that this broker knows to be committed; unknown if it does not vote. */

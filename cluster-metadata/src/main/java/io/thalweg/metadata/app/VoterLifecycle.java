@@ -6,11 +6,14 @@ import io.thalweg.metadata.consensus.ConsensusRefusal;
 import io.thalweg.metadata.consensus.RaftVoter;
 import io.thalweg.metadata.consensus.VoterSeat;
 import io.thalweg.metadata.model.Endpoint;
+import io.thalweg.metadata.model.LocalVote;
 import io.thalweg.metadata.model.Voter;
 import io.thalweg.metadata.model.VoterPeer;
 import io.thalweg.metadata.model.VoterSet;
 import io.thalweg.metadata.quorum.FormationRule;
+import io.thalweg.metadata.quorum.Leadership;
 import io.thalweg.metadata.quorum.VoterDescription;
+import io.thalweg.metadata.quorum.VoterPosition;
 import io.thalweg.metadata.rpc.VoterClient;
 import io.thalweg.metadata.rpc.VoterHost;
 import java.io.IOException;
@@ -64,6 +67,8 @@ final class VoterLifecycle implements VoterHost, AutoCloseable {
     private int attempts;
     private volatile State state = State.DECIDING;
     private volatile String waitingFor = "";
+    /** The peer id of the running Raft server; empty if there is none. */
+    private volatile String runningAs = "";
 
     /**
      * @param running completed when it is clear whether this broker votes, and failed if it must not start
@@ -81,6 +86,13 @@ final class VoterLifecycle implements VoterHost, AutoCloseable {
 
     String waitingFor() {
         return waitingFor;
+    }
+
+    LocalVote localVote() {
+        Leadership leadership = voter.leadership();
+        long silent = leadership.silentMillis();
+        boolean follows = silent != Leadership.FOLLOWS_NONE && silent <= VoterPosition.LIVE_MILLIS;
+        return new LocalVote(state == State.DECIDING, runningAs, leadership.leading() || follows);
     }
 
     private void attempt() {
@@ -105,6 +117,7 @@ final class VoterLifecycle implements VoterHost, AutoCloseable {
 
     private void voting() {
         waitingFor = "";
+        runningAs = voter.peerId();
         state = State.VOTING;
         running.complete(null);
     }
@@ -155,11 +168,10 @@ final class VoterLifecycle implements VoterHost, AutoCloseable {
         state = State.WATCHING;
         if (!reason.isEmpty()) {
             LOG.warn(
-                    "Broker {} does not vote: {}. It must never vote with its old peer id again. It continues to serve"
-                            + " as a non-voter; to make it a voter again, run: thalweg cluster voters replace {}",
+                    "Broker {} does not vote: {}. It must never vote with its old peer id again. If the voter set lists"
+                            + " this broker, it rejoins automatically with a new peer id.",
                     settings.self(),
-                    reason,
-                    settings.self());
+                    reason);
         }
         running.complete(null);
     }
@@ -198,10 +210,18 @@ final class VoterLifecycle implements VoterHost, AutoCloseable {
         return onThread(() -> {
             if (state == State.JOINING) {
                 giveUp(voter.peerId());
+            } else if (state == State.VOTING && isOutsideOwnVoters()) {
+                leave("it restarted before it was added to the voters");
             }
             Rejected refusal = refusal();
             return refusal == null ? new Prepared(join(), null) : new Prepared(null, refusal);
         });
+    }
+
+    /** A server that restarts during its join has the leader's log, but no configuration in that log lists it. */
+    private boolean isOutsideOwnVoters() {
+        VoterSet own = voter.voters();
+        return !own.isUnknown() && !own.contains(voter.peerId());
     }
 
     private @Nullable Rejected refusal() {
@@ -245,6 +265,7 @@ final class VoterLifecycle implements VoterHost, AutoCloseable {
             throw new IllegalStateException("no Raft address");
         }
         VoterPeer peer = voter.join(own, UUID.randomUUID());
+        runningAs = peer.peerId();
         state = State.JOINING;
         thread.schedule(() -> giveUp(peer.peerId()), LONGEST_JOIN_MINUTES, TimeUnit.MINUTES);
         return peer;
@@ -296,6 +317,7 @@ final class VoterLifecycle implements VoterHost, AutoCloseable {
     private void leave(String reason) {
         LOG.info("Broker {} stops voting: {}", settings.self(), reason);
         try {
+            runningAs = "";
             voter.leave();
             state = State.WATCHING;
         } catch (IOException e) {

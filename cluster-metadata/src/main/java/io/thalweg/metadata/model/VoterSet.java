@@ -26,6 +26,11 @@ public record VoterSet(long index, List<VoterPeer> peers) {
         return peers.isEmpty();
     }
 
+    /** Returns the number of brokers in the set. */
+    public int brokerCount() {
+        return (int) peers.stream().mapToInt(VoterPeer::brokerId).distinct().count();
+    }
+
     /** Whether that peer votes. */
     public boolean contains(String peerId) {
         return peers.stream().anyMatch(peer -> peer.peerId().equals(peerId));

@@ -13,6 +13,11 @@ public record VoterChange(int add, int remove) {
         return add > 0;
     }
 
+    /** Whether a broker replaces its own voter. */
+    public boolean renews() {
+        return adds() && add == remove;
+    }
+
     /** Whether a broker goes. */
     public boolean removes() {
         return remove > 0;

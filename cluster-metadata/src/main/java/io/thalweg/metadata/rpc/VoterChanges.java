@@ -14,6 +14,7 @@ import io.thalweg.metadata.quorum.MetadataQuorum;
 import io.thalweg.metadata.quorum.PortProbe;
 import io.thalweg.metadata.quorum.VoterChange;
 import io.thalweg.metadata.quorum.VoterChangeRule;
+import io.thalweg.metadata.quorum.VoterDescription;
 import io.thalweg.metadata.quorum.VoterGroup;
 import io.thalweg.metadata.quorum.VoterPosition;
 import io.thalweg.proto.v1.DescribeVotersResponse;
@@ -29,7 +30,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,13 +51,15 @@ public final class VoterChanges implements AutoCloseable {
     private final VoterGroup group;
     private final PortProbe probe;
     private final VoterClient client;
-    private final AtomicBoolean changing = new AtomicBoolean();
+    private final AtomicReference<@Nullable Running> running = new AtomicReference<>();
     private final ThreadPoolExecutor thread =
             new ThreadPoolExecutor(0, 1, 10, TimeUnit.SECONDS, new ArrayBlockingQueue<>(1), task -> {
                 Thread changer = new Thread(task, "metadata-voters");
                 changer.setDaemon(true);
                 return changer;
             });
+
+    private record Running(VoterChange change, CompletableFuture<DescribeVotersResponse> outcome) {}
 
     /** Opens nothing yet. */
     public VoterChanges(
@@ -84,14 +87,32 @@ public final class VoterChanges implements AutoCloseable {
         return all.build();
     }
 
-    /** Completes with the voters after the change, or fails with the refusal. */
+    /**
+     * Completes with the voters after the change, or fails with the refusal. Replacing a broker by itself is
+     * idempotent, because both the broker and an operator may request it.
+     */
     CompletableFuture<DescribeVotersResponse> change(VoterChange change) {
-        if (!changing.compareAndSet(false, true)) {
-            return CompletableFuture.failedFuture(inProgress());
+        Running next = new Running(change, new CompletableFuture<>());
+        Running other = running.compareAndExchange(null, next);
+        if (other != null) {
+            return change.renews() && other.change().equals(change)
+                    ? other.outcome().copy()
+                    : CompletableFuture.failedFuture(inProgress());
         }
+        submit(change).whenComplete((voters, failure) -> {
+            running.set(null);
+            if (failure == null) {
+                next.outcome().complete(voters);
+            } else {
+                next.outcome().completeExceptionally(failure);
+            }
+        });
+        return next.outcome().copy();
+    }
+
+    private CompletableFuture<DescribeVotersResponse> submit(VoterChange change) {
         try {
-            return CompletableFuture.supplyAsync(() -> run(change), thread)
-                    .whenComplete((voters, failure) -> changing.set(false));
+            return CompletableFuture.supplyAsync(() -> run(change), thread);
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(inProgress());
         }
@@ -108,9 +129,31 @@ public final class VoterChanges implements AutoCloseable {
         if (change.remove() == settings.self() && change.add() != settings.self()) {
             throw makeWay(positions);
         }
+        if (change.renews() && votesAsListed(change.add(), positions)) {
+            return list();
+        }
         VoterPeer added = change.adds() ? prepared(change.add()) : null;
         apply(change, positions, added);
         return list();
+    }
+
+    /** Whether the broker's voter is live, and its current process confirms the listed peer id. */
+    private boolean votesAsListed(int id, List<VoterPosition> positions) {
+        List<VoterPosition> listed = positions.stream()
+                .filter(position -> position.peer().brokerId() == id)
+                .toList();
+        Endpoint address = peerAddress(id);
+        if (listed.size() != 1 || !listed.get(0).live() || address == null) {
+            return false;
+        }
+        VoterDescription description = client.describe(address);
+        VoterPeer own = description == null || !description.formatted() ? null : description.peer();
+        return own != null && own.peerId().equals(listed.get(0).peer().peerId());
+    }
+
+    private @Nullable Endpoint peerAddress(int id) {
+        Broker broker = quorum.applied().image().broker(new BrokerId(id));
+        return broker == null ? null : broker.listener("peer");
     }
 
     /** A leader does not remove itself: another one leads first, and is asked then. */
@@ -123,8 +166,7 @@ public final class VoterChanges implements AutoCloseable {
     }
 
     private VoterPeer prepared(int id) {
-        Broker broker = quorum.applied().image().broker(new BrokerId(id));
-        Endpoint peer = broker == null ? null : broker.listener("peer");
+        Endpoint peer = peerAddress(id);
         if (peer == null) {
             throw unreachable(id, "broker " + id + " has no peer address");
         }

@@ -15,6 +15,7 @@ import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
+import io.thalweg.metadata.model.LocalVote;
 import io.thalweg.metadata.model.VoterPeer;
 import io.thalweg.metadata.rpc.MetadataService;
 import io.thalweg.proto.v1.ChangeVotersRequest;
@@ -23,6 +24,7 @@ import io.thalweg.proto.v1.DescribeVotersRequest;
 import io.thalweg.proto.v1.DescribeVotersResponse;
 import io.thalweg.proto.v1.MetadataServiceGrpc;
 import io.thalweg.proto.v1.MetadataServiceGrpc.MetadataServiceBlockingStub;
+import io.thalweg.proto.v1.PrepareVoterRequest;
 import io.thalweg.proto.v1.ProposeRequest;
 import io.thalweg.proto.v1.VoterInfo;
 import java.io.IOException;
@@ -54,8 +56,12 @@ final class VoterChangesTest {
             try (SessionProbe broker = registered(cluster, lost)) {
                 broker.awaitActiveAnywhere();
 
+                // The broker and an operator may ask at the same time.
+                CompletableFuture<DescribeVotersResponse> duplicate =
+                        CompletableFuture.supplyAsync(() -> change(cluster, cluster.leader(), lost, lost));
                 DescribeVotersResponse voters = change(cluster, cluster.leader(), lost, lost);
 
+                assertThat(duplicate.join().getIndex()).isEqualTo(voters.getIndex());
                 assertThat(voters.getVotersList())
                         .hasSize(3)
                         .extracting(VoterInfo::getPeerId)
@@ -66,6 +72,40 @@ final class VoterChangesTest {
                 assertThat(cluster.leader()).isPositive();
                 assertThat(cluster.fatal).isEmpty();
             }
+        }
+    }
+
+    @Test
+    void shouldReplaceAVoterThatCrashedAfterItCaughtUpAndBeforeItWasAdded() throws IOException {
+        try (MetadataCluster cluster = MetadataCluster.started(directory, 3)) {
+            int lost = cluster.follower();
+            cluster.kill(lost);
+            UUID storage = new UUID(99L << 32, lost);
+            cluster.startIn("empty", lost, storage).running().join();
+            PrepareVoterRequest prepare = PrepareVoterRequest.newBuilder()
+                    .setClusterId(cluster.clusterId.toString())
+                    .build();
+            String abandoned = call(cluster, lost, stub -> stub.prepareVoter(prepare))
+                    .getPeer()
+                    .getPeerId();
+            cluster.kill(lost);
+            // The log of the lost voter stands for what the leader had sent before the crash.
+            Path raft = directory.resolve("empty-" + lost).resolve("raft");
+            Files.move(raft, directory.resolve("unused"));
+            Files.move(directory.resolve("voter-" + lost).resolve("raft"), raft);
+            MetadataNode restarted = cluster.startIn("empty", lost, storage, true);
+            restarted.running().join();
+            restarted.onVoters(cluster.node(cluster.leader()).voters());
+
+            try (SessionProbe broker = registered(cluster, lost)) {
+                broker.awaitActiveAnywhere();
+                change(cluster, cluster.leader(), lost, lost);
+            }
+
+            await().atMost(LIMIT)
+                    .until(() -> restarted.localVote().equals(new LocalVote(false, peerId(cluster, lost), true)));
+            assertThat(peerId(cluster, lost)).isNotEqualTo(abandoned);
+            assertThat(cluster.fatal).isEmpty();
         }
     }
 
@@ -140,7 +180,9 @@ final class VoterChangesTest {
                 voter.awaitActiveAnywhere();
                 assertThat(refusal(cluster, 8, 0)).isEqualTo("BROKER_NOT_FOUND");
                 assertThat(refusal(cluster, voting, 0)).isEqualTo("ALREADY_VOTER");
-                assertThat(refusal(cluster, voting, voting)).isEqualTo("ALREADY_VOTER");
+                String unchanged = peerId(cluster, voting);
+                assertThat(refusal(cluster, voting, voting)).startsWith("changed to");
+                assertThat(peerId(cluster, voting)).isEqualTo(unchanged);
                 assertThat(refusal(cluster, 0, 9)).isEqualTo("NOT_A_VOTER");
                 assertThat(refusal(cluster, 0, 0)).isEqualTo("INVALID_REQUEST");
 

@@ -134,7 +134,7 @@ public interface Admin {
 
     /**
      * Replaces a voter with another broker in one step. Pass the same id twice to restore a voter that has lost its
-     * Raft directory.
+     * Raft directory; that succeeds without effect if the broker has already rejoined the voters by itself.
      */
     CompletableFuture<QuorumDescription> replaceVoter(int oldBrokerId, int newBrokerId);
 
