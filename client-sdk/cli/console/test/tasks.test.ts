@@ -53,7 +53,7 @@ test("the overview tells of health, brokers, voters and traffic, and does not ju
   await create("traffic");
   await cluster.healthy();
   await user.open("");
-  await user.seesIn("Health", "3 brokers active, every partition has a leader");
+  await user.seesIn("Health", "3 brokers active, all partitions have a leader");
   await user.seesIn("Voters", "metadata leader");
   await user.seesIn("Brokers", /\d [MGT]iB/);
   await user.seesIn("Records per second", /in0out0/);
@@ -347,7 +347,7 @@ test("with a dead broker, the health says what the command line says, and a sear
   await soon(async () => {
     const { problems } = JSON.parse(await cluster.run("cluster health -o json").catch((unhealthy) => unhealthy.stdout));
     const shown = (await user.region("Health").innerText()).toLowerCase();
-    assert.match(problems[0], /broker 3 is not heard from/);
+    assert.match(problems[0], /broker 3 is not responding/);
     for (const problem of problems) assert.ok(shown.includes(problem.replaceAll("`", "").toLowerCase()), problem);
   });
   await user.findsAccessible();

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Looks at the data folder and its disk, also while a broker uses them. Leaves nothing behind. */
 public final class FolderCheck {
 
-    private static final String FOLDER = "data folder";
+    private static final String FOLDER = "data.dir";
     private static final int SYNCS = 5;
 
     private final Path folder;

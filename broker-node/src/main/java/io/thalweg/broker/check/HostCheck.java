@@ -54,14 +54,13 @@ public final class HostCheck {
             boolean runs = probe.toFile().setExecutable(true) && Files.isExecutable(probe);
             Files.delete(probe);
             if (!runs) {
-                return Finding.problem(
-                        "temp folder", folder + " is mounted noexec: native code cannot be loaded", remedy);
+                return Finding.problem("tmpdir", folder + " is mounted noexec: native code cannot be loaded", remedy);
             }
             return folder.toFile().getUsableSpace() < NATIVE_CODE_BYTES
-                    ? Finding.problem("temp folder", folder + " has too little free space for native libraries", remedy)
-                    : Finding.ok("temp folder", folder.toString());
+                    ? Finding.problem("tmpdir", folder + " has too little free space for native libraries", remedy)
+                    : Finding.ok("tmpdir", folder.toString());
         } catch (IOException e) {
-            return Finding.problem("temp folder", folder + " cannot be written: " + e, remedy);
+            return Finding.problem("tmpdir", folder + " cannot be written: " + e, remedy);
         }
     }
 

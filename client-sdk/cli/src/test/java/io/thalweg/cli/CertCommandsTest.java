@@ -37,7 +37,7 @@ final class CertCommandsTest {
         shell.ok("cert create client User:shop/a --dir ~", "CN=shop/a");
 
         shell.ok("cert check ~/shop_a.crt --client", "not checked: --key, --ca");
-        shell.run("cert check ~/b1.crt --peer ~/shop_a.crt").ended(1, "would not take");
+        shell.run("cert check ~/b1.crt --peer ~/shop_a.crt").ended(1, "would not accept");
     }
 
     @Test
@@ -45,7 +45,7 @@ final class CertCommandsTest {
         shell.ok("cert create ca --dir ~/other");
 
         shell.run("cert check ~/b1.crt --key ~/ca.key --ca ~/other/ca.crt --host b9 --min-validity 31d")
-                .ended(1, "does not belong", "not accepted", "does not cover b9", "lasts only until");
+                .ended(1, "does not belong", "not accepted", "does not cover b9", "expires at");
         shell.run("cert check ~/missing -o json").ended(1, "\"valid\":false");
     }
 

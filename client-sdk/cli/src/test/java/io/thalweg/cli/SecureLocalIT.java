@@ -61,8 +61,8 @@ final class SecureLocalIT {
                 .get("id")
                 .asString();
         assertThat(shell.mode("shop")).isEqualTo("rw-------");
-        shell.ok("acl allow User:shop --consumer --topic ord --group g --prefix", "3 rules added");
-        shell.ok("acl allow shop --producer --topic orders --dry-run", "3 rules would be added");
+        shell.ok("acl allow User:shop --consumer --topic ord --group g --prefix", "3 ACLs added");
+        shell.ok("acl allow shop --producer --topic orders --dry-run", "3 ACLs would be added");
         shell.piped("no\n", "produce orders --token-file ~/shop").ended(4, "FORBIDDEN");
         shell.run("bench latency --topic orders --records 1 --token-file ~/shop")
                 .ended(4, "FORBIDDEN");
@@ -94,9 +94,9 @@ final class SecureLocalIT {
         shell.ok("acl deny rita --topic pay --operation read");
 
         shell.run("acl remove rita --topic pay --operation read").ended(3, "RULE_NOT_FOUND");
-        shell.ok("acl remove rita --all --dry-run", "3 rules would be removed");
+        shell.ok("acl remove rita --all --dry-run", "3 ACLs would be removed");
         shell.run("acl test rita read topic:pay").ended(4, "deny");
-        shell.ok("acl remove rita --topic pay --operation read --deny", "1 rule removed");
+        shell.ok("acl remove rita --topic pay --operation read --deny", "1 ACL removed");
         shell.ok("acl test rita read topic:pay", "topic:*");
     }
 

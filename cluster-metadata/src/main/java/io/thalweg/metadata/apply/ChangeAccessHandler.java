@@ -195,7 +195,7 @@ final class ChangeAccessHandler implements AccessChange.Handler<CommandReply> {
             return tooMany("a cluster", AccessLimits.MOST_TOKENS, "tokens");
         }
         if (access.ruleCount() > AccessLimits.MOST_RULES) {
-            return tooMany("a cluster", AccessLimits.MOST_RULES, "rules");
+            return tooMany("a cluster", AccessLimits.MOST_RULES, "ACLs");
         }
         if (access.quotas().size() > AccessLimits.MOST_QUOTAS) {
             return tooMany("a cluster", AccessLimits.MOST_QUOTAS, "quotas");

@@ -178,7 +178,7 @@ final class SnapshotFolder implements StateMachineStorage {
     private Path folder() {
         Path folder = directory;
         if (folder == null) {
-            throw new IllegalStateException("the snapshot folder is used before init");
+            throw new IllegalStateException("the snapshot directory is used before init");
         }
         return folder;
     }

@@ -100,7 +100,8 @@ final class VoterFile {
     }
 
     private void write(byte[] text) throws IOException {
-        Path parent = Objects.requireNonNull(file.toAbsolutePath().getParent(), "the voter file has no folder");
+        Path parent =
+                Objects.requireNonNull(file.toAbsolutePath().getParent(), "the voter file has no parent directory");
         Files.createDirectories(parent);
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
         try (FileChannel channel = FileChannel.open(

@@ -59,7 +59,7 @@ final class PackagesIT {
                 thalweg server --check --config ~/.local/state/thalweg/local/broker-1/broker.properties
                 """);
 
-        assertThat(said).contains("broker 1 serves", "which is running", "problems: 0");
+        assertThat(said).contains("broker 1 is ready", "which is running", "problems: 0");
     }
 
     @Test

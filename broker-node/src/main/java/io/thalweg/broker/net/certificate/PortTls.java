@@ -60,8 +60,8 @@ public final class PortTls {
             cause = cause.getCause();
         }
         // The text may quote a stranger's certificate.
-        String reason =
-                Objects.requireNonNullElse(cause.getMessage(), "it did not end").replaceAll("[^ -~]", "?");
+        String reason = Objects.requireNonNullElse(cause.getMessage(), "it did not complete")
+                .replaceAll("[^ -~]", "?");
         refuse(
                 from,
                 "the TLS handshake failed: " + reason.substring(0, Math.min(reason.length(), MOST_REASON_CHARACTERS)));

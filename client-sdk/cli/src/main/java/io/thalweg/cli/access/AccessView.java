@@ -92,7 +92,7 @@ final class AccessView {
                             .orElse(null)));
         }
         AccessStatus.Counts counts = status.counts();
-        return "access mode %s; users %s, tokens %s, rules %s, quotas %s\n"
+        return "access mode %s; users %s, tokens %s, ACLs %s, quotas %s\n"
                         .formatted(
                                 Words.of(status.mode()),
                                 counts.users(),
@@ -107,7 +107,7 @@ final class AccessView {
     /** Only {@code observe} looks, so only there does an empty list mean anything. */
     static String observedText(AccessStatus status) {
         if (status.observed().isEmpty()) {
-            return status.mode() == AccessMode.OBSERVE ? "\nenforce would have refused nothing\n" : "";
+            return status.mode() == AccessMode.OBSERVE ? "\nenforce mode would have denied no requests\n" : "";
         }
         Table table = Table.of("USER", "OPERATION", "RESOURCE", "COUNT", "LAST", "FROM");
         for (ObservedRefusal seen : status.observed()) {
@@ -119,32 +119,32 @@ final class AccessView {
                     Words.time(seen.last()),
                     seen.address());
         }
-        return "\nenforce would have refused:\n" + table.text();
+        return "\nenforce mode would have denied:\n" + table.text();
     }
 
     /** What stands in the way of {@code enforce}, and what the observed refusals lack; each with its remedy. */
     static List<String> warnings(AccessStatus status) {
         List<String> warnings = new ArrayList<>();
         if (status.featureLevel() < FEATURE_LEVEL) {
-            warnings.add("users and rules need a newer feature level: upgrade all brokers, then"
+            warnings.add("users and ACLs require a newer feature level: upgrade all brokers, then run"
                     + " `thalweg cluster features --finalise " + FEATURE_LEVEL + "`");
         }
         for (BrokerSecurity broker : status.brokers()) {
             if (broker.tlsMode() != BrokerSecurity.TlsMode.REQUIRED) {
                 warnings.add("broker " + broker.brokerId()
-                        + " does not require TLS, which enforce needs: start it with certificates and"
+                        + " does not require TLS, which enforce mode needs: start it with certificates and"
                         + " tls.mode = required");
             }
             if (broker.answered() && !broker.adminSecret()) {
-                warnings.add(
-                        "broker " + broker.brokerId() + " has no admin secret, the way back in: set admin.secret.file");
+                warnings.add("broker " + broker.brokerId()
+                        + " has no admin secret for emergency access: set admin.secret.file");
             }
         }
         status.unreached()
                 .forEach(id -> warnings.add("broker " + id
-                        + " did not answer, so what it observed is missing: see `thalweg cluster health`"));
+                        + " did not respond, so its observed denials are missing: run `thalweg cluster health`"));
         if (status.observedDropped() > 0) {
-            warnings.add(status.observedDropped() + " more refusals found no room in this list: see the audit log");
+            warnings.add(status.observedDropped() + " more denials are not listed: see the audit log");
         }
         return warnings;
     }

@@ -24,7 +24,7 @@ record EnforceReview(AccessStatus status, List<UserDescription> superUsers, List
     }
 
     String text() {
-        return "super users besides admin:"
+        return "super users other than admin:"
                 + (superUsers.isEmpty() ? " none\n" : "\n" + UserView.usersTable(superUsers))
                 + "\ntokens:" + (tokens.isEmpty() ? " none\n" : "\n" + UserView.tokensTable(tokens))
                 + AccessView.observedText(status) + AccessView.warningsText(warnings()) + "\n";
@@ -33,8 +33,7 @@ record EnforceReview(AccessStatus status, List<UserDescription> superUsers, List
     private List<String> warnings() {
         List<String> warnings = new ArrayList<>(AccessView.warnings(status));
         if (status.mode() == AccessMode.OPEN) {
-            warnings.add(
-                    "the mode is open, so nobody knows which clients will be refused: `thalweg access observe` first");
+            warnings.add("open mode does not record which clients would be denied: run `thalweg access observe` first");
         }
         return warnings;
     }

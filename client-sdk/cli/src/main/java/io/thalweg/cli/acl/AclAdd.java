@@ -60,7 +60,7 @@ final class AclAdd implements Callable<Integer> {
                     terminal,
                     () -> Json.object("applied", !dryRun, "rules", RuleView.json(added)),
                     () -> added.isEmpty()
-                            ? "all of these rules are there already\n"
+                            ? "all of these ACLs already exist\n"
                             : RuleView.change(added, "added", dryRun));
         }
         if (permission == Permission.ALLOW && options.lacksGroup()) {

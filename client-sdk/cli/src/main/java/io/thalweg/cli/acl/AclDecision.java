@@ -80,8 +80,8 @@ final class AclDecision implements Callable<Integer> {
 
     private String verdict(AccessDecision decision) {
         String why = switch (decision.decidedBy()) {
-            case RULE -> " by this rule:";
-            case NO_RULE -> ": no rule allows it";
+            case RULE -> " by this ACL:";
+            case NO_RULE -> ": no ACL allows it";
             case SUPER_USER -> ": " + user + " is a super user";
             case DISABLED_USER -> ": " + user + " is disabled";
         };

@@ -59,7 +59,7 @@ public final class RuleView {
 
     /** The rules that were, or would be, added or removed. */
     static String change(List<AccessRule> rules, String verb, boolean dryRun) {
-        return table(rules) + rules.size() + (rules.size() == 1 ? " rule " : " rules ") + (dryRun ? "would be " : "")
+        return table(rules) + rules.size() + (rules.size() == 1 ? " ACL " : " ACLs ") + (dryRun ? "would be " : "")
                 + verb + "\n";
     }
 }

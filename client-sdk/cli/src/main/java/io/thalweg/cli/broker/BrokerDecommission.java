@@ -87,7 +87,8 @@ final class BrokerDecommission implements Callable<Integer> {
                 output.print(
                         terminal,
                         () -> json(id, plan, true),
-                        () -> "broker " + id + " is out of the cluster; " + plan.replicasLeft() + " replicas moved\n");
+                        () -> "broker " + id + " was removed from the cluster; " + plan.replicasLeft()
+                                + " replicas moved\n");
             }
         }
         return 0;
@@ -184,7 +185,7 @@ final class BrokerDecommission implements Callable<Integer> {
     }
 
     static String text(int broker, DecommissionProgress plan) {
-        String summary = "broker %d has %d replicas; %d are on their way off it, %d would be moved\n"
+        String summary = "broker %d has %d replicas; %d are being moved, %d would be moved\n"
                 .formatted(
                         broker, plan.replicasLeft(), plan.moving(), plan.moves().size());
         return plan.moves().isEmpty() ? summary : MoveView.table(plan.moves()) + summary;

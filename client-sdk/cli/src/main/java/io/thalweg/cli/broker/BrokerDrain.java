@@ -90,6 +90,8 @@ final class BrokerDrain implements Callable<Integer> {
         output.print(
                 terminal,
                 () -> Json.object("broker", id, "draining", draining, "leaders", leaders),
-                () -> draining ? "broker " + id + " leads nothing now\n" : "broker " + id + " may lead again\n");
+                () -> draining
+                        ? "broker " + id + " leads no partitions\n"
+                        : "broker " + id + " can lead partitions again\n");
     }
 }

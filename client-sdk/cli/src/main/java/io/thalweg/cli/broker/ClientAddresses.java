@@ -83,17 +83,17 @@ final class ClientAddresses {
 
     private static String problem(Silent silent) {
         BrokerDescription broker = silent.broker();
-        return "broker " + broker.id() + " counts as alive, but clients cannot reach it from here at "
+        return "broker " + broker.id() + " is active, but is unreachable from this host at "
                 + broker.address()
                 + " ("
                 + silent.why() + "), and it leads " + broker.leaders()
-                + " partitions: see whether it runs, then check its listener.client.advertised, and firewalls";
+                + " partitions: check that it is running, then check its listener.client.advertised and firewalls";
     }
 
     private static String note(Silent first) {
-        return "no broker can be reached from here at the address that clients are sent to, such as broker "
+        return "no broker is reachable from this host at its advertised address, for example broker "
                 + first.broker().id() + " at " + first.broker().address() + " (" + first.why()
-                + "), so this machine can neither read nor write; run the check where your clients run, and if it says the"
-                + " same there, check listener.client.advertised of the brokers";
+                + "), so this host cannot produce or consume; run the check where your clients run, and if the result"
+                + " is the same, check the brokers' listener.client.advertised";
     }
 }

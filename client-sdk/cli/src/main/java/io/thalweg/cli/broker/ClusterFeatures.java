@@ -64,8 +64,8 @@ final class ClusterFeatures implements Callable<Integer> {
         Table table = Table.of("BROKER", "SUPPORTS");
         levels.supported().forEach((broker, level) -> table.row(broker, level));
         String next = levels.highest() > levels.finalised()
-                ? "\nall brokers support " + levels.highest() + ": `thalweg cluster features --finalise "
-                        + levels.highest() + "` when the old version is not needed any more"
+                ? "\nall brokers support " + levels.highest() + ": run `thalweg cluster features --finalise "
+                        + levels.highest() + "` once you are sure that you will not downgrade"
                 : "";
         return "feature level " + levels.finalised() + next + "\n" + table.text();
     }

@@ -44,7 +44,7 @@ final class ClusterStatus implements Callable<Integer> {
     }
 
     static String text(ClusterDescription cluster) {
-        String leader = cluster.metadataLeader() == 0 ? "none known" : "broker " + cluster.metadataLeader();
+        String leader = cluster.metadataLeader() == 0 ? "unknown" : "broker " + cluster.metadataLeader();
         return "cluster " + cluster.clusterId() + "\nmetadata leader " + leader + ", index " + cluster.metadataIndex()
                 + "\n" + BrokerView.table(cluster.brokers());
     }

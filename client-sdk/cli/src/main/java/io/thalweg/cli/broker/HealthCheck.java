@@ -82,7 +82,7 @@ public final class HealthCheck implements Callable<Integer> {
 
     /** What holds when there are no problems. */
     public static String summary(ClusterDescription cluster) {
-        return active(cluster) + " brokers active, every partition has a leader and all its replicas";
+        return active(cluster) + " brokers active, all partitions have a leader and are fully replicated";
     }
 
     /** Scripts wait for 0 between the steps of a rolling restart, also of the one that brings security. */
@@ -106,10 +106,10 @@ public final class HealthCheck implements Callable<Integer> {
                     description);
         } catch (CompletionException e) {
             String why = e.getCause() instanceof TimeoutException
-                    ? "no answer in time"
+                    ? "timed out"
                     : ThalwegException.from(e).getMessage();
-            return List.of("the metadata leader, broker " + description.metadataLeader() + ", does not say who votes ("
-                    + why + "): look whether a majority of the voters runs");
+            return List.of("the metadata leader, broker " + description.metadataLeader() + ", did not list the voters ("
+                    + why + "): check that a majority of the voters is running");
         }
     }
 
@@ -118,18 +118,18 @@ public final class HealthCheck implements Callable<Integer> {
         ClusterDescription cluster = health.cluster();
         List<String> problems = new ArrayList<>();
         if (cluster.metadataLeader() == 0) {
-            problems.add("no metadata leader: a majority of the voters must run");
+            problems.add("no metadata leader: a majority of the voters must be running");
         }
         for (BrokerDescription broker : cluster.brokers()) {
             if (broker.state() == BrokerState.FENCED) {
-                problems.add("broker " + broker.id() + " is not heard from (" + broker.address()
-                        + "): start it, or see its log");
+                problems.add("broker " + broker.id() + " is not responding (" + broker.address()
+                        + "): start it, or check its log");
             }
         }
         if (cluster.offlinePartitions() > 0) {
             problems.add(cluster.offlinePartitions() + " partitions have no leader: "
                     + names(cluster.offline(), cluster.offlinePartitions())
-                    + "; thalweg partition describe shows what their replicas have");
+                    + "; run `thalweg partition describe` to see the state of their replicas");
         }
         if (cluster.underReplicatedPartitions() > 0) {
             problems.add(cluster.underReplicatedPartitions() + " partitions have fewer in-sync replicas than replicas");
@@ -184,8 +184,8 @@ public final class HealthCheck implements Callable<Integer> {
     static List<String> notes(ClusterHealth health) {
         List<String> notes = new ArrayList<>();
         if (!health.brokersAsked()) {
-            notes.add("the broker that answered is of an older release, and looks neither at disks nor at what leaders"
-                    + " commit; name a newer one with --bootstrap");
+            notes.add("the broker that responded runs an older version, which does not check disks or stalled"
+                    + " partitions; specify a newer broker with --bootstrap");
         }
         ClusterDescription cluster = health.cluster();
         if (cluster.recoveredPartitions() > 0) {

@@ -15,7 +15,7 @@ import java.util.List;
 final class VoterHealth {
     private VoterHealth() {}
 
-    /** A sentence with its remedy for each problem; empty if every voter is heard. */
+    /** A sentence with its remedy for each problem; empty if every voter is live. */
     static List<String> problems(QuorumDescription quorum, ClusterDescription cluster) {
         List<String> problems = new ArrayList<>();
         int live = 0;
@@ -23,17 +23,18 @@ final class VoterHealth {
             live += voter.live() ? 1 : 0;
             if (!voter.live() && runs(cluster, voter.broker())) {
                 problems.add("broker " + voter.broker()
-                        + " runs, but its vote is not heard: it lost its Raft folder, or the other"
+                        + " is running but not voting: it lost its Raft directory, or the other"
                         + " voters cannot reach it at " + voter.raft()
-                        + "; if it lost the folder, thalweg cluster voters"
-                        + " replace " + voter.broker() + " lets it vote again");
+                        + "; check its log. After losing its directory, a broker of version 0.2.0 or earlier needs"
+                        + " `thalweg cluster voters replace " + voter.broker()
+                        + "`; later versions rejoin automatically");
             }
         }
         int all = quorum.voters().size();
         if (live < all && live <= all / 2 + 1) {
             problems.add("only " + live + " of " + all
-                    + " voters are heard: if one more stops, the metadata stops, and with it"
-                    + " every change of leaders and topics; bring the others back before you stop a broker");
+                    + " voters are live: if another one stops, the quorum is lost, and leaders and topics cannot"
+                    + " change; restore the other voters before you stop a broker");
         }
         return problems;
     }

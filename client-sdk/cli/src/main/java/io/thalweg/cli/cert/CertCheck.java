@@ -114,7 +114,7 @@ final class CertCheck implements Callable<Integer> {
                     .distinct()
                     .filter(link -> link.getNotAfter().toInstant().isBefore(wanted))
                     .forEach(link -> problems.add(new Problem(
-                            "The certificate " + link.getSubjectX500Principal() + " lasts only until "
+                            "The certificate " + link.getSubjectX500Principal() + " expires at "
                                     + link.getNotAfter().toInstant() + ".",
                             "Renew it.")));
         }
@@ -122,7 +122,7 @@ final class CertCheck implements Callable<Integer> {
                 && !BrokerCertificates.isBroker(
                         chain.get(0), Pem.certificates(peer).get(0))) {
             problems.add(new Problem(
-                    "Its broker would not take the owner of " + peer + " for a broker.",
+                    "A broker with this certificate would not accept " + peer + " as a broker certificate.",
                     "Issue both for server and client use, with a DNS or URI name in common."));
         }
         if (key != null) {

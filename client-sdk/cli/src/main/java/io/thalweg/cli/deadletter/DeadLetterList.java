@@ -65,10 +65,10 @@ final class DeadLetterList implements Callable<Integer> {
         }
         output.print(terminal, () -> json, table::text);
         if (more) {
-            terminal.err().println("there are more than " + limit + "; --limit lists them");
+            terminal.err().println("there are more than " + limit + " dead letters; raise --limit to list them");
         }
         if (foreign > 0) {
-            terminal.err().println("records without the headers of a dead letter, left out: " + foreign);
+            terminal.err().println("records skipped because they have no dead-letter headers: " + foreign);
         }
         return 0;
     }

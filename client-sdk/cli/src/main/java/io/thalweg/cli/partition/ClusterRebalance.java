@@ -151,7 +151,7 @@ public final class ClusterRebalance implements Callable<Integer> {
         StringBuilder text = new StringBuilder();
         if (!moves.isEmpty()) {
             text.append(MoveView.table(moves.subList(0, Math.min(MOVES_SHOWN, moves.size()))));
-            text.append(moves.size() > MOVES_SHOWN ? "… --output json has the others\n\n" : "\n");
+            text.append(moves.size() > MOVES_SHOWN ? "… use --output json to see all moves\n\n" : "\n");
         }
         Table table = Table.of("BROKER", "RACK", "REPLICAS", "AFTER", "LEADERS", "AFTER");
         plan.brokers()
@@ -165,8 +165,8 @@ public final class ClusterRebalance implements Callable<Integer> {
         return text.append(table.text())
                 .append("%d partitions would change, %d replicas would be copied"
                         .formatted(moves.size(), copies(moves)))
-                .append(plan.movesLeftOut() == 0 ? "" : "; " + plan.movesLeftOut() + " more partitions after those")
-                .append(plan.moving() == 0 ? "\n" : "; " + plan.moving() + " partitions are moving already\n")
+                .append(plan.movesLeftOut() == 0 ? "" : "; " + plan.movesLeftOut() + " more partitions would follow")
+                .append(plan.moving() == 0 ? "\n" : "; " + plan.moving() + " partitions are already moving\n")
                 .toString();
     }
 

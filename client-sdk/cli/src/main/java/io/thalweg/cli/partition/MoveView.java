@@ -59,7 +59,7 @@ public final class MoveView {
                 each.leader() == 0 ? null : each.leader(),
                 brokers(each.inSync()),
                 brokers(missing(each)),
-                each.cancelled() ? "going back" : "moving"));
+                each.cancelled() ? "reverting" : "moving"));
         return table.text();
     }
 

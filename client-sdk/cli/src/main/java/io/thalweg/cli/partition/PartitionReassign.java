@@ -153,7 +153,7 @@ final class PartitionReassign implements Callable<Integer> {
             run.awaitEnd(moves.stream().map(PartitionMove::partition).collect(Collectors.toSet())::contains);
         }
         int unchanged = moves.size() - changes.size();
-        String verb = cancel ? "go back" : dryRun ? "would move" : ended ? "moved" : "move";
+        String verb = cancel ? "revert" : dryRun ? "would move" : ended ? "moved" : "move";
         output.print(
                 terminal,
                 () -> Json.object(
@@ -229,7 +229,7 @@ final class PartitionReassign implements Callable<Integer> {
     }
 
     private String text(ReassignmentOutcome outcome, boolean ended) {
-        return text(outcome, cancel, dryRun) + (ended ? outcome.move().partition() + " is not being moved now\n" : "");
+        return text(outcome, cancel, dryRun) + (ended ? outcome.move().partition() + " is not being moved\n" : "");
     }
 
     static String text(ReassignmentOutcome outcome, boolean cancel, boolean dryRun) {
@@ -238,10 +238,11 @@ final class PartitionReassign implements Callable<Integer> {
         String to = MoveView.brokers(move.to());
         if (!outcome.changed()) {
             return cancel
-                    ? "%s: no move to turn back; its replicas are %s\n".formatted(move.partition(), to)
-                    : "%s has the replicas %s, or is on its way there: nothing to do\n".formatted(move.partition(), to);
+                    ? "%s: no move to cancel; its replicas are %s\n".formatted(move.partition(), to)
+                    : "%s already has the replicas %s, or is moving to them: nothing to do\n"
+                            .formatted(move.partition(), to);
         }
-        String verb = cancel ? "goes back" : dryRun ? "would move" : "moves";
+        String verb = cancel ? "reverts" : dryRun ? "would move" : "moves";
         return "%s %s from %s to %s\n".formatted(move.partition(), verb, from, to);
     }
 }

@@ -71,7 +71,7 @@ final class ReplicaView {
                     .formatted(
                             recovery.epoch(),
                             recovery.leader(),
-                            recovery.forced() ? "by an operator: " + recovery.reason() : "by the cluster itself"));
+                            recovery.forced() ? "by an operator: " + recovery.reason() : "automatically"));
         }
         return text.toString();
     }
@@ -96,7 +96,7 @@ final class ReplicaView {
 
     private static String state(ReplicaLog log) {
         if (!log.damaged()) {
-            return log.incomplete() ? "incomplete" : "whole";
+            return log.incomplete() ? "incomplete" : "intact";
         }
         return log.fault().isEmpty() ? "damaged" : "stopped: " + log.fault();
     }

@@ -97,7 +97,7 @@ final class TopicAlter implements Callable<Integer> {
     }
 
     static String text(String name, AlteredTopic altered, boolean dryRun) {
-        String outcome = altered.changed() ? (dryRun ? "would be altered" : "altered") : "is so already";
+        String outcome = altered.changed() ? (dryRun ? "would be altered" : "altered") : "is unchanged";
         String config = new TreeMap<>(altered.config())
                 .entrySet().stream()
                         .map(entry -> entry.getKey() + "=" + entry.getValue())

@@ -74,7 +74,11 @@ final class TopicCreate implements Callable<Integer> {
                             "warnings", created.warnings(),
                             "created", !dryRun),
                     () -> "topic %s %s: %d partitions, %d replicas\n"
-                            .formatted(name, dryRun ? "is fine" : "created", created.partitions(), created.replicas()));
+                            .formatted(
+                                    name,
+                                    dryRun ? "would be created" : "created",
+                                    created.partitions(),
+                                    created.replicas()));
         }
         return 0;
     }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /** How a trim is shown. Pure. */
 final class TrimView {
 
-    static final String GROUPS_UNKNOWN = "It is not known of every group whether it has read these records.";
+    static final String GROUPS_UNKNOWN = "Some groups could not be checked, and may not have read these records.";
 
     private TrimView() {}
 

@@ -53,7 +53,7 @@ final class UserCreate implements Callable<Integer> {
             output.print(
                     terminal,
                     () -> Json.object("user", user, "changed", changed),
-                    () -> "user " + user + (changed ? " created\n" : " exists already, as wanted\n"));
+                    () -> "user " + user + (changed ? " created\n" : " already exists with these settings\n"));
         }
         return 0;
     }

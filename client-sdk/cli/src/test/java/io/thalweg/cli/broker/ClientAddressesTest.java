@@ -40,8 +40,7 @@ final class ClientAddressesTest {
             assertThat(findings.problems())
                     .singleElement()
                     .satisfies(problem -> assertThat(problem)
-                            .startsWith("broker 2 counts as alive, but clients cannot reach it from here at 127.0.0.1:"
-                                    + closed)
+                            .startsWith("broker 2 is active, but is unreachable from this host at 127.0.0.1:" + closed)
                             .contains("it leads 3 partitions", "listener.client.advertised"));
         }
     }

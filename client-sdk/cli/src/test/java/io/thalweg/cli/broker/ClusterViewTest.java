@@ -83,7 +83,7 @@ final class ClusterViewTest {
         assertThat(BrokerDecommission.text(4, plan)).isEqualTo("""
                         TOPIC   PARTITION  FROM   TO
                         orders          0  4,2,3  2,1,3
-                        broker 4 has 2 replicas; 1 are on their way off it, 1 would be moved
+                        broker 4 has 2 replicas; 1 are being moved, 1 would be moved
                         """);
         assertThat(Json.text(BrokerDecommission.json(4, plan, false)))
                 .isEqualTo("{\"broker\":4,\"removed\":false,\"replicas\":2,\"moving\":1,\"moves\":["
@@ -112,7 +112,7 @@ final class ClusterViewTest {
         assertThat(VoterHealth.problems(quorum, cluster(BrokerState.ACTIVE, 1, 0, 0)))
                 .hasSize(2)
                 .satisfies(problems -> assertThat(problems.get(0)).contains("thalweg cluster voters replace 2"))
-                .satisfies(problems -> assertThat(problems.get(1)).startsWith("only 2 of 3 voters are heard"));
+                .satisfies(problems -> assertThat(problems.get(1)).startsWith("only 2 of 3 voters are live"));
         assertThat(VoterHealth.problems(quorum, cluster(BrokerState.FENCED, 1, 0, 0)))
                 .hasSize(1);
     }
@@ -129,7 +129,7 @@ final class ClusterViewTest {
     void shouldSayWhatAnOlderBrokerDidNotLookAt() {
         assertThat(HealthCheck.notes(metadataOnly(BrokerState.ACTIVE, 1, 0, 0)))
                 .singleElement()
-                .satisfies(note -> assertThat(note).startsWith("the broker that answered is of an older release"));
+                .satisfies(note -> assertThat(note).startsWith("the broker that responded runs an older version"));
     }
 
     @Test
@@ -138,7 +138,7 @@ final class ClusterViewTest {
 
         assertThat(HealthCheck.text(well.cluster(), List.of(), List.of("look")))
                 .isEqualTo(
-                        "healthy: 2 brokers active, every partition has a leader and all its replicas\nnote: look\n");
+                        "healthy: 2 brokers active, all partitions have a leader and are fully replicated\nnote: look\n");
         assertThat(Json.text(HealthCheck.json(well, List.of(), List.of("look"))))
                 .isEqualTo("{\"healthy\":true,\"problems\":[],\"brokers\":2,\"activeBrokers\":2,"
                         + "\"offlinePartitions\":0,\"underReplicatedPartitions\":0,\"offline\":[],"
@@ -163,10 +163,10 @@ final class ClusterViewTest {
     void shouldNameEverythingThatIsWrong() {
         assertThat(HealthCheck.problems(metadataOnly(BrokerState.FENCED, 0, 2, 6)))
                 .containsExactly(
-                        "no metadata leader: a majority of the voters must run",
-                        "broker 2 is not heard from (127.0.0.1:7500): start it, or see its log",
-                        "2 partitions have no leader: orders-0, ...; thalweg partition describe shows what their replicas"
-                                + " have",
+                        "no metadata leader: a majority of the voters must be running",
+                        "broker 2 is not responding (127.0.0.1:7500): start it, or check its log",
+                        "2 partitions have no leader: orders-0, ...; run `thalweg partition describe` to see the state of"
+                                + " their replicas",
                         "6 partitions have fewer in-sync replicas than replicas");
     }
 }

@@ -22,7 +22,7 @@ final class MoveViewTest {
         assertThat(MoveView.underWay(List.of(moving, back))).isEqualTo("""
                         TOPIC   PARTITION  FROM   TO     LEADER  IN SYNC  WAITS FOR  STATE
                         orders          2  1,2,3  4,2,3       1  1,2,3    4          moving
-                        orders          2  1,2,3  4,2,3       -  4,2      1,3        going back
+                        orders          2  1,2,3  4,2,3       -  4,2      1,3        reverting
                         """);
         assertThat(MoveView.underWay(List.of())).isEqualTo("no partition is being moved\n");
         assertThat(Json.text(MoveView.json(moving)))
@@ -37,10 +37,10 @@ final class MoveViewTest {
 
         assertThat(PartitionReassign.text(begun, false, false)).isEqualTo("orders-2 moves from 1,2,3 to 4,2,3\n");
         assertThat(PartitionReassign.text(begun, false, true)).isEqualTo("orders-2 would move from 1,2,3 to 4,2,3\n");
-        assertThat(PartitionReassign.text(begun, true, false)).isEqualTo("orders-2 goes back from 1,2,3 to 4,2,3\n");
+        assertThat(PartitionReassign.text(begun, true, false)).isEqualTo("orders-2 reverts from 1,2,3 to 4,2,3\n");
         assertThat(PartitionReassign.text(nothing, false, false))
-                .isEqualTo("orders-2 has the replicas 4,2,3, or is on its way there: nothing to do\n");
+                .isEqualTo("orders-2 already has the replicas 4,2,3, or is moving to them: nothing to do\n");
         assertThat(PartitionReassign.text(nothing, true, false))
-                .isEqualTo("orders-2: no move to turn back; its replicas are 4,2,3\n");
+                .isEqualTo("orders-2: no move to cancel; its replicas are 4,2,3\n");
     }
 }

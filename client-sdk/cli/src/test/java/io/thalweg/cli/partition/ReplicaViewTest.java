@@ -35,7 +35,7 @@ final class ReplicaViewTest {
         assertThat(PartitionDescribe.text("orders", List.of(PARTITION))).isEqualTo("""
                         orders partition 0: no leader, epoch 31
                         BROKER  ACTIVE  STANDING   LAST EPOCH  LOG START  HIGH WATERMARK  LOG END  STATE
-                             2  yes     suspect             7          0              90      100  whole
+                             2  yes     suspect             7          0              90      100  intact
                              3  yes     outside             5          0              10       40  stopped: checksum at 12
                              1  no      validated           -          -               -        -  The broker is not active.
                         recovered at epoch 12 with broker 3 as leader, by an operator: fire

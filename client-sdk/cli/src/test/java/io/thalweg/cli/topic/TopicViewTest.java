@@ -72,7 +72,7 @@ final class TopicViewTest {
                 .isEqualTo("topic orders altered: 6 partitions, retention.ms=3600000\n");
         assertThat(TopicAlter.text("orders", altered, true))
                 .isEqualTo("topic orders would be altered: 6 partitions, retention.ms=3600000\n");
-        assertThat(TopicAlter.text("orders", same, false)).isEqualTo("topic orders is so already: 6 partitions\n");
+        assertThat(TopicAlter.text("orders", same, false)).isEqualTo("topic orders is unchanged: 6 partitions\n");
     }
 
     @Test

@@ -52,18 +52,18 @@ final class LocalUp implements Callable<Integer> {
                 basePort,
                 secure,
                 kafka,
-                broker -> terminal.err().println("broker " + broker.id() + " serves"));
+                broker -> terminal.err().println("broker " + broker.id() + " is ready"));
         output.print(terminal, () -> LocalView.json(status), () -> LocalView.table(status));
         LocalView.tellProfile(terminal, cluster);
         if (!output.json() && cluster.profile() == null) {
             terminal.err().println("use it with --bootstrap " + cluster.bootstrap());
         }
         if (!output.json() && cluster.kafkaBootstrap() != null) {
-            terminal.err().println("Kafka's clients use bootstrap.servers=" + cluster.kafkaBootstrap());
+            terminal.err().println("Kafka clients use bootstrap.servers=" + cluster.kafkaBootstrap());
         }
         if (!output.json()) {
             terminal.err()
-                    .println("see it in a browser at http://" + status.get(0).http() + "/");
+                    .println("the web console is at http://" + status.get(0).http() + "/");
         }
         return 0;
     }
