@@ -80,8 +80,11 @@ final class FullDiskIT {
                 () -> partitions(client).stream()
                         .noneMatch(partition -> partition.inSync().contains(victim.id())));
         assertThat(victim.isRunning()).isTrue();
+        Patience.await(victim + " to be unready", RECOVERY, victim::reportsOutOfSync);
+        assertThat(brokers.all()).filteredOn(BrokerProcess::isReady).hasSize(BrokerSet.SIZE - 1);
         disk.empty();
         nemesis.awaitWhole("a disk that was nearly full");
+        Patience.await(victim + " to be ready again", RECOVERY, victim::isReady);
         assertThat(victim.said()).contains("replicas leave the in-sync sets").doesNotContain("halting");
 
         victim.kill();

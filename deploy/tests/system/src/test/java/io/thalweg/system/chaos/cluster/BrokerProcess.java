@@ -210,6 +210,22 @@ public final class BrokerProcess {
         }
     }
 
+    /** Whether it has been ready, and is unready because a replica is out of sync or has only just caught up. */
+    public boolean reportsOutOfSync() {
+        try {
+            HttpURLConnection connection = ask("/health/ready", ASK_MILLIS);
+            boolean unready = connection.getResponseCode() == HttpURLConnection.HTTP_UNAVAILABLE;
+            try (InputStream reason = unready ? connection.getErrorStream() : null) {
+                return reason != null
+                        && new String(reason.readAllBytes(), StandardCharsets.UTF_8).startsWith("out of sync");
+            } finally {
+                connection.disconnect();
+            }
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /** Its meters in Prometheus text format. */
     public String metrics() {
         try (InputStream page = ask("/metrics", HANG_MILLIS).getInputStream()) {

@@ -90,7 +90,10 @@ public final class Nemesis {
     }
 
     private boolean isWhole() {
-        if (!target.brokers().areReady() || !target.moves().areUndone()) {
+        // The in-sync sets are checked below, so the next fault need not wait for the hysteresis of readiness.
+        boolean started =
+                target.brokers().all().stream().allMatch(broker -> broker.isReady() || broker.reportsOutOfSync());
+        if (!started || !target.moves().areUndone()) {
             return false;
         }
         ClusterDescription cluster = client.admin().describeCluster().join();
