@@ -93,6 +93,11 @@ public final class CommandApply {
         }
 
         @Override
+        public CommandReply trimPartitions(Command.TrimPartitions command) {
+            return TrimPartitionsHandler.handle(edit, command);
+        }
+
+        @Override
         public CommandReply reportFault(Command.ReportFault command) {
             return ReportFaultHandler.handle(edit, command);
         }

@@ -7,6 +7,7 @@ import io.thalweg.metadata.command.HolderProposal;
 import io.thalweg.metadata.command.PartitionVersion;
 import io.thalweg.metadata.command.ReplicaMove;
 import io.thalweg.metadata.command.StoragePosition;
+import io.thalweg.metadata.command.TrimProposal;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.LeaderEpoch;
 import io.thalweg.metadata.model.PartitionUid;
@@ -51,6 +52,7 @@ final class CommandReader {
                         ModelReader.topicId(message.getForgetTopic().getTopicId()));
             case PROPOSE_HOLDERS -> proposeHolders(message.getProposeHolders());
             case HAND_OFF -> handOff(message.getHandOff());
+            case TRIM_PARTITIONS -> trims(message.getTrimPartitions());
             case REPORT_FAULT -> reportFault(message.getReportFault());
             case ALLOCATE_PRODUCER_IDS ->
                 new Command.AllocateProducerIds(
@@ -141,6 +143,17 @@ final class CommandReader {
                 new LeaderEpoch(message.getLeaderEpoch()),
                 message.getVersion(),
                 ModelReader.identity(message.getTarget()));
+    }
+
+    private static Command trims(io.thalweg.proto.v1.TrimPartitions message) {
+        return new Command.TrimPartitions(
+                ModelReader.identity(message.getProposer()),
+                message.getItemsList().stream()
+                        .map(item -> new TrimProposal(
+                                new PartitionUid(item.getPartitionUid()),
+                                new LeaderEpoch(item.getLeaderEpoch()),
+                                item.getOffset()))
+                        .toList());
     }
 
     private static Command reportFault(io.thalweg.proto.v1.ReportFault message) {

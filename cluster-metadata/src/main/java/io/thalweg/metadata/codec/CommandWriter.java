@@ -7,6 +7,7 @@ import io.thalweg.metadata.command.HolderProposal;
 import io.thalweg.metadata.command.PartitionVersion;
 import io.thalweg.metadata.command.ReplicaMove;
 import io.thalweg.metadata.command.StoragePosition;
+import io.thalweg.metadata.command.TrimProposal;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.proto.v1.PartitionAssignment;
 import java.util.List;
@@ -129,6 +130,19 @@ final class CommandWriter implements Command.Handler<io.thalweg.proto.v1.Command
                     .setTarget(ModelWriter.write(item.target())));
         }
         return message().setHandOff(handOff).build();
+    }
+
+    @Override
+    public io.thalweg.proto.v1.Command trimPartitions(Command.TrimPartitions command) {
+        io.thalweg.proto.v1.TrimPartitions.Builder trims =
+                io.thalweg.proto.v1.TrimPartitions.newBuilder().setProposer(ModelWriter.write(command.proposer()));
+        for (TrimProposal item : command.items()) {
+            trims.addItems(io.thalweg.proto.v1.TrimProposal.newBuilder()
+                    .setPartitionUid(item.partition().value())
+                    .setLeaderEpoch(item.leaderEpoch().value())
+                    .setOffset(item.offset()));
+        }
+        return message().setTrimPartitions(trims).build();
     }
 
     @Override

@@ -127,7 +127,8 @@ final class ImageReader {
                                 ModelReader.evidence(recovery.getEvidenceList())))
                         .toList(),
                 message.hasReassignment() ? reassignment(message.getReassignment()) : null,
-                message.getRemovalIndex());
+                message.getRemovalIndex(),
+                message.getTrimmedTo());
     }
 
     private static @Nullable BrokerId leader(List<BrokerId> replicas, int id) {

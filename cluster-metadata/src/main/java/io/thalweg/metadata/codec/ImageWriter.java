@@ -82,7 +82,8 @@ final class ImageWriter {
                 .setLeaderEpoch(partition.leaderEpoch().value())
                 .setVersion(partition.version())
                 .setRecoveryEpoch(partition.recoveryEpoch())
-                .setRemovalIndex(partition.removalIndex());
+                .setRemovalIndex(partition.removalIndex())
+                .setTrimmedTo(partition.trimmedTo());
         partition.replicas().forEach(replica -> message.addReplicas(replica.value()));
         partition.holders().forEach(holder -> message.addHolders(ModelWriter.write(holder)));
         partition

@@ -51,6 +51,8 @@ public sealed interface Command {
 
         R handOff(HandOff command);
 
+        R trimPartitions(TrimPartitions command);
+
         R reportFault(ReportFault command);
 
         R allocateProducerIds(AllocateProducerIds command);
@@ -224,6 +226,20 @@ public sealed interface Command {
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.handOff(this);
+        }
+    }
+
+    /** Raises the log start of partitions that the proposer leads; each item is decided separately. */
+    record TrimPartitions(BrokerIdentity proposer, List<TrimProposal> items) implements Command {
+
+        /** Copies the collections. */
+        public TrimPartitions {
+            items = List.copyOf(items);
+        }
+
+        @Override
+        public <R> R dispatch(Handler<R> handler) {
+            return handler.trimPartitions(this);
         }
     }
 

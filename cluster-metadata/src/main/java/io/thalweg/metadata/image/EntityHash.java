@@ -103,6 +103,10 @@ final class EntityHash {
         hash.add(partition.recoveryEpoch()).add(partition.recoveries().size());
         partition.recoveries().forEach(hash::add);
         hash.add(partition.removalIndex());
+        // Brokers below feature level 3 know no such trim, and must find the same digest.
+        if (partition.trimmedTo() != 0) {
+            hash.add(partition.trimmedTo());
+        }
         Reassignment move = partition.reassignment();
         if (move != null) {
             hash.add(move.from()).add(move.to()).add(move.cancelled() ? 1 : 0);
@@ -121,6 +125,7 @@ final class EntityHash {
                 && old.recoveryEpoch() == next.recoveryEpoch()
                 && old.recoveries().equals(next.recoveries())
                 && old.removalIndex() == next.removalIndex()
+                && old.trimmedTo() == next.trimmedTo()
                 && Objects.equals(old.reassignment(), next.reassignment());
     }
 

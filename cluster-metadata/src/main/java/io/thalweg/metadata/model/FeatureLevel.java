@@ -31,6 +31,9 @@ public final class FeatureLevel {
      */
     public static final int KAFKA_TOPICS = 3;
 
+    /** Elections, trims and producer expiry take no offsets. */
+    public static final int DENSE_OFFSETS = 3;
+
     /** The highest level that this software supports. A new cluster starts at it. */
     public static final int SUPPORTED = 3;
 

@@ -17,13 +17,14 @@ import org.jspecify.annotations.Nullable;
  * @param replicas brokers in order of preference; during a reassignment the old ones and the new ones
  * @param leader the broker that leads, or null while no holder is electable
  * @param leaderEpoch log index of the last election or hand-off, also of one that found no leader
- * @param version log index of the last change of this record; proposals compare it
+ * @param version log index of the last change of this record other than a trim; proposals compare it
  * @param holders the holder set, one entry per broker, in order of preference of the replicas
  * @param faults replicas that were reported faulty in their broker's present life, with the newest report
  * @param recoveryEpoch log index of the last recovery that may have lost committed records, 0 for never
  * @param recoveries the last five recoveries, oldest first
  * @param reassignment the change of replicas that is under way, or null
  * @param removalIndex log index at which replicas last left, 0 for never
+ * @param trimmedTo the offset below which a trim has deleted the records, 0 for none
  */
 public record Partition(
         int number,
@@ -38,7 +39,8 @@ public record Partition(
         long recoveryEpoch,
         List<Recovery> recoveries,
         @Nullable Reassignment reassignment,
-        long removalIndex) {
+        long removalIndex,
+        long trimmedTo) {
 
     private static final int RECOVERIES_KEPT = 5;
 
@@ -50,6 +52,7 @@ public record Partition(
         Require.atLeast(version, 0, "version");
         Require.atLeast(recoveryEpoch, 0, "recovery epoch");
         Require.atLeast(removalIndex, 0, "removal index");
+        Require.atLeast(trimmedTo, 0, "trim offset");
         replicas = List.copyOf(replicas);
         holders = List.copyOf(holders);
         faults = List.copyOf(faults);
@@ -76,6 +79,7 @@ public record Partition(
                 0,
                 List.of(),
                 null,
+                0,
                 0);
     }
 
@@ -128,7 +132,8 @@ public record Partition(
                 recoveryEpoch,
                 recoveries,
                 reassignment,
-                removalIndex);
+                removalIndex,
+                trimmedTo);
     }
 
     /** The same partition with a fault of this broker's replica, reported at {@code index}. */
@@ -168,7 +173,8 @@ public record Partition(
                 recoveryEpoch,
                 recoveries,
                 reassignment,
-                removalIndex);
+                removalIndex,
+                trimmedTo);
     }
 
     /** The same partition after a recovery at {@code index}, with the set that the recovery left. */
@@ -182,7 +188,19 @@ public record Partition(
         changed.holders = next;
         changed.recoveryEpoch = index;
         changed.recoveries = last;
+        // The offsets above the winner's log end are assigned again, and the trim must not hide those records.
+        changed.trimmedTo = recovery.evidence().stream()
+                .filter(evidence -> evidence.broker().id().equals(winner))
+                .mapToLong(RecoveryEvidence::logEnd)
+                .reduce(trimmedTo, Math::min);
         return changed.build(index);
+    }
+
+    /** The same partition, trimmed to an offset. The version stays, so frequent trims cannot starve proposals. */
+    public Partition trimmed(long offset) {
+        Builder changed = new Builder(this);
+        changed.trimmedTo = offset;
+        return changed.build(version);
     }
 
     /** The same partition with a reassignment that begins or turns back at {@code index}. */
@@ -240,6 +258,7 @@ public record Partition(
         private List<Recovery> recoveries;
         private @Nullable Reassignment reassignment;
         private long removalIndex;
+        private long trimmedTo;
 
         Builder(Partition previous) {
             this.previous = previous;
@@ -252,6 +271,7 @@ public record Partition(
             recoveries = previous.recoveries;
             reassignment = previous.reassignment;
             removalIndex = previous.removalIndex;
+            trimmedTo = previous.trimmedTo;
         }
 
         Partition build(long version) {
@@ -268,7 +288,8 @@ public record Partition(
                     recoveryEpoch,
                     recoveries,
                     reassignment,
-                    removalIndex);
+                    removalIndex,
+                    trimmedTo);
         }
     }
 

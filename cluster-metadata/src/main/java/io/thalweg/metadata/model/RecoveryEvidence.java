@@ -5,7 +5,8 @@ import java.util.Comparator;
 /**
  * What a replica of a leaderless partition has.
  *
- * @param lastEpoch leader epoch of its last batch, 0 for an empty log and for one that is {@link #incomplete}
+ * @param lastEpoch the leader epoch that it has adopted or that of its last batch, whichever is newer; 0 for a new log
+ *     and for one that is {@link #incomplete}
  * @param damaged it holds damaged bytes or stopped for a fault: it leads only if it is chosen
  */
 public record RecoveryEvidence(

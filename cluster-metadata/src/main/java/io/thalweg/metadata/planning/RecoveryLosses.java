@@ -70,9 +70,10 @@ final class RecoveryLosses {
             sentences.add("The replica on broker " + name(other) + incompleteness(other));
         }
         if (other.lastEpoch() > leader.lastEpoch() && !leader.incomplete()) {
-            sentences.add("Broker " + name(other) + " has records of leader epoch " + other.lastEpoch()
-                    + ", later than the new leader's last, " + leader.lastEpoch()
-                    + ": all of them may have been acknowledged and will be lost, whatever their offsets.");
+            sentences.add(
+                    "Broker " + name(other) + " has reached leader epoch " + other.lastEpoch()
+                            + ", later than the new leader's last, " + leader.lastEpoch()
+                            + ": records that only it has may have been acknowledged and will be lost, whatever their offsets.");
         }
         if (other.highWatermark() > end) {
             sentences.add("Records " + range(end, other.highWatermark()) + " were committed, according to broker "

@@ -115,7 +115,10 @@ final class ImageInvariants {
         if (!Objects.equals(old.leader(), now.leader())) {
             assertThat(now.leaderEpoch().value()).isEqualTo(after.index());
         }
-        if (!old.equals(now)) {
+        if (now.recoveryEpoch() == old.recoveryEpoch()) {
+            assertThat(now.trimmedTo()).isGreaterThanOrEqualTo(old.trimmedTo());
+        }
+        if (!old.trimmed(now.trimmedTo()).equals(now)) {
             assertThat(now.version()).isEqualTo(after.index());
         }
     }

@@ -39,12 +39,12 @@ final class RandomAccessCommands {
     }
 
     Command register(ClusterImage image, BrokerRegistration plain) {
-        return AccessFixture.register(plain, image.index() >= upgradeIndex ? FeatureLevel.ACCESS : 1, security());
+        return AccessFixture.register(plain, image.index() >= upgradeIndex ? FeatureLevel.SUPPORTED : 1, security());
     }
 
     Command next(ClusterImage image) {
-        if (image.counters().featureLevel() < FeatureLevel.ACCESS && random.nextBoolean()) {
-            return new Command.FinaliseFeatures(FeatureLevel.ACCESS);
+        if (image.counters().featureLevel() < FeatureLevel.SUPPORTED && random.nextBoolean()) {
+            return new Command.FinaliseFeatures(image.counters().featureLevel() + 1);
         }
         if (random.nextInt(8) == 0) {
             return new Command.ReportSecurity(

@@ -6,6 +6,7 @@ import io.thalweg.metadata.command.HolderProposal;
 import io.thalweg.metadata.command.PartitionVersion;
 import io.thalweg.metadata.command.ReplicaMove;
 import io.thalweg.metadata.command.StoragePosition;
+import io.thalweg.metadata.command.TrimProposal;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerEpoch;
@@ -86,6 +87,10 @@ public final class RandomCommands {
             return alter(image, partition);
         } else if (dice < 60 || partition == null) {
             return dice < 57 ? tickOrIds(image) : move(image, partition);
+        } else if (dice < 63) {
+            return new Command.TrimPartitions(
+                    leader(image, partition),
+                    List.of(new TrimProposal(partition.uid(), partition.leaderEpoch(), random.nextInt(100))));
         } else if (dice < 82) {
             return propose(image, partition);
         } else if (dice < 90) {
