@@ -12,12 +12,12 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** One partition in memory. As on a broker, each leader takes an offset for itself. Thread-safe. */
+/** One partition in memory. Thread-safe. */
 final class FakeLog implements Position.Handler<Long> {
     private final TopicPartition partition;
     private final InstantSource clock;
     private final NavigableMap<Long, ConsumerRecord<byte[], byte[]>> records = new TreeMap<>();
-    private long end = 1;
+    private long end;
     private long leaderEpoch = 1;
 
     FakeLog(TopicPartition partition, InstantSource clock) {

@@ -115,7 +115,7 @@ public final class FakeTopics {
         return group(group).committed();
     }
 
-    /** Simulates a leader change, which leaves a gap in the partition's offsets. */
+    /** Simulates a leader change in a cluster below feature level 3, which leaves a gap in the offsets. */
     public void changeLeader(TopicPartition partition) {
         log(partition).changeLeader();
     }

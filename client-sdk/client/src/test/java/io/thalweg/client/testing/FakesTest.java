@@ -90,7 +90,7 @@ final class FakesTest {
         topics.clock().advance(Duration.ofSeconds(5));
         consumer.poll(Duration.ZERO);
 
-        assertThat(topics.committed("billing")).containsEntry(ORDERS, CommittedOffset.of(3));
+        assertThat(topics.committed("billing")).containsEntry(ORDERS, CommittedOffset.of(2));
     }
 
     @Test
