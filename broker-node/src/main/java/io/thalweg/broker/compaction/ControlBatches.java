@@ -4,16 +4,17 @@ import io.thalweg.broker.log.BatchOutline;
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.log.LogStore;
+import io.thalweg.broker.record.ControlRecords;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Steps back over the control batches of a stored log. Reads small batches only. */
-final class ControlBatches {
+/** Recognizes the control batches of a stored log. Reads small batches only. */
+public final class ControlBatches {
 
     /** A longer batch is withheld, or a client's: it need not be read to know which. */
-    private static final int MOST_BYTES = 1 << 10;
+    private static final int MAX_BYTES = 1 << 10;
 
     private ControlBatches() {}
 
@@ -21,7 +22,7 @@ final class ControlBatches {
     static long before(LogStore store, LogId log, long end) {
         List<BatchOutline> last = new ArrayList<>(1);
         store.outline(log, end - 1, end, last::add);
-        if (!last.isEmpty() && last.get(0).length() > MOST_BYTES) {
+        if (!last.isEmpty() && last.get(0).length() > MAX_BYTES) {
             return last.get(0).withheld() ? last.get(0).baseOffset() : end;
         }
         try {
@@ -30,6 +31,27 @@ final class ControlBatches {
         } catch (LogDamage damage) {
             // It counts as a client's batch, so its readers come to it, and report the damage.
             return end;
+        }
+    }
+
+    /**
+     * Whether the batch at an offset is an EpochStart. If it is, all earlier epochs of the log begin with one too,
+     * because the feature level only rises.
+     */
+    public static boolean isEpochStart(LogStore store, LogId log, long offset) {
+        List<BatchOutline> found = new ArrayList<>(1);
+        store.outline(log, offset, offset + 1, found::add);
+        if (found.isEmpty() || found.get(0).length() > MAX_BYTES) {
+            return false;
+        }
+        try {
+            LogSlice slice = store.read(log, offset, offset + 1, 1);
+            return !slice.isEmpty()
+                    && ControlRecords.asEpochStart(RecordBatch.wrap(slice.batches()))
+                            .isPresent();
+        } catch (LogDamage damage) {
+            // As above: a reader reports the damage.
+            return false;
         }
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LayoutTracker {
 
-    /** The derived table with the row. Its other keys mark incomplete and previous logs. */
+    /** The derived table with the row. Its other keys belong to {@code ReplicaLogs}. */
     public static final byte STORE_TABLE = 2;
 
     private static final byte[] KEY = {0};
@@ -218,10 +218,11 @@ public final class LayoutTracker {
         return row.array();
     }
 
-    /** Goes back from the high watermark over control batches. All epochs but the oldest surely begin with one. */
+    /** Goes back from the high watermark over control batches. Reads only the newest of the EpochStart batches. */
     private void findRun(long storedStart, List<EpochOffset> epochs, Run known) {
         long from = highWatermark;
         int epoch = epochs.size() - 1;
+        boolean epochStarts = false;
         while (from > storedStart) {
             while (epoch > 0 && epochs.get(epoch).firstOffset() >= from) {
                 epoch--;
@@ -230,9 +231,9 @@ public final class LayoutTracker {
                 from = known.from();
                 break;
             }
-            long before = epoch > 0 && epochs.get(epoch).firstOffset() == from - 1
-                    ? from - 1
-                    : ControlBatches.before(store, log, from);
+            boolean firstOfEpoch = epoch > 0 && epochs.get(epoch).firstOffset() == from - 1;
+            epochStarts = epochStarts || (firstOfEpoch && ControlBatches.isEpochStart(store, log, from - 1));
+            long before = firstOfEpoch && epochStarts ? from - 1 : ControlBatches.before(store, log, from);
             if (before == from) {
                 break;
             }

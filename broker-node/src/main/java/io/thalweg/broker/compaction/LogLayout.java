@@ -19,12 +19,20 @@ public record LogLayout(
         long controlFrom,
         long withheldEnd) {
 
+    /** The same layout with a trim that is stored outside the log. It takes effect up to the high watermark. */
+    public LogLayout trimmed(long offset) {
+        long bounded = Math.min(offset, highWatermark);
+        return bounded <= trimmedTo
+                ? this
+                : new LogLayout(storedStart, highWatermark, bounded, cleanSection, controlFrom, withheldEnd);
+    }
+
     /** The log start that clients see. It may lie inside a batch, and below the stored one. */
     public long logStart() {
         return Math.max(trimmedTo, cleanSection == null ? storedStart : cleanSection.logStart());
     }
 
-    /** The log start as far as the log itself tells it, so that every later leader knows it too. */
+    /** The log start as far as trims and the clean section tell it, so that every later leader knows it too. */
     public long loggedStart() {
         return Math.max(trimmedTo, cleanSection == null ? 0 : cleanSection.logStart());
     }

@@ -49,23 +49,6 @@ public record LogicalLog(LogStore store, LogId id, LogLayout layout) {
         return Math.min(layout.highWatermark(), store.offsetForTime(id, timeMillis, from, layout.highWatermark()));
     }
 
-    /** Offset of the first record of a client at or above the log start, or the end of the records; -1 if it moved. */
-    public long firstRecord() {
-        long start = layout.logStart();
-        long offset = start;
-        while (offset < layout.recordsEnd()) {
-            LogSlice slice = read(offset, 1, ByteBuffer::allocate);
-            if (!slice.isEmpty() && !RecordBatch.wrap(slice.batches()).isControl()) {
-                return Math.max(start, slice.baseOffset());
-            }
-            if (slice.nextOffset() == slice.baseOffset()) {
-                return -1;
-            }
-            offset = slice.nextOffset();
-        }
-        return layout.recordsEnd();
-    }
-
     /** Records of the clean section from an offset on. Of a batch that the offset is inside, at most one an offset. */
     public long recordsInCleanSection(long offset) {
         long records = 0;

@@ -27,12 +27,18 @@ record ProducerState(int epoch, List<SequencedBatch> batches) {
         return batches.get(batches.size() - 1);
     }
 
-    /** The state after a committed batch; unchanged by one that it contains already. */
+    /**
+     * The state after a committed batch; unchanged by one that it contains already. A batch that does not continue the
+     * state begins a new one: the leader had expired the producer before this replica did.
+     */
     ProducerState after(SequencedBatch batch) {
-        if (batch.baseOffset() <= last().baseOffset() || batch.producerEpoch() < epoch) {
+        if (batch.baseOffset() <= last().baseOffset()) {
             return this;
         }
-        if (batch.producerEpoch() > epoch) {
+        long expected = last().lastSequence() + 1;
+        boolean continues =
+                batch.firstSequence() == expected || batch.firstSequence() == expected % ProducerTable.KAFKA_SEQUENCES;
+        if (batch.producerEpoch() != epoch || !continues) {
             return first(batch);
         }
         List<SequencedBatch> next = new ArrayList<>(batches);

@@ -29,7 +29,7 @@ public final class ProducerTable {
     /** Number of the derived table that holds the rows. */
     public static final byte STORE_TABLE = 1;
 
-    private static final long KAFKA_SEQUENCES = 1L << 31;
+    static final long KAFKA_SEQUENCES = 1L << 31;
     private static final ProducerCheck NEXT = new ProducerCheck.Next();
 
     private final Deque<Uncommitted> overlay = new ArrayDeque<>(0);
@@ -206,6 +206,11 @@ public final class ProducerTable {
         }
     }
 
+    /** Whether {@link #takeDirtyRows} would return a row. */
+    public boolean hasDirtyRows() {
+        return !dirty.isEmpty();
+    }
+
     /** Rows that changed since the last call, to be stored together with the high watermark. */
     public List<ProducerRow> takeDirtyRows() {
         if (dirty.isEmpty()) {
@@ -308,7 +313,8 @@ public final class ProducerTable {
         dirty.add(producerId);
     }
 
-    private void expire(long appendedBeforeMillis) {
+    /** Forgets the producers whose last committed append is older than the time. */
+    public void expire(long appendedBeforeMillis) {
         Iterator<Map.Entry<Long, ProducerState>> states = stable.entrySet().iterator();
         while (states.hasNext()) {
             Map.Entry<Long, ProducerState> entry = states.next();

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * Computes the commit point of the log: the largest offset n such that (a) this leader's log end is at least n; (b)
  * every entry of the committed holder set and of an unresolved proposal has acknowledged a log end of at least n at the
  * entry's broker epoch, using the newer epoch if both sets contain the broker; (c) the committed set has at least
- * minIsr entries; and (d) n is above the leader's EpochStart. The durability mode determines whether the written or the
- * synced log end counts.
+ * minIsr entries; and (d) n is at least the end of the {@link EpochBeginning}. The durability mode determines
+ * whether the written or the synced log end counts.
  */
 final class CommitRule {
     /** The end of a member that has acknowledged nothing at the epoch in question. */
@@ -28,14 +28,10 @@ final class CommitRule {
      *
      * @param endOf the acknowledged end of an entry's broker at the entry's epoch, this leader's own end included;
      *     {@link #NOTHING} if there is none
-     * @param aboveStart the lowest end that includes the leader's EpochStart
+     * @param minEnd the end of the leader's {@link EpochBeginning}
      */
     long committedEnd(
-            List<Holder> committed,
-            List<Holder> unresolved,
-            int minIsr,
-            long aboveStart,
-            ToLongFunction<Holder> endOf) {
+            List<Holder> committed, List<Holder> unresolved, int minIsr, long minEnd, ToLongFunction<Holder> endOf) {
         if (committed.size() < minIsr && rules.keeps(ReplicationRules.Rule.MIN_ISR_AT_COMMIT)) {
             return NOTHING;
         }
@@ -51,7 +47,7 @@ final class CommitRule {
                 end = Math.min(end, endOf.applyAsLong(entry));
             }
         }
-        return end < aboveStart ? NOTHING : end;
+        return end < minEnd ? NOTHING : end;
     }
 
     private static @Nullable Holder entryOf(List<Holder> set, BrokerId broker) {

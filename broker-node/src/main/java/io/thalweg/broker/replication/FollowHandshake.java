@@ -8,16 +8,17 @@ import io.thalweg.broker.replication.message.ResetCause;
 import io.thalweg.metadata.model.LeaderEpoch;
 import java.util.List;
 import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
 
 /** The leader's answer to a Follow: compares the follower's log end with the own log by epoch and chain hash. */
 final class FollowHandshake {
     private final ReplicaLog log;
     private final LeaderEpoch leaderEpoch;
+    private final EpochBeginning beginning;
     private final ReplicationRules rules;
     private final int tableBytes;
 
-    FollowHandshake(ReplicaContext context) {
+    FollowHandshake(ReplicaContext context, EpochBeginning beginning) {
+        this.beginning = beginning;
         this.log = context.log();
         this.leaderEpoch = context.leaderEpoch();
         this.rules = context.rules();
@@ -47,14 +48,35 @@ final class FollowHandshake {
             boolean same = chain.isEmpty() || chain.getAsLong() == follow.chain();
             return same ? matched(follow.logEnd()) : LeaderMessage.Reset.of(leaderEpoch, ResetCause.FAULT);
         }
+        if (start == null && matchesByChain(follow)) {
+            return matched(follow.logEnd());
+        }
         if (!rules.keeps(ReplicationRules.Rule.TRUNCATE_ON_DIVERGENCE) && follow.logEnd() <= log.logEnd()) {
             return matched(follow.logEnd());
         }
         return diverged(follow.lastEpoch());
     }
 
+    /**
+     * Whether the follower's log is a prefix of this one although this log does not list its last epoch. That happens
+     * at the start of either log: the batches before it are deleted, and a truncation may have removed their epoch.
+     */
+    private boolean matchesByChain(FollowerMessage.Follow follow) {
+        return rules.keeps(ReplicationRules.Rule.MATCH_BY_CHAIN)
+                && follow.logEnd() <= log.logEnd()
+                && follow.lastEpoch() <= epochOfBatchAt(follow.logEnd())
+                && log.chainAt(follow.logEnd()).equals(OptionalLong.of(follow.chain()));
+    }
+
+    /** The epoch of the batch at an offset; at the log end, that of the next batch. */
+    private long epochOfBatchAt(long offset) {
+        EpochOffset inForce = offset < log.logEnd() ? log.epochs().inForceAt(offset) : null;
+        return inForce == null ? leaderEpoch.value() : inForce.epoch();
+    }
+
     private LeaderMessage matched(long fromOffset) {
-        return new LeaderMessage.Matched(leaderEpoch, fromOffset, log.logStart(), log.highWatermark());
+        return new LeaderMessage.Matched(
+                leaderEpoch, fromOffset, log.logStart(), log.highWatermark(), beginning.startOffset());
     }
 
     private LeaderMessage diverged(long lastEpoch) {
@@ -69,12 +91,14 @@ final class FollowHandshake {
     }
 
     private LeaderMessage belowLogStart() {
-        @Nullable EpochOffset inForce = log.epochs().inForceAt(log.logStart());
         OptionalLong chain = log.chainAt(log.logStart());
-        if (inForce == null || chain.isEmpty()) {
+        EpochOffset inForce = log.epochs().inForceAt(log.logStart());
+        if (chain.isEmpty() || (inForce == null && log.logEnd() > log.logStart())) {
             return LeaderMessage.Reset.of(leaderEpoch, ResetCause.FAULT);
         }
-        EpochOffset atStart = new EpochOffset(inForce.epoch(), log.logStart(), chain.getAsLong());
+        // A truncation can leave an empty log without an entry. This leader's epoch then begins at the log start.
+        long epoch = inForce == null ? leaderEpoch.value() : inForce.epoch();
+        EpochOffset atStart = new EpochOffset(epoch, log.logStart(), chain.getAsLong());
         return new LeaderMessage.Reset(
                 leaderEpoch,
                 ResetCause.BELOW_LOG_START,

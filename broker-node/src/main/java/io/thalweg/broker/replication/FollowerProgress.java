@@ -18,6 +18,8 @@ final class FollowerProgress {
     private long logEnd;
     /** Acknowledged as durable. */
     private long durableEnd;
+    /** Whether it has acknowledged that it adopted the leader's epoch. */
+    private boolean adopted;
     /** End of what was sent, or was there before: nothing above it can be acknowledged. */
     private long nextOffset;
     /** Batches from {@code nextOffset} on are being read; one read at a time. */
@@ -66,12 +68,17 @@ final class FollowerProgress {
         }
         logEnd = ack.logEnd();
         durableEnd = ack.durableEnd();
+        adopted = ack.adopted();
         return true;
     }
 
     /** The acknowledged end as the durability mode counts it. */
     long end(boolean countsDurable) {
         return countsDurable ? durableEnd : logEnd;
+    }
+
+    boolean adopted() {
+        return adopted;
     }
 
     long durableEnd() {

@@ -26,6 +26,7 @@ final class FollowerSet {
     private static final int FEW = 4;
 
     private final ReplicaContext context;
+    private final EpochBeginning beginning;
     private final Map<BrokerId, FollowerProgress> matched = new HashMap<>(FEW);
     /** Survives a broken stream: a follower that comes and goes does not look fresh. */
     private final Map<BrokerId, CatchUpClock> clocks = new HashMap<>(FEW);
@@ -38,8 +39,9 @@ final class FollowerSet {
     private final LaneChoice lanes;
     private final long beganMillis;
 
-    FollowerSet(ReplicaContext context) {
+    FollowerSet(ReplicaContext context, EpochBeginning beginning) {
         this.context = context;
+        this.beginning = beginning;
         this.memory = new AckMemory(context);
         this.attempts = new FollowAttempts(context);
         this.lanes = new LaneChoice(context.log(), context.settings());
@@ -61,7 +63,7 @@ final class FollowerSet {
         if (entry.broker().equals(context.identity().broker())) {
             boolean own = entry.epoch().equals(context.identity().brokerEpoch());
             long end = durable ? context.log().durableEnd() : context.log().announcedEnd();
-            return own ? end : CommitRule.NOTHING;
+            return own && counts(context.hasAdoptedEpoch()) ? end : CommitRule.NOTHING;
         }
         FollowerProgress progress = matched.get(entry.broker());
         if (progress == null) {
@@ -71,16 +73,24 @@ final class FollowerSet {
                 || !context.rules().keeps(ReplicationRules.Rule.ACK_OF_ENTRY_EPOCH);
         boolean handled = progress.handledFault() >= context.view().fault(entry.broker())
                 || !context.rules().keeps(ReplicationRules.Rule.ACK_AFTER_FAULT);
-        return same && handled ? progress.end(durable) : CommitRule.NOTHING;
+        return same && handled ? countedEnd(progress, durable) : CommitRule.NOTHING;
     }
 
-    /** Whether a broker at an epoch has this leader's EpochStart and everything committed. */
-    boolean joinable(Holder candidate, long aboveEpochStart) {
+    private long countedEnd(FollowerProgress progress, boolean durable) {
+        return counts(progress.adopted()) ? progress.end(durable) : CommitRule.NOTHING;
+    }
+
+    private boolean counts(boolean adopted) {
+        return adopted || !beginning.byAdoption() || !context.rules().keeps(ReplicationRules.Rule.COUNT_ONLY_ADOPTED);
+    }
+
+    /** Whether a broker at an epoch counts in this leader's epoch and has everything committed. */
+    boolean joinable(Holder candidate) {
         if (!context.rules().keeps(ReplicationRules.Rule.JOIN_WHEN_CAUGHT_UP)) {
             return matched.containsKey(candidate.broker());
         }
         long end = endOf(candidate);
-        return end >= aboveEpochStart && end >= context.log().highWatermark();
+        return end >= beginning.end() && end >= context.log().highWatermark();
     }
 
     /** Number of entries whose brokers follow in the entry's life, this leader's own included. */
@@ -151,11 +161,15 @@ final class FollowerSet {
 
     /** Samples who is caught up. */
     void observe() {
-        for (FollowerProgress progress : matched.values()) {
-            progress.catchUp()
-                    .observe(
-                            progress.end(context.countsDurable()), context.log().logEnd(), context.nowMillis());
-        }
+        matched.values().forEach(this::observe);
+    }
+
+    private void observe(FollowerProgress progress) {
+        progress.catchUp()
+                .observe(
+                        countedEnd(progress, context.countsDurable()),
+                        context.log().logEnd(),
+                        context.nowMillis());
     }
 
     /** Sends each follower what it lacks: data if there is any, else the positions if they are new. */
@@ -246,7 +260,7 @@ final class FollowerSet {
                 return;
             }
             memory.followed(stream, message);
-            LeaderMessage answer = onItsLane(new FollowHandshake(context).answer(message));
+            LeaderMessage answer = onItsLane(new FollowHandshake(context, beginning).answer(message));
             if (!context.rules().keeps(ReplicationRules.Rule.WATERMARKS_ONLY_MATCHED)) {
                 ReplicaLog log = context.log();
                 send(stream, new LeaderMessage.Watermark(context.leaderEpoch(), log.logStart(), log.highWatermark()));
@@ -288,14 +302,12 @@ final class FollowerSet {
                 return;
             }
             memory.acknowledged(stream.peer(), progress.durableEnd());
-            progress.catchUp()
-                    .observe(
-                            progress.end(context.countsDurable()), context.log().logEnd(), context.nowMillis());
+            observe(progress);
         }
 
         @Override
         public void askRows(FollowerMessage.AskRows message) {
-            send(stream, new FollowHandshake(context).answer(message));
+            send(stream, new FollowHandshake(context, beginning).answer(message));
         }
 
         @Override

@@ -163,7 +163,7 @@ final class FollowingState implements ReplicaState, LeaderMessage.Handler {
                 beginAnew();
             }
         } else {
-            MatchedState matched = new MatchedState(context, leader, stream);
+            MatchedState matched = new MatchedState(context, leader, stream, message.startOffset());
             context.become(matched);
             matched.positions(message.logStart(), message.highWatermark());
         }

@@ -23,7 +23,7 @@ final class HolderChange {
     private final boolean strict;
 
     /**
-     * @param joined whether a broker, at an epoch, has everything committed and the EpochStart
+     * @param joined whether a broker, at an epoch, has everything committed and counts in the leader's epoch
      * @param lags whether an entry's broker, at the entry's epoch, has not caught up for too long
      * @param strict whether enough validated entries must remain
      */

@@ -14,7 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leads one epoch. Its first batch is an EpochStart; until that is committed it takes writes but is not established.
+ * Leads one epoch. The leader accepts writes at once, and is established when all holders have its {@link
+ * EpochBeginning}.
  * After every call the commit point is computed anew from all its inputs, and what depends on it follows.
  */
 final class LeaderState implements ReplicaState {
@@ -29,7 +30,7 @@ final class LeaderState implements ReplicaState {
     private final HandOff handOff;
     private final LeadershipChange change;
     private final CommitRule commitRule;
-    private long aboveEpochStart = Long.MAX_VALUE;
+    private final EpochBeginning beginning;
     /** End after the last ProducerExpiry of this leader. */
     private long expiryEnd;
 
@@ -41,7 +42,9 @@ final class LeaderState implements ReplicaState {
         this.context = context;
         this.beganMillis = context.nowMillis();
         this.pending = new PendingAppends(context.outbox());
-        this.followers = new FollowerSet(context);
+        boolean dense = context.denseOffsets();
+        this.beginning = new EpochBeginning(context.log().logEnd() + (dense ? 0 : 1), dense);
+        this.followers = new FollowerSet(context, beginning);
         this.admission = new Admission(context, pending, followers);
         this.proposals = new HolderProposals(context);
         this.handOff = new HandOff(context, admission::admit);
@@ -72,16 +75,21 @@ final class LeaderState implements ReplicaState {
     @Override
     public void enter() {
         context.recoveredCuts().beforeLeading();
-        // Without a create time: a search by time would stop here, before all older records that are copied in later.
-        RecordBatch start = ControlRecords.epochStart(
-                context.identity().seed(),
-                new ControlRecords.EpochStart(
-                        context.identity().broker().value(),
-                        context.identity().brokerEpoch().value()),
-                0);
-        aboveEpochStart = appendOwn(start);
+        if (beginning.byAdoption()) {
+            context.adoptEpoch();
+        } else {
+            appendEpochStart();
+        }
         announce();
         advanceCommit();
+    }
+
+    private void appendEpochStart() {
+        ControlRecords.EpochStart content = new ControlRecords.EpochStart(
+                context.identity().broker().value(),
+                context.identity().brokerEpoch().value());
+        // Without a create time: a search by time would stop here, before all older records that are copied in later.
+        appendOwn(ControlRecords.epochStart(context.identity().seed(), content, 0));
     }
 
     /** Appends a control record; returns the end after it. */
@@ -111,7 +119,7 @@ final class LeaderState implements ReplicaState {
         proposals.onView();
         followers.onView();
         advanceCommit();
-        change.review(aboveEpochStart);
+        change.review();
     }
 
     @Override
@@ -156,9 +164,9 @@ final class LeaderState implements ReplicaState {
             followers.take(stream, message);
             advanceCommit();
             if (message instanceof FollowerMessage.Unfollow unfollow && unfollow.noRoom()) {
-                change.review(aboveEpochStart);
+                change.review();
             }
-            change.reviewIfJoinable(aboveEpochStart);
+            change.reviewIfJoinable();
         }
     }
 
@@ -218,10 +226,14 @@ final class LeaderState implements ReplicaState {
         if (!established || before || handOff.underWay() || !log.producers().hasOlderThan(appendedBeforeMillis)) {
             return;
         }
-        expiryEnd = appendOwn(ControlRecords.producerExpiry(
-                context.identity().seed(),
-                new ControlRecords.ProducerExpiry(appendedBeforeMillis),
-                context.wallMillis()));
+        if (beginning.byAdoption()) {
+            log.producers().expire(appendedBeforeMillis);
+        } else {
+            expiryEnd = appendOwn(ControlRecords.producerExpiry(
+                    context.identity().seed(),
+                    new ControlRecords.ProducerExpiry(appendedBeforeMillis),
+                    context.wallMillis()));
+        }
         log.persist(context.outbox());
         advanceCommit();
     }
@@ -234,7 +246,7 @@ final class LeaderState implements ReplicaState {
         followers.observe();
         followers.reviewLosses();
         change.surrenderIfLonely();
-        change.review(aboveEpochStart);
+        change.review();
         advanceCommit();
     }
 
@@ -250,12 +262,12 @@ final class LeaderState implements ReplicaState {
                 context.view().holders(),
                 proposals.unresolved(),
                 context.view().minIsr(),
-                aboveEpochStart,
+                beginning.end(),
                 followers::endOf);
         log.commit(end, context.leaderEpoch().value(), context.outbox());
         // What is committed may be acknowledged in any mode; the end of this log alone, only by who surely leads.
         pending.reached(log.highWatermark(), context.leased() ? context.ownEnd() : log.highWatermark());
-        if (!established && log.highWatermark() >= aboveEpochStart) {
+        if (!established && end != CommitRule.NOTHING) {
             established = true;
             context.servesAsLeader();
             announce();

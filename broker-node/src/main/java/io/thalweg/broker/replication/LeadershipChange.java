@@ -33,7 +33,7 @@ final class LeadershipChange {
     }
 
     /** Proposes a better holder set, or begins to hand off when this broker drains. */
-    void review(long aboveEpochStart) {
+    void review() {
         if (!proposals.idle() || handOff.underWay()) {
             return;
         }
@@ -41,7 +41,7 @@ final class LeadershipChange {
         HolderChange wanted = new HolderChange(
                 view,
                 context.identity().broker(),
-                candidate -> followers.joinable(candidate, aboveEpochStart),
+                followers::joinable,
                 followers::lags,
                 context.rules().keeps(ReplicationRules.Rule.STRICT_REMOVAL));
         List<Holder> set = wanted.nothingToChange() ? view.holders() : wanted.wanted();
@@ -65,9 +65,9 @@ final class LeadershipChange {
     }
 
     /** As {@link #review}, if some follower is not in the set: cheap enough for every acknowledgement. */
-    void reviewIfJoinable(long aboveEpochStart) {
+    void reviewIfJoinable() {
         if (proposals.idle() && followers.anyOutside(context.view())) {
-            review(aboveEpochStart);
+            review();
         }
     }
 

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>becomes the current one again if a recovery makes this replica the leader, and the two change places;
- *   <li>is deleted when the current log is complete, or when the disk has no room for both. If a recovery came after
- *       its last batch, it is copied to quarantine first.
+ *   <li>is deleted when the current log is complete, or when the disk has no room for both. If it has not reached
+ *       the epoch of the latest recovery, it is copied to quarantine first.
  * </ul>
  *
  * <p>A log is marked complete no later than in the write that lets the replica join the holders. So an incomplete log
@@ -139,13 +139,12 @@ final class LogReplacement {
     }
 
     /** As {@link PartitionReplica#offer}. */
-    @Nullable
     LogOffer offer() {
         ReplicaLog fallback = context.leader() == null ? fallback() : null;
         if (fallback != null) {
-            return offerOf(fallback, fallback.epochs().lastEpoch(), fallback.condition() != LogCondition.WHOLE);
+            return offerOf(fallback, fallback.reachedEpoch(), fallback.condition() != LogCondition.WHOLE);
         }
-        return current.isIncomplete() && current.logStart() > 0 ? offerOf(current, 0, false) : null;
+        return offerOf(current, current.isIncomplete() && current.logStart() > 0 ? 0 : current.reachedEpoch(), false);
     }
 
     private static LogOffer offerOf(ReplicaLog log, long lastEpoch, boolean damaged) {
@@ -173,12 +172,12 @@ final class LogReplacement {
                 || context.recoveredCuts().copying()) {
             return;
         }
-        boolean replaced = !current.isIncomplete() && current.logEnd() > 0;
+        boolean replaced = !current.isIncomplete() && current.reachedEpoch() > 0;
         if (!replaced && !spaceNeeded && isUsable(kept)) {
             return;
         }
         long recovery = context.view().recoveryEpoch();
-        boolean mayBeLost = kept.logEnd() > kept.logStart() && kept.epochs().lastEpoch() < recovery;
+        boolean mayBeLost = kept.logEnd() > kept.logStart() && kept.reachedEpoch() < recovery;
         if (previousInQuarantine || !mayBeLost) {
             previous = null;
             spaceNeeded = false;
@@ -207,7 +206,7 @@ final class LogReplacement {
         }
     }
 
-    /** As {@link ReplicaLog#synced}, for both logs. Returns whether an end of the current log rose. */
+    /** As {@link ReplicaLog#synced}, for both logs. Returns the result of the current log. */
     boolean synced(long sequence) {
         if (previous != null) {
             previous.synced(sequence);

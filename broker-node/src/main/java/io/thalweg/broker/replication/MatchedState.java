@@ -12,19 +12,27 @@ import io.thalweg.metadata.model.BrokerId;
 /**
  * The state of a follower whose log is a prefix of the leader's log. The follower appends the leader's batches,
  * advances its high watermark and log start to the positions that the leader sends, and acknowledges each advance of
- * its log end as the durability mode counts it.
+ * its log end as the durability mode counts it. It adopts the leader's epoch when its log reaches the start offset.
  */
 final class MatchedState implements ReplicaState, LeaderMessage.Handler {
     private final ReplicaContext context;
     private final BrokerId leader;
     private final PeerStream stream;
+    /** As in {@link LeaderMessage.Matched}. */
+    private final long startOffset;
+
     private boolean countsDurable;
     private long ackedEnd;
+    private boolean ackedAdoption;
+    /** When the last batch arrived, or this state began, on the monotonic clock. */
+    private long lastDataMillis;
 
-    MatchedState(ReplicaContext context, BrokerId leader, PeerStream stream) {
+    MatchedState(ReplicaContext context, BrokerId leader, PeerStream stream, long startOffset) {
         this.context = context;
         this.leader = leader;
         this.stream = stream;
+        this.startOffset = startOffset;
+        this.lastDataMillis = context.nowMillis();
         this.countsDurable = context.countsDurable();
     }
 
@@ -46,7 +54,16 @@ final class MatchedState implements ReplicaState, LeaderMessage.Handler {
     @Override
     public void enter() {
         announce();
+        adoptIfDue();
         onOwnEnd();
+    }
+
+    private void adoptIfDue() {
+        boolean reached = context.log().logEnd() >= startOffset
+                || !context.rules().keeps(ReplicationRules.Rule.ADOPT_AT_START_OFFSET);
+        if (startOffset != LeaderMessage.Matched.NO_ADOPTION && reached) {
+            context.adoptEpoch();
+        }
     }
 
     @Override
@@ -70,17 +87,30 @@ final class MatchedState implements ReplicaState, LeaderMessage.Handler {
 
     @Override
     public void onOwnEnd() {
-        if (context.ownEnd() > ackedEnd) {
+        boolean adopted = context.hasAdoptedEpoch();
+        if (context.ownEnd() > ackedEnd || adopted != ackedAdoption) {
             ackedEnd = context.ownEnd();
+            ackedAdoption = adopted;
             ReplicaLog log = context.log();
-            context.outbox()
-                    .add(new ReplicaAction.SendToLeader(
-                            stream,
-                            new FollowerMessage.Ack(
-                                    context.leaderEpoch(),
-                                    log.announcedEnd(),
-                                    log.durableEnd(),
-                                    log.recentChainAt(log.announcedEnd()).orElse(FollowerMessage.Ack.NO_CHAIN))));
+            long chain = log.recentChainAt(log.announcedEnd()).orElse(FollowerMessage.Ack.NO_CHAIN);
+            var ack = new FollowerMessage.Ack(
+                    context.leaderEpoch(), log.announcedEnd(), log.durableEnd(), chain, adopted);
+            context.outbox().add(new ReplicaAction.SendToLeader(stream, ack));
+        }
+    }
+
+    /**
+     * The append times are those of the leader's clock. If that clock is behind this broker's, the follower waits
+     * longer by the difference, so it never forgets a producer that the leader considers active.
+     */
+    @Override
+    public void onProducerExpiry(long appendedBeforeMillis) {
+        ReplicaLog log = context.log();
+        long leaderMillis = log.lastAppendTimeMillis() + context.nowMillis() - lastDataMillis;
+        long before = appendedBeforeMillis - Math.max(0, context.wallMillis() - leaderMillis);
+        if (startOffset != LeaderMessage.Matched.NO_ADOPTION && log.producers().hasOlderThan(before)) {
+            log.producers().expire(before);
+            log.persist(context.outbox());
         }
     }
 
@@ -161,8 +191,10 @@ final class MatchedState implements ReplicaState, LeaderMessage.Handler {
             context.beforeAppend();
             context.log().append(batch, context.outbox());
         }
+        adoptIfDue();
         positions(message.logStart(), message.highWatermark());
         if (!message.batches().isEmpty()) {
+            lastDataMillis = context.nowMillis();
             context.log().persist(context.outbox());
         }
         if (context.log().isIncomplete() && message.batches().stream().anyMatch(MatchedState::closesCleaning)) {

@@ -81,6 +81,14 @@ public final class PartitionReplica {
     }
 
     /**
+     * Whether epochs begin by adoption, without an EpochStart batch. False until told otherwise. A leader reads
+     * this when its epoch begins; a follower obeys its leader.
+     */
+    public void allowDenseOffsets(boolean allowed) {
+        context.denseOffsets(allowed);
+    }
+
+    /**
      * Sets the time for the calls that follow; once per turn.
      *
      * @param monotonicMillis for timers and deadlines; never goes back
@@ -154,6 +162,11 @@ public final class PartitionReplica {
     /** Whether {@link #onSynced} would tell the replica something new. */
     public boolean awaitsSync() {
         return context.log().awaitsSync();
+    }
+
+    /** Whether a leader waits for the next sync, whatever the topic's durability. */
+    public boolean awaitsAdoption() {
+        return context.log().adopted().awaitsSync();
     }
 
     /** There is a live stream to the leader that a RequestLink asked for. Not to be called once that stream is gone. */
@@ -231,8 +244,8 @@ public final class PartitionReplica {
     }
 
     /**
-     * Producers whose last append is older may be forgotten; decided by the leader only, and written to the log, so
-     * that every replica forgets them at the same offset.
+     * Producers whose last append is older may be forgotten. With dense offsets each replica forgets them by itself.
+     * Otherwise the leader writes the decision to the log.
      *
      * @param appendedBeforeMillis milliseconds since the epoch, on the clock of {@link #onTime}
      */
@@ -317,8 +330,8 @@ public final class PartitionReplica {
         return context.log().epochs().all();
     }
 
-    /** The evidence for a recovery where it differs from {@link #positions} and {@link #epochs}; otherwise null. */
-    public @Nullable LogOffer offer() {
+    /** The evidence for a recovery. */
+    public LogOffer offer() {
         return context.replacement().offer();
     }
 

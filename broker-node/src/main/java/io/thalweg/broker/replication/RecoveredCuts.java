@@ -6,7 +6,7 @@ import io.thalweg.broker.replication.action.ReplicaAction;
  * What a recovery changes about cuts. It made somebody leader who may lack acknowledged records, so a follower that has
  * them must give them up: it may then cut below its own high watermark, and it copies what it cuts to quarantine first.
  *
- * <p>A log whose last batch is of the recovery's epoch or a later one has followed a leader that came after it, so it
+ * <p>A log that has reached the recovery's epoch or a later one has followed a leader that came after it, so it
  * has nothing more that the recovery declared lost.
  */
 final class RecoveredCuts {
@@ -40,8 +40,7 @@ final class RecoveredCuts {
         ReplicaLog log = context.log();
         long recovery = context.view().recoveryEpoch();
         boolean committedBeforeRecovery = from < log.highWatermark() && log.watermarkEpoch() < recovery;
-        boolean lost =
-                log.logEnd() > from && (committedBeforeRecovery || log.epochs().lastEpoch() < recovery);
+        boolean lost = log.logEnd() > from && (committedBeforeRecovery || log.reachedEpoch() < recovery);
         boolean copied = copiedFor == recovery && copiedFrom <= from && copiedTo == log.logEnd() && !copying;
         if (!lost || recovery == 0 || copied || !context.rules().keeps(ReplicationRules.Rule.QUARANTINE_BEFORE_CUT)) {
             return true;
@@ -61,7 +60,7 @@ final class RecoveredCuts {
     boolean producersAhead() {
         ReplicaLog log = context.log();
         long recovery = context.view().recoveryEpoch();
-        return log.epochs().lastEpoch() < recovery
+        return log.reachedEpoch() < recovery
                 && rowsTakenAfter < recovery
                 && log.producers().isAbove(log.logEnd())
                 && context.rules().keeps(ReplicationRules.Rule.ROWS_GO_BACK_WITH_LOG);
@@ -74,7 +73,7 @@ final class RecoveredCuts {
      */
     boolean startsTooLate(long leaderLogStart) {
         return context.view().compacted()
-                && context.log().epochs().lastEpoch() < context.view().recoveryEpoch()
+                && context.log().reachedEpoch() < context.view().recoveryEpoch()
                 && context.log().logStart() > leaderLogStart;
     }
 
@@ -86,7 +85,7 @@ final class RecoveredCuts {
         ReplicaLog log = context.log();
         long recovery = context.view().recoveryEpoch();
         boolean atRisk = (context.view().compacted() || context.view().internal())
-                && log.epochs().lastEpoch() < recovery
+                && log.reachedEpoch() < recovery
                 && log.logStart() < leaderLogStart;
         boolean copied = copiedFor == recovery && copiedFrom <= log.logStart() && copiedTo != NOWHERE && !copying;
         return !atRisk || copied || mayCut(log.logStart());
@@ -111,7 +110,7 @@ final class RecoveredCuts {
      */
     boolean tablesMayDiffer(long leaderLogStart) {
         return context.view().internal()
-                && context.log().epochs().lastEpoch() < context.view().recoveryEpoch()
+                && context.log().reachedEpoch() < context.view().recoveryEpoch()
                 && context.log().logStart() != leaderLogStart;
     }
 

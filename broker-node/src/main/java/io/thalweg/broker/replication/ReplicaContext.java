@@ -36,6 +36,7 @@ final class ReplicaContext {
     private long followAttempt;
     private boolean leased = true;
     private boolean diskSpace = true;
+    private boolean denseOffsets;
     private long handledFault;
     private int surrenders;
 
@@ -206,6 +207,27 @@ final class ReplicaContext {
 
     void leased(boolean held) {
         leased = held;
+    }
+
+    /** As {@link PartitionReplica#allowDenseOffsets}. */
+    boolean denseOffsets() {
+        return denseOffsets;
+    }
+
+    void denseOffsets(boolean allowed) {
+        denseOffsets = allowed;
+    }
+
+    /** Adopts the current leader epoch, in the write of this turn. */
+    void adoptEpoch() {
+        log().adopted().adopt(leaderEpoch().value(), outbox);
+    }
+
+    /** Whether the adoption of the current leader epoch is durable. */
+    boolean hasAdoptedEpoch() {
+        AdoptedEpoch adopted = log().adopted();
+        return adopted.epoch() == leaderEpoch().value()
+                && (!adopted.awaitsSync() || !rules.keeps(ReplicationRules.Rule.COUNT_DURABLE_ADOPTION));
     }
 
     /** Whether the disk has room for records. */

@@ -40,6 +40,8 @@ final class ReplicaLog {
     /** The log holds damaged bytes. Nobody is told before the flag is durable. */
     private final DurableFlag damaged;
 
+    private final AdoptedEpoch adopted;
+
     private StoredPositions positions;
     /** The positions as the store was last asked to keep them. */
     private StoredPositions stored;
@@ -60,6 +62,7 @@ final class ReplicaLog {
         this.epochs = new EpochList(recovered.epochs());
         this.unsyncedAcks = new DurableFlag(recovered.unsyncedAcks(), ReplicaAction.SetUnsyncedAcks::new);
         this.damaged = new DurableFlag(recovered.condition() == LogCondition.DAMAGED, ReplicaAction.SetDamaged::new);
+        this.adopted = new AdoptedEpoch(recovered.adoptedEpoch());
         this.positions =
                 new StoredPositions(recovered.logStart(), recovered.highWatermark(), recovered.watermarkEpoch());
         this.stored = positions;
@@ -158,6 +161,7 @@ final class ReplicaLog {
         chains.clear();
         chains.put(fromOffset, chain);
         outbox.add(new ReplicaAction.TruncateCommitted(logStart(), fromOffset, watermarkEpoch()));
+        adopted.revoke(outbox);
         if (rules.keeps(ReplicationRules.Rule.ROWS_GO_BACK_WITH_LOG)) {
             producers.replace(producerRows);
             storeProducers(outbox);
@@ -169,6 +173,7 @@ final class ReplicaLog {
         ends.cutTo(fromOffset);
         recent.endsAt(fromOffset);
         epochs.truncated(fromOffset);
+        lastAppendedCrc = 0;
     }
 
     /**
@@ -198,11 +203,13 @@ final class ReplicaLog {
     void truncateToStart(long epochBelowStart, Outbox outbox) {
         long start = logStart();
         boolean wasIncomplete = incomplete;
+        long wasAdopted = adopted.epoch();
         long chainThere = recentChainAt(start).orElseThrow();
         List<byte[]> rows =
                 producers.rows(ProducerRows.FIRST, Integer.MAX_VALUE).rows();
         reset(start, new EpochOffset(epochBelowStart, start, chainThere), watermarkEpoch(), rows, outbox);
         incomplete(wasIncomplete, outbox);
+        adopted.adopt(wasAdopted, outbox);
         persist(outbox);
     }
 
@@ -229,6 +236,8 @@ final class ReplicaLog {
         chains.clear();
         chains.put(offset, chainThere);
         producers.clear();
+        adopted.dropped();
+        lastAppendedCrc = 0;
         incomplete = false;
     }
 
@@ -265,7 +274,7 @@ final class ReplicaLog {
 
     /** Asks the store for the positions and the producer rows if they changed. */
     void persist(Outbox outbox) {
-        if (!positions.equals(stored)) {
+        if (!positions.equals(stored) || producers.hasDirtyRows()) {
             stored = positions;
             storeProducers(outbox);
             outbox.add(new ReplicaAction.StorePositions(logStart(), highWatermark(), watermarkEpoch()));
@@ -317,16 +326,17 @@ final class ReplicaLog {
         ends.written(sequence);
         unsyncedAcks.written(sequence);
         damaged.written(sequence);
+        adopted.written(sequence);
     }
 
-    /** Every write up to this number is durable. Returns whether an end rose. */
+    /** Every write up to this number is durable. Returns whether an end rose or an adoption became durable. */
     boolean synced(long sequence) {
         long durableBefore = durableEnd();
         long announcedBefore = announcedEnd();
         ends.synced(sequence);
         unsyncedAcks.synced(sequence);
         damaged.synced(sequence);
-        return durableEnd() > durableBefore || announcedEnd() > announcedBefore;
+        return adopted.synced(sequence) || durableEnd() > durableBefore || announcedEnd() > announcedBefore;
     }
 
     boolean awaitsSync() {
@@ -381,6 +391,17 @@ final class ReplicaLog {
         return epochs;
     }
 
+    AdoptedEpoch adopted() {
+        return adopted;
+    }
+
+    /** The newest leader epoch whose leader this log has caught up with: the adopted one, or that of the last batch. */
+    long reachedEpoch() {
+        return rules.keeps(ReplicationRules.Rule.RANK_BY_ADOPTION)
+                ? Math.max(adopted.epoch(), epochs.lastEpoch())
+                : epochs.lastEpoch();
+    }
+
     ProducerTable producers() {
         return producers;
     }
@@ -410,9 +431,13 @@ final class ReplicaLog {
         return ends.durable();
     }
 
-    /** Checksum of the batch that was appended last. On a leader that is the last one of the log. */
+    /** Checksum of the last batch; 0 if none was appended since the log was opened or truncated. */
     int lastAppendedCrc() {
         return lastAppendedCrc;
+    }
+
+    long lastAppendTimeMillis() {
+        return lastAppendTimeMillis;
     }
 
     long chain() {

@@ -73,6 +73,16 @@ public final class ReplicationRules {
         /** A cut below the own high watermark takes the leader's producer rows: the own ones know what is cut. */
         ROWS_GO_BACK_WITH_LOG,
         /** A follower that copies a compacted partition again keeps its log until the new one is complete. */
-        KEEP_PREVIOUS_LOG
+        KEEP_PREVIOUS_LOG,
+        /** A follower adopts an epoch only when its log has reached the leader's start offset. */
+        ADOPT_AT_START_OFFSET,
+        /** An adoption counts when it is durable, not when it is requested. */
+        COUNT_DURABLE_ADOPTION,
+        /** The end of a replica counts only after the replica has adopted the leader's epoch. */
+        COUNT_ONLY_ADOPTED,
+        /** A recovery ranks a log by its adopted epoch, not only by the epoch of its last batch. */
+        RANK_BY_ADOPTION,
+        /** Logs whose epoch lists have no entry in common are compared by their chain hashes. */
+        MATCH_BY_CHAIN
     }
 }

@@ -227,9 +227,6 @@ final class CompactionModelTest {
 
             long end = Math.max(start, committed.isEmpty() ? 0 : committed.lastKey() + 1);
             assertThat(log.layout().recordsEnd()).isEqualTo(end);
-            long first = read.isEmpty() ? end : read.get(0).offset();
-            // A trim may have ended inside a sparse batch.
-            assertThat(log.firstRecord()).isIn(first, start);
             assertThat(read.isEmpty() ? start : read.get(read.size() - 1).offset() + 1)
                     .isEqualTo(end);
 

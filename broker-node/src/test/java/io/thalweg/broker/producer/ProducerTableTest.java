@@ -49,6 +49,20 @@ final class ProducerTableTest {
     }
 
     @Test
+    void shouldBeginANewRowWhenTheLeaderHadExpiredTheProducer() {
+        append(1, 0, 2);
+        append(1, 2, 2);
+
+        append(1, 0, 1);
+        table.committed(5);
+
+        assertThat(table.check(batch(1, 2, 2))).isEqualTo(new ProducerCheck.OutOfOrder(1, 2));
+        append(0, 0, 1);
+        table.committed(6);
+        assertThat(table.check(batch(0, 1, 1))).isInstanceOf(ProducerCheck.Next.class);
+    }
+
+    @Test
     void shouldRefuseAGapAndADifferentCut() {
         append(0, 0, 4);
 

@@ -63,7 +63,7 @@ final class LogReplacementTest {
         List<ReplicaAction> matched = hear(new LeaderMessage.Matched(EPOCH, 100, 100, 100));
 
         assertThat(steps(matched)).containsExactly(Step.MARK_COMPLETE, Step.DELETE_PREVIOUS);
-        assertThat(fixture.replica.offer()).isNull();
+        assertThat(fixture.replica.offer().lastEpoch()).isPositive();
     }
 
     @Test

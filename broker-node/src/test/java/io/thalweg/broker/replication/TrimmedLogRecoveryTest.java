@@ -58,7 +58,7 @@ final class TrimmedLogRecoveryTest {
         // then
         assertThat(reset).doesNotContain(new ReplicaAction.ChangeLogs(ReplicaAction.ChangeLogs.Step.SET_ASIDE));
         assertThat(partial).isEqualTo(new LogOffer(0, 100, 101, 101, false, false));
-        assertThat(fixture.replica.offer()).isNull();
+        assertThat(fixture.replica.offer()).isEqualTo(new LogOffer(40, 100, 102, 102, false, false));
     }
 
     @Test

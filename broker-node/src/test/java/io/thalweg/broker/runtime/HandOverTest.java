@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.thalweg.broker.log.testing.MemoryLogStore;
+import io.thalweg.broker.replication.action.Acks;
+import io.thalweg.broker.runtime.access.PartitionPositions;
+import io.thalweg.broker.runtime.testing.Appends;
 import io.thalweg.broker.runtime.testing.DirectMetadata;
 import io.thalweg.broker.runtime.testing.LocalBroker;
 import io.thalweg.metadata.command.Command;
@@ -16,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,10 +42,7 @@ final class HandOverTest {
         metadata.apply(new Command.CreateTopic(
                 TOPIC, "orders", false, Map.of("min.insync.replicas", "2"), Collections.nCopies(PARTITIONS, replicas)));
         for (int partition = 0; partition < PARTITIONS; partition++) {
-            awaitPositions(
-                    brokers.get(0).access(),
-                    new PartitionId(TOPIC, partition),
-                    now -> now.highWatermark() == now.logEnd() && now.logEnd() > 0);
+            write(new PartitionId(TOPIC, partition));
         }
     }
 
@@ -71,6 +72,7 @@ final class HandOverTest {
         List<List<BrokerId>> onlyHere = List.of(List.of(new BrokerId(1)));
         metadata.apply(new Command.CreateTopic(
                 new TopicId(new UUID(8, 8)), "stays", false, Map.of("min.insync.replicas", "1"), onlyHere));
+        write(new PartitionId(new TopicId(new UUID(8, 8)), 0));
         await().until(() -> highWatermarkSum() > 1);
 
         metadata.apply(new Command.DrainBroker(new BrokerId(1), true));
@@ -79,7 +81,14 @@ final class HandOverTest {
         assertThat(leads(1)).isEqualTo(1);
     }
 
-    /** Of broker 1; each log has one record, its EpochStart. */
+    private void write(PartitionId partition) {
+        awaitPositions(brokers.get(0).access(), partition, PartitionPositions::epochCommitted);
+        Appends.append(brokers.get(0).access(), partition, Acks.ALL, "a")
+                .orTimeout(1, TimeUnit.MINUTES)
+                .join();
+    }
+
+    /** Of broker 1; each log has one record. */
     private double highWatermarkSum() {
         return brokers.get(0)
                 .metrics()

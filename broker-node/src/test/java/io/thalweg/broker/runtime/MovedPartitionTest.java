@@ -159,7 +159,7 @@ final class MovedPartitionTest {
             moveThrottled(0, 2, 3, 4);
             return partition().reassignment() == null;
         });
-        assertThat(positions(broker(4).access(), PARTITION).logEnd()).isGreaterThan(50);
+        assertThat(positions(broker(4).access(), PARTITION).logEnd()).isEqualTo(50);
     }
 
     private void fill(int batches) {

@@ -65,7 +65,7 @@ final class RecoveredPartitionTest {
         awaitInSync(3);
         awaitPositions(broker(1).access(), PARTITION, now -> now.epochCommitted());
         join(appendTo(1, "everybody has it"));
-        awaitPositions(broker(3).access(), PARTITION, now -> now.highWatermark() == 2);
+        awaitPositions(broker(3).access(), PARTITION, now -> now.highWatermark() == 1);
         stopBroker(3);
         join(append(broker(1).access(), PARTITION, Acks.ALL, produced(PARTITION, PRODUCER, 0, "a", "b")));
         join(appendTo(1, "c"));
@@ -82,7 +82,7 @@ final class RecoveredPartitionTest {
         // given
         stopBroker(1);
         stopBroker(2);
-        List<RecordBatch> lost = batches(2, 2);
+        List<RecordBatch> lost = batches(2, 1);
         startBroker(3);
         recover();
 
@@ -93,7 +93,7 @@ final class RecoveredPartitionTest {
         // then
         QuarantinedPart part = broker(2).quarantine().parts().get(0);
         assertThat(part.topic()).isEqualTo("orders");
-        assertThat(part.from()).isEqualTo(2);
+        assertThat(part.from()).isEqualTo(1);
         assertThat(bytes(broker(2).quarantine().batches(part))).isEqualTo(bytes(lost));
         join(appendTo(3, "goes on"));
         startBroker(1);
@@ -134,22 +134,22 @@ final class RecoveredPartitionTest {
 
         // then
         awaitFault(2, "no room");
-        assertThat(batches(2, 0)).hasSize(4);
+        assertThat(batches(2, 0)).hasSize(3);
     }
 
     @Test
     void shouldStopAndKeepEverythingWhenWhatItMustCopyIsDamaged() {
         // given
         recoverWithoutBrokerTwo();
-        store(2).corrupt(log(), 4);
+        store(2).corrupt(log(), 3);
 
         // when
         broker(2).heal();
 
         // then
-        awaitFault(2, "is damaged at offset 4");
+        awaitFault(2, "is damaged at offset 3");
         assertThat(broker(2).quarantine().parts()).isEmpty();
-        assertThat(positions(broker(2).access(), PARTITION).logEnd()).isEqualTo(5);
+        assertThat(positions(broker(2).access(), PARTITION).logEnd()).isEqualTo(4);
     }
 
     /** Broker 2 goes on and hears of nothing. */

@@ -153,7 +153,7 @@ final class ReplicatedRuntimeTest {
         join(append(broker(1).access(), PARTITION, Acks.ALL, "kept"));
         broker(1).cutOff();
         CompletableFuture<Appended> alone = append(broker(1).access(), PARTITION, Acks.ALL, "alone");
-        awaitPositions(broker(1).access(), PARTITION, now -> now.logEnd() > 2);
+        awaitPositions(broker(1).access(), PARTITION, now -> now.logEnd() > 1);
         assertThat(committed(broker(1).access(), PARTITION, 0)).hasSize(1);
         metadata.apply(new Command.FenceBrokers(List.of(broker(1).identity())));
         awaitLeading(2);

@@ -1,7 +1,6 @@
 package io.thalweg.broker.runtime;
 
 import static io.thalweg.broker.runtime.testing.Appends.append;
-import static io.thalweg.broker.runtime.testing.Appends.awaitPositions;
 import static io.thalweg.broker.runtime.testing.Appends.committed;
 import static io.thalweg.broker.runtime.testing.Appends.positions;
 import static io.thalweg.broker.runtime.testing.Appends.produced;
@@ -73,7 +72,7 @@ final class SingleRuntimeTest {
             assertThat(committed(broker.access(), PARTITION, 0)).hasSize(50);
             assertThat(join(append(broker.access(), PARTITION, Acks.ALL, "more"))
                             .baseOffset())
-                    .isGreaterThan(50);
+                    .isEqualTo(50);
         }
     }
 
@@ -156,16 +155,14 @@ final class SingleRuntimeTest {
             // given
             createTopic("orders", false);
             awaitLeading(broker);
-            Appended first = join(append(broker.access(), PARTITION, Acks.ALL, produced(PARTITION, 9, 0, "a")));
+            join(append(broker.access(), PARTITION, Acks.ALL, produced(PARTITION, 9, 0, "a")));
 
-            // when
-            awaitPositions(broker.access(), PARTITION, now -> now.highWatermark() == first.baseOffset() + 2);
+            // when: a retry is not recognized as a duplicate
+            await().until(() -> !join(append(broker.access(), PARTITION, Acks.ALL, produced(PARTITION, 9, 0, "a")))
+                    .duplicate());
 
-            // then
-            assertThat(append(broker.access(), PARTITION, Acks.ALL, produced(PARTITION, 9, 1, "b")))
-                    .failsWithin(10, TimeUnit.SECONDS)
-                    .withThrowableOfType(ExecutionException.class)
-                    .withMessageContaining("OutOfOrderSequence[expected=0, got=1]");
+            // then: the expiry took no offset
+            assertThat(positions(broker.access(), PARTITION).logEnd()).isEqualTo(2);
         }
     }
 

@@ -33,25 +33,24 @@ final class TrimmedPartitionTest {
 
     @Test
     void shouldKeepBothEndsThroughFailoversAndRestarts() {
-        // given: an EpochStart, and batches at 1 and 4
+        // given: batches at 0 and 3
         assertThat(partition.positions().recordsEnd()).isZero();
         write("a", "b", "c");
         write("d", "e", "f");
-        assertThat(partition.leader().firstRecord(ID)).isEqualTo(new Outcome.Found<>(1L));
 
         // when
-        assertThat(trim(partition.leader(), 5)).isEqualTo(new Outcome.Found<>(5L));
+        assertThat(trim(partition.leader(), 4)).isEqualTo(new Outcome.Found<>(4L));
 
         // then
         for (int change = 0; change < 3; change++) {
             int leader = partition.leaderId();
             partition.stop(leader);
-            assertThat(partition.positions().logStart()).isEqualTo(5);
-            assertThat(partition.positions().recordsEnd()).isEqualTo(7);
-            assertThat(partition.leader().firstRecord(ID)).isEqualTo(new Outcome.Found<>(5L));
+            assertThat(partition.positions().logStart()).isEqualTo(4);
+            assertThat(partition.positions().recordsEnd()).isEqualTo(6);
+            assertThat(partition.positions().logEnd()).isEqualTo(6);
             assertThat(partition.leader().recordsFrom(ID, 0)).hasValue(2);
-            assertThat(committed(partition.leader(), ID, 5)).containsExactly(4L);
-            assertThat(partition.leader().read(ID, 4, OptionalLong.empty(), 1_000))
+            assertThat(committed(partition.leader(), ID, 4)).containsExactly(3L);
+            assertThat(partition.leader().read(ID, 3, OptionalLong.empty(), 1_000))
                     .isInstanceOfSatisfying(
                             Outcome.Refused.class,
                             refused -> assertThat(refused.refusal()).isInstanceOf(Refusal.OffsetOutOfRange.class));
@@ -62,7 +61,7 @@ final class TrimmedPartitionTest {
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> partition
                             .store(broker)
-                            .read(partition.log(), 1, 4, 1)
+                            .read(partition.log(), 0, 3, 1)
                             .isEmpty());
         }
     }
@@ -73,18 +72,32 @@ final class TrimmedPartitionTest {
         write("a", "b", "c");
 
         // then
-        assertThat(trim(partition.leader(), 9)).isEqualTo(new Outcome.Refused<>(new Refusal.OffsetOutOfRange(9, 0, 4)));
+        assertThat(trim(partition.leader(), 9)).isEqualTo(new Outcome.Refused<>(new Refusal.OffsetOutOfRange(9, 0, 3)));
         assertThat(trim(partition.broker(2).access(), 2))
                 .isInstanceOfSatisfying(
                         Outcome.Refused.class,
                         refused -> assertThat(((Refusal.ByReplica) refused.refusal()).rejection())
                                 .isInstanceOf(Rejection.NotLeader.class));
-        assertThat(trim(partition.leader(), 4)).isEqualTo(new Outcome.Found<>(4L));
-        assertThat(trim(partition.leader(), 2)).isEqualTo(new Outcome.Found<>(4L));
-        assertThat(trim(partition.leader(), 5)).isEqualTo(new Outcome.Found<>(4L));
-        assertThat(partition.positions().logEnd()).isEqualTo(5);
-        assertThat(partition.positions().recordsEnd()).isEqualTo(4);
-        assertThat(partition.leader().firstRecord(ID)).isEqualTo(new Outcome.Found<>(4L));
+        assertThat(trim(partition.leader(), 3)).isEqualTo(new Outcome.Found<>(3L));
+        assertThat(trim(partition.leader(), 2)).isEqualTo(new Outcome.Found<>(3L));
+        assertThat(partition.positions().logStart()).isEqualTo(3);
+        assertThat(partition.positions().logEnd()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldNumberRecordsWithoutGapsThroughElectionsTrimsAndANewDisk() {
+        for (int round = 0; round < 3; round++) {
+            // when
+            write("a", "b");
+            assertThat(trim(partition.leader(), 2L * round + 2)).isEqualTo(new Outcome.Found<>(2L * round + 2));
+            int leader = partition.leaderId();
+            partition.stop(leader);
+            partition.start(leader, round == 1 ? new MemoryLogStore() : partition.store(leader));
+
+            // then
+            assertThat(partition.positions().logStart()).isEqualTo(2L * round + 2);
+            assertThat(partition.positions().logEnd()).isEqualTo(2L * round + 2);
+        }
     }
 
     private void write(String... values) {

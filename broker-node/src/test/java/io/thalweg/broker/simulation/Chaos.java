@@ -29,6 +29,10 @@ final class Chaos {
         }
     }
 
+    boolean isOver() {
+        return over;
+    }
+
     /** Begins. */
     void start() {
         next();
@@ -101,7 +105,7 @@ final class Chaos {
         }
     }
 
-    private void crashPower(SimBroker broker) {
+    void crashPower(SimBroker broker) {
         if (broker.up() && simulation.oracle().losses().affordable(broker.id(), false)) {
             simulation.oracle().losses().powerLost(broker);
             broker.crashPower();
@@ -133,7 +137,7 @@ final class Chaos {
         });
     }
 
-    private void loseForLong(SimBroker broker) {
+    void loseForLong(SimBroker broker) {
         if (clock.chance(0.3)) {
             crashDisk(broker);
         } else {
@@ -233,8 +237,14 @@ final class Chaos {
 
     private void cut(SimBroker from, SimBroker to) {
         if (!from.id().equals(to.id())) {
+            cut(from, to, clock.between(10, 1_500));
+        }
+    }
+
+    void cut(SimBroker from, SimBroker to, long millis) {
+        if (!from.id().equals(to.id())) {
             simulation.network().cut(from.id(), to.id());
-            clock.in(clock.between(10, 1_500), () -> simulation.network().heal(from.id(), to.id()));
+            clock.in(millis, () -> simulation.network().heal(from.id(), to.id()));
         }
     }
 
@@ -286,7 +296,7 @@ final class Chaos {
         });
     }
 
-    private void fence(SimBroker broker) {
+    void fence(SimBroker broker) {
         Broker registered = simulation.metadata().image().broker(broker.id());
         if (registered != null && registered.active()) {
             simulation
@@ -311,7 +321,7 @@ final class Chaos {
         });
     }
 
-    private void logStart(SimBroker broker) {
+    void logStart(SimBroker broker) {
         if (simulation.compacts()) {
             simulation.cleaner().trim(broker);
             return;

@@ -9,6 +9,7 @@ import io.thalweg.broker.record.RecordBatches;
 import io.thalweg.broker.record.RecordWalk;
 import io.thalweg.broker.replication.action.ReplicaAction;
 import io.thalweg.broker.replication.message.FollowerMessage;
+import io.thalweg.broker.replication.view.LogOffer;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
 import java.nio.ByteBuffer;
@@ -53,7 +54,9 @@ final class KeyOracle {
     }
 
     private void look(SimReplica replica) {
-        if (replica.core.offer() == null && replica.logs.all().size() == 1) {
+        LogOffer offer = replica.core.offer();
+        boolean complete = offer.lastEpoch() > 0 || offer.logStart() == 0;
+        if (complete && replica.logs.all().size() == 1) {
             held.computeIfAbsent(Copy.of(replica), unused -> new HashMap<>()).putAll(keys(replica));
         }
     }

@@ -29,6 +29,8 @@ final class Oracle {
     private final AppendOracle appends;
     private final RecoveryOracle recoveries;
     private final KeyOracle keys;
+    private final ElectionFaults elections;
+    private final EpochOracle epochs = new EpochOracle(this);
     private final Map<PartitionUid, History> histories = new HashMap<>();
     private final Map<PartitionUid, CommittedLog> committed = new HashMap<>();
     /** By partition, epoch and end: the chain that a batch ended with wherever it was appended. */
@@ -47,6 +49,7 @@ final class Oracle {
         this.appends = new AppendOracle(this);
         this.recoveries = new RecoveryOracle(simulation);
         this.keys = new KeyOracle(simulation);
+        this.elections = new ElectionFaults(simulation);
     }
 
     Losses losses() {
@@ -64,6 +67,10 @@ final class Oracle {
 
     RecoveryOracle recoveries() {
         return recoveries;
+    }
+
+    EpochOracle epochs() {
+        return epochs;
     }
 
     KeyOracle keys() {
@@ -126,6 +133,7 @@ final class Oracle {
                     "S7",
                     () -> replica + " cuts at " + truncate.fromOffsetInclusive() + " below its high watermark");
             recoveries.onCut(replica, truncate.fromOffsetInclusive());
+            elections.onTruncation();
             replica.truncated(truncate.fromOffsetInclusive());
             cuts.add(replica.uid);
         } else if (action instanceof ReplicaAction.TruncateCommitted rewind) {
@@ -141,12 +149,18 @@ final class Oracle {
             cuts.add(replica.uid);
         } else if (action instanceof ReplicaAction.ChangeLogs change) {
             onChange(replica, change.step());
+        } else if (action instanceof ReplicaAction.StoreAdoptedEpoch) {
+            elections.onAdoption();
         } else if (action instanceof ReplicaAction.ReportDamage) {
             damage.reported(replica);
         } else if (action instanceof ReplicaAction.RejectAppend || action instanceof ReplicaAction.CompleteAppend) {
             appends.onAnswer(replica, action);
         } else if (action instanceof ReplicaAction.ChangeRole role && role.role() == ReplicaRole.LEADER_STARTING) {
             onLeader(replica, role);
+            elections.onElected(replica.broker);
+        } else if (action instanceof ReplicaAction.ChangeRole role && role.role() == ReplicaRole.LEADER) {
+            epochs.onEstablished(replica, role.leaderEpoch().value());
+            elections.onEstablished();
         }
     }
 
@@ -188,6 +202,7 @@ final class Oracle {
 
     private void onAppend(SimReplica replica, ReplicaAction.Append append) {
         RecordBatch batch = append.batch();
+        require(!batch.isControl() || !simulation.hasOnlyRecords(), "Z1", () -> replica + " appends " + batch);
         List<Long> key = List.of((long) replica.uid.value(), batch.leaderEpoch(), batch.nextOffset());
         Long before = appended.putIfAbsent(key, append.chainAfter());
         require(
@@ -288,6 +303,7 @@ final class Oracle {
         List<History.Node> fresh = history(replica.uid).path(known, tip);
         require(fresh != null, "S6", () -> replica + " commits up to " + end + " what does not follow " + log.end());
         Objects.requireNonNull(fresh).forEach(log::append);
+        fresh.forEach(batch -> epochs.onCommitted(replica.uid, batch));
         log.committedIn(epoch);
         require(log.end() == end, "S6", () -> replica + " committed up to " + end + " and has only " + log.end());
     }

@@ -38,6 +38,10 @@ final class RecoveryOracle {
             return;
         }
         Partition partition = Objects.requireNonNull(after.partition(recover.partition()));
+        if (recover.chosen() == null && !simulation.compacts()) {
+            long previous = recoveries.getOrDefault(partition.uid(), 0L);
+            simulation.oracle().epochs().onRecovery(recover, Objects.requireNonNull(partition.leader()), previous);
+        }
         recoveries.put(partition.uid(), partition.recoveryEpoch());
         simulation.rare().seen(RareEvents.Kind.RECOVERED_BY_FORCE, recover.forced());
         simulation.rare().seen(RareEvents.Kind.RECOVERED_BY_EVIDENCE, !recover.forced());
@@ -77,7 +81,8 @@ final class RecoveryOracle {
                 .toList();
         StoredLog current = ReplicaLogs.current(leader.store(), logs);
         for (StoredLog log : logs) {
-            if (!log.equals(current) && log.logEnd() == evidence.logEnd() && log.lastEpoch() == evidence.lastEpoch()) {
+            long reached = Math.max(log.lastEpoch(), ReplicaLogs.adoptedEpoch(leader.store(), log.id()));
+            if (!log.equals(current) && log.logEnd() == evidence.logEnd() && reached == evidence.lastEpoch()) {
                 return log.chain();
             }
         }

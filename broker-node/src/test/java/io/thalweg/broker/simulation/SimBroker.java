@@ -268,6 +268,7 @@ final class SimBroker {
             if (replica == null) {
                 replica = host(partition);
             }
+            replica.core.allowDenseOffsets(next.index() >= simulation.variant().denseFromIndex());
             turn.call(replica, core -> core.onView(view(next, partition)));
         }
     }
@@ -416,8 +417,12 @@ final class SimBroker {
         SimReplica replica = replicas.get(uid);
         if (replica != null) {
             long highWatermark = replica.core.positions().highWatermark();
-            long boundary = simulation.oracle().boundaryBelow(uid, highWatermark);
-            turn.call(replica, core -> core.onLogStart(boundary));
+            long boundary =
+                    simulation.isIdle() ? highWatermark : simulation.oracle().boundaryBelow(uid, highWatermark);
+            // A leader that a recovery has deposed can have other batch boundaries than the committed log.
+            if (store().chainAt(replica.log(), boundary).isPresent()) {
+                turn.call(replica, core -> core.onLogStart(boundary));
+            }
         }
     }
 

@@ -251,6 +251,9 @@ final class SimExecutor {
         public void setDamaged(ReplicaAction.SetDamaged action) {}
 
         @Override
+        public void storeAdoptedEpoch(ReplicaAction.StoreAdoptedEpoch action) {}
+
+        @Override
         public void wipeLog(ReplicaAction.WipeLog action) {}
 
         @Override

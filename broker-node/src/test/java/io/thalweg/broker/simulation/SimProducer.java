@@ -51,7 +51,7 @@ final class SimProducer {
         if (stopped) {
             return;
         }
-        if (inFlight.size() < simulation.plan().pipeline()) {
+        if (!simulation.isIdle() && inFlight.size() < simulation.plan().pipeline()) {
             Pending batch = new Pending(producerId, nextSequence, 1 + clock.pick(3));
             nextSequence += batch.records;
             if (acks == Acks.NONE) {
@@ -80,7 +80,7 @@ final class SimProducer {
         long token = simulation.nextToken();
         batch.token = token;
         clock.in(ATTEMPT_MILLIS, () -> repeat(batch, token));
-        SimBroker leader = leader();
+        SimBroker leader = simulation.isIdle() ? null : leader();
         if (leader == null) {
             return;
         }

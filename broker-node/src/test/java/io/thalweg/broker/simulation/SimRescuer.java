@@ -13,7 +13,6 @@ import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.RecoveryEvidence;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -90,16 +89,7 @@ final class SimRescuer {
 
     private void tell(SimReplica replica, LeaderEpoch epoch, Consumer<RecoveryEvidence> answer) {
         ReplicaPositions positions = replica.core.positions();
-        History.Node last = simulation.oracle().history(replica.uid).at(replica.chain());
-        LogOffer offer = Objects.requireNonNullElse(
-                replica.core.offer(),
-                new LogOffer(
-                        last == null ? 0 : last.leaderEpoch(),
-                        positions.logStart(),
-                        positions.highWatermark(),
-                        positions.logEnd(),
-                        positions.durableEnd() == positions.logEnd(),
-                        false));
+        LogOffer offer = replica.core.offer();
         boolean still = positions.leader() == null && positions.leaderEpoch().equals(epoch) && offer.durable();
         if (still && positions.role() != ReplicaRole.STOPPED) {
             RecoveryEvidence evidence = new RecoveryEvidence(
@@ -109,6 +99,7 @@ final class SimRescuer {
                     offer.logEnd(),
                     offer.highWatermark(),
                     offer.damaged() || positions.role() == ReplicaRole.DAMAGED);
+            simulation.oracle().epochs().onEvidence(replica, evidence);
             clock.in(clock.delay(3, 40), () -> answer.accept(evidence));
         }
     }

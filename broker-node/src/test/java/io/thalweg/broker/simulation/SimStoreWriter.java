@@ -83,6 +83,11 @@ final class SimStoreWriter implements ReplicaAction.Handler {
     }
 
     @Override
+    public void storeAdoptedEpoch(ReplicaAction.StoreAdoptedEpoch action) {
+        logs.storeAdoptedEpoch(action.epoch(), changes);
+    }
+
+    @Override
     public void wipeLog(ReplicaAction.WipeLog action) {
         changes.delete(logs.current()).create(logs.current(), seed);
         logs.tracker().reset(0);

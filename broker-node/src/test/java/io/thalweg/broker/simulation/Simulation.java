@@ -29,6 +29,7 @@ final class Simulation {
 
     private final SimClock clock;
     private final SimPlan plan;
+    private final SimVariant variant;
     private final ReplicationRules rules;
     private final Map<BrokerId, SimBroker> brokers = new TreeMap<>();
     private final Oracle oracle;
@@ -43,12 +44,15 @@ final class Simulation {
     private @Nullable BrokerId unreachable;
     private boolean copying;
     private boolean compacting;
+    private boolean idle;
+    private long writingUntil;
     private long tokens;
     private long producerIds;
 
     private Simulation(long seed, ReplicationRules rules, boolean tracing, boolean moving, boolean recovering) {
         this.clock = new SimClock(seed, tracing);
         this.plan = SimPlan.draw(clock, moving, recovering);
+        this.variant = SimVariant.of(seed);
         this.rules = rules;
         this.oracle = new Oracle(this);
         this.network = new SimNetwork(clock, plan.laneBytes(), brokers);
@@ -57,7 +61,7 @@ final class Simulation {
         this.operator = new SimOperator(this);
         this.rescuer = new SimRescuer(this);
         this.cleaner = new SimCleaner(this);
-        clock.note("%s", plan);
+        clock.note("%s, %s", plan, variant);
     }
 
     /** Returns how many seeds to run, given the number that covers all rare events of a test. */
@@ -132,6 +136,10 @@ final class Simulation {
             cleaner.start();
             oracle.keys().start();
         }
+        if (variant.idling()) {
+            idle = clock.chance(0.7);
+            toggleLoad();
+        }
         chaos.start();
         if (plan.moving()) {
             operator.start();
@@ -161,6 +169,16 @@ final class Simulation {
         if (compacting) {
             oracle.keys().check();
         }
+    }
+
+    /** Alternates bursts of writes with long pauses. The healing begins with or without load. */
+    private void toggleLoad() {
+        idle = !idle;
+        clock.in(idle ? clock.between(200, 2_500) : clock.between(20, 300), () -> {
+            if (clock.now() < 400 + plan.chaosMillis()) {
+                toggleLoad();
+            }
+        });
     }
 
     private void createTopic(int number, String name, String durability, int partitions) {
@@ -242,7 +260,9 @@ final class Simulation {
                 }
             }
         }
-        producers.stream().filter(producer -> !producer.idle()).forEach(producer -> complaints.add("L2: " + producer));
+        producers.stream()
+                .filter(producer -> !idle && !producer.idle())
+                .forEach(producer -> complaints.add("L2: " + producer));
         return complaints;
     }
 
@@ -258,6 +278,25 @@ final class Simulation {
 
     boolean compacts() {
         return compacting;
+    }
+
+    /** Whether no batch other than a producer's may be appended. */
+    boolean hasOnlyRecords() {
+        return variant.denseFromIndex() == 0 && !copying && !compacting;
+    }
+
+    /** Whether the producers send nothing at the moment, not even retries. */
+    boolean isIdle() {
+        return idle && clock.now() >= writingUntil;
+    }
+
+    /** Interrupts a pause of the producers. */
+    void writeFor(long millis) {
+        writingUntil = clock.now() + millis;
+    }
+
+    SimVariant variant() {
+        return variant;
     }
 
     SimCleaner cleaner() {

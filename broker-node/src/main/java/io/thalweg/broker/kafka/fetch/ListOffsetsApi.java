@@ -23,8 +23,8 @@ import thalweg.shaded.kafka.common.message.ListOffsetsResponseData.ListOffsetsTo
 import thalweg.shaded.kafka.common.protocol.Errors;
 
 /**
- * Answers ListOffsets, on a reader thread. The two ends leave out the brokers' control batches, so that a reader of
- * all records has no lag, and an empty partition begins where it ends.
+ * Handles ListOffsets, on a reader thread. The beginning is the log start, so it never passes a position that can be
+ * fetched. The end omits trailing control batches, so that a consumer of all records has no lag.
  */
 final class ListOffsetsApi implements ApiTable.Handler<ListOffsetsRequestData> {
 
@@ -80,7 +80,11 @@ final class ListOffsetsApi implements ApiTable.Handler<ListOffsetsRequestData> {
             PartitionPositions positions = led.positions(topic, wanted.partitionIndex(), wanted.currentLeaderEpoch());
             Found found = find(positions, wanted.timestamp(), deadlineNanos);
             if (call.version() >= FIRST_VERSION_WITH_EPOCH && found.offset() >= 0) {
-                answer.setLeaderEpoch(KafkaIds.leaderEpoch(positions.leaderEpoch()));
+                // Consumers commit this epoch with the offset, and a Thalweg client that resumes there validates it.
+                long epoch = parts.partitions()
+                        .epochBefore(positions.partition(), found.offset())
+                        .orElse(positions.leaderEpoch());
+                answer.setLeaderEpoch(KafkaIds.leaderEpoch(epoch));
             }
             return answer.setOffset(found.offset()).setTimestamp(found.timeMillis());
         } catch (LedPartitions.Refused e) {
@@ -99,7 +103,7 @@ final class ListOffsetsApi implements ApiTable.Handler<ListOffsetsRequestData> {
     private Found find(PartitionPositions positions, long timestamp, long deadlineNanos) throws LedPartitions.Refused {
         PartitionId partition = positions.partition();
         if (timestamp == EARLIEST) {
-            return new Found(led.found(parts.partitions().firstRecord(partition), partition), -1);
+            return new Found(positions.logStart(), -1);
         }
         // The end that a new or a deposed leader knows may lie below one that clients were told.
         if (!positions.epochCommitted() || !positions.leased()) {

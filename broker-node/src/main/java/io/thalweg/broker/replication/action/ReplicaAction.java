@@ -37,6 +37,8 @@ public sealed interface ReplicaAction {
 
         void setDamaged(SetDamaged action);
 
+        void storeAdoptedEpoch(StoreAdoptedEpoch action);
+
         void wipeLog(WipeLog action);
 
         void changeLogs(ChangeLogs action);
@@ -156,6 +158,14 @@ public sealed interface ReplicaAction {
         @Override
         public void dispatch(Handler handler) {
             handler.setDamaged(this);
+        }
+    }
+
+    /** Stores the leader epoch that the log has adopted, or 0 for none. A reset or a wipe removes it too. */
+    record StoreAdoptedEpoch(long epoch) implements StoreAction {
+        @Override
+        public void dispatch(Handler handler) {
+            handler.storeAdoptedEpoch(this);
         }
     }
 

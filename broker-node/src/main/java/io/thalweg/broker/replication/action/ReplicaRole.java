@@ -6,7 +6,7 @@ public enum ReplicaRole {
     IDLE,
     /** Copies from the leader, or tries to. */
     FOLLOWER,
-    /** Leads, but its EpochStart is not committed: it takes writes and does not yet answer "latest". */
+    /** Leads, but is not established: it accepts writes and does not yet serve the latest offset. */
     LEADER_STARTING,
     /** Leads, and everything committed in earlier epochs is below its high watermark. */
     LEADER,

@@ -57,10 +57,17 @@ public sealed interface FollowerMessage {
      * @param logEnd everything below is written, and a durable flag says so if it is above {@code durableEnd}
      * @param durableEnd everything below survives a power loss, at or below {@code logEnd}
      * @param chain chain hash of everything below {@code logEnd}, or {@link #NO_CHAIN}
+     * @param adopted whether the follower has durably adopted the leader epoch
      */
-    record Ack(LeaderEpoch leaderEpoch, long logEnd, long durableEnd, long chain) implements FollowerMessage {
+    record Ack(LeaderEpoch leaderEpoch, long logEnd, long durableEnd, long chain, boolean adopted)
+            implements FollowerMessage {
         /** The follower does not compare this time. */
         public static final long NO_CHAIN = 0;
+
+        /** Without an adoption. */
+        public Ack(LeaderEpoch leaderEpoch, long logEnd, long durableEnd, long chain) {
+            this(leaderEpoch, logEnd, durableEnd, chain, false);
+        }
 
         @Override
         public void dispatch(Handler handler) {

@@ -34,9 +34,19 @@ public sealed interface LeaderMessage {
      * The follower's log is a prefix of the leader's; data comes from its end.
      *
      * @param fromOffset equals the follower's log end
+     * @param startOffset the leader's log end when its epoch began; the follower adopts the epoch when its log reaches
+     *     it. {@link #NO_ADOPTION} if the epoch begins with an EpochStart batch
      */
-    record Matched(LeaderEpoch leaderEpoch, long fromOffset, long logStart, long highWatermark)
+    record Matched(LeaderEpoch leaderEpoch, long fromOffset, long logStart, long highWatermark, long startOffset)
             implements LeaderMessage {
+        /** The start offset of an epoch that needs no adoption. */
+        public static final long NO_ADOPTION = -1;
+
+        /** For an epoch that begins with an EpochStart batch. */
+        public Matched(LeaderEpoch leaderEpoch, long fromOffset, long logStart, long highWatermark) {
+            this(leaderEpoch, fromOffset, logStart, highWatermark, NO_ADOPTION);
+        }
+
         @Override
         public void dispatch(Handler handler) {
             handler.matched(this);

@@ -1,10 +1,10 @@
 package io.thalweg.broker.replication.view;
 
 /**
- * The log with which a replica would lead after a recovery, while it is copying a compacted partition again.
+ * The log with which a replica would lead after a recovery.
  *
- * @param lastEpoch leader epoch of the last batch; 0 if the log lacks its clean section, so that a recovery prefers
- *     every log that has one
+ * @param lastEpoch the adopted epoch or that of the last batch, whichever is newer; 0 if the log lacks its clean
+ *     section, so that a recovery prefers every log that has one
  * @param durable whether the whole log is durable
  */
 public record LogOffer(

@@ -16,6 +16,7 @@ import java.util.Map;
  * @param producerRows rows of the producer table, as stored at {@code highWatermark}
  * @param unsyncedAcks as last stored by SetUnsyncedAcks
  * @param incomplete whether the log began again in a compacted partition, and still lacks the clean section
+ * @param adoptedEpoch as last stored by StoreAdoptedEpoch, 0 for none
  */
 public record RecoveredLog(
         long logStart,
@@ -29,7 +30,8 @@ public record RecoveredLog(
         List<Map.Entry<byte[], byte[]>> producerRows,
         boolean unsyncedAcks,
         LogCondition condition,
-        boolean incomplete) {
+        boolean incomplete,
+        long adoptedEpoch) {
     public RecoveredLog {
         epochs = List.copyOf(epochs);
         tail = List.copyOf(tail);
@@ -38,12 +40,12 @@ public record RecoveredLog(
 
     /** A log in which nothing was ever appended. */
     public static RecoveredLog empty() {
-        return new RecoveredLog(0, 0, 0, 0, 0, List.of(), List.of(), 0, List.of(), false, LogCondition.WHOLE, false);
+        return new RecoveredLog(0, 0, 0, 0, 0, List.of(), List.of(), 0, List.of(), false, LogCondition.WHOLE, false, 0);
     }
 
     /** A log of which only the damage counts. */
     public static RecoveredLog unreadable() {
         return new RecoveredLog(
-                0, 0, 0, 0, 0, List.of(), List.of(), 0, List.of(), false, LogCondition.UNREADABLE, false);
+                0, 0, 0, 0, 0, List.of(), List.of(), 0, List.of(), false, LogCondition.UNREADABLE, false, 0);
     }
 }

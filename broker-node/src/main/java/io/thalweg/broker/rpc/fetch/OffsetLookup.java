@@ -84,7 +84,7 @@ public final class OffsetLookup {
         if (!positions.epochCommitted()) {
             throw new RejectedException(Failure.of(
                     ErrorReason.ERROR_REASON_OFFSET_NOT_YET_AVAILABLE,
-                    "The leader is new and has not committed its first record yet."));
+                    "The leader is new, and its followers have not confirmed its log yet."));
         }
         return positions;
     }

@@ -51,7 +51,8 @@ final class PeerDecoder {
                 new LeaderEpoch(message.getLeaderEpoch()),
                 message.getLogEnd(),
                 message.getDurableEnd(),
-                message.getChain());
+                message.getChain(),
+                message.getAdopted());
     }
 
     static FollowerMessage unfollow(Unfollow message) {
@@ -63,7 +64,8 @@ final class PeerDecoder {
                 new LeaderEpoch(message.getLeaderEpoch()),
                 message.getFromOffset(),
                 message.getLogStart(),
-                message.getHighWatermark());
+                message.getHighWatermark(),
+                message.hasStartOffset() ? message.getStartOffset() : LeaderMessage.Matched.NO_ADOPTION);
     }
 
     static LeaderMessage diverged(Diverged message) {

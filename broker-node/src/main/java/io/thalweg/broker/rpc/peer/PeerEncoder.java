@@ -51,6 +51,7 @@ final class PeerEncoder {
                 .setLogEnd(message.logEnd())
                 .setDurableEnd(message.durableEnd())
                 .setChain(message.chain())
+                .setAdopted(message.adopted())
                 .build();
     }
 
@@ -63,13 +64,16 @@ final class PeerEncoder {
     }
 
     static Matched matched(int slot, LeaderMessage.Matched message) {
-        return Matched.newBuilder()
+        Matched.Builder builder = Matched.newBuilder()
                 .setSlot(slot)
                 .setLeaderEpoch(message.leaderEpoch().value())
                 .setFromOffset(message.fromOffset())
                 .setLogStart(message.logStart())
-                .setHighWatermark(message.highWatermark())
-                .build();
+                .setHighWatermark(message.highWatermark());
+        if (message.startOffset() != LeaderMessage.Matched.NO_ADOPTION) {
+            builder.setStartOffset(message.startOffset());
+        }
+        return builder.build();
     }
 
     static Diverged diverged(int slot, LeaderMessage.Diverged message) {

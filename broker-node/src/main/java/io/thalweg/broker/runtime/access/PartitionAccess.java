@@ -106,12 +106,9 @@ public interface PartitionAccess {
         return CompletableFuture.completedFuture(new Outcome.Refused<>(new Refusal.NotReady()));
     }
 
-    /**
-     * Offset of the first record of a client at or above the log start; {@link PartitionPositions#recordsEnd} if there
-     * is none. Only on the leader. Reads that batch from the disk, and the control batches before it.
-     */
-    default Outcome<Long> firstRecord(PartitionId partition) {
-        return new Outcome.Refused<>(new Refusal.NotReady());
+    /** The leader epoch of the batch before an offset; empty where {@link #read} does not validate it. */
+    default OptionalLong epochBefore(PartitionId partition, long offset) {
+        return OptionalLong.empty();
     }
 
     /** Where a leader epoch ends in the log of a partition that this broker leads. */

@@ -99,16 +99,9 @@ public final class RuntimeAccess implements PartitionAccess {
     }
 
     @Override
-    public Outcome<Long> firstRecord(PartitionId partition) {
+    public OptionalLong epochBefore(PartitionId partition, long offset) {
         HostedPartition found = hosted.get(partition);
-        if (found == null) {
-            return new Outcome.Refused<>(notHosted(partition));
-        }
-        try {
-            return found.reader().firstRecord();
-        } catch (LogDamage damage) {
-            return new Outcome.Refused<>(damaged(found, damage));
-        }
+        return found == null ? OptionalLong.empty() : found.reader().epochBefore(offset);
     }
 
     @Override

@@ -67,6 +67,10 @@ final class ActionExecutor implements ReplicaAction.Handler {
         return wanted;
     }
 
+    LoopProposals proposals() {
+        return proposals;
+    }
+
     void reportFault(String cause) {
         proposals.fault(
                 partition.self(), partition.name().uid(), partition.replica().handledFault(), cause);
@@ -130,6 +134,11 @@ final class ActionExecutor implements ReplicaAction.Handler {
     @Override
     public void setDamaged(ReplicaAction.SetDamaged action) {
         changes().damaged(log(), action.value());
+    }
+
+    @Override
+    public void storeAdoptedEpoch(ReplicaAction.StoreAdoptedEpoch action) {
+        resources.logs().storeAdoptedEpoch(action.epoch(), changes());
     }
 
     @Override

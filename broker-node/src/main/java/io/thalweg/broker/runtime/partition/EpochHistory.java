@@ -17,11 +17,6 @@ record EpochHistory(List<EpochOffset> entries) {
         entries = List.copyOf(entries);
     }
 
-    /** Epoch of the last batch, 0 for an empty log. */
-    long last() {
-        return entries.isEmpty() ? 0 : entries.get(entries.size() - 1).epoch();
-    }
-
     /** An epoch from before the first entry ends where that begins. */
     EpochEnd endOf(long epoch, long logEnd) {
         long found = epoch;

@@ -102,7 +102,7 @@ public final class HostedPartition implements TurnMember {
 
     /** Trims and cleans the log; from any thread. */
     public LogShortener shortener() {
-        return new LogShortener(this, resources, environment);
+        return new LogShortener(this, resources, environment, executor.proposals());
     }
 
     /** What the replica has; from any thread. */
@@ -136,7 +136,13 @@ public final class HostedPartition implements TurnMember {
     public void onImage(Turn turn, ClusterImage image, Partition partition, PartitionView view) {
         resources.config(image.topic(partition.id().topic()));
         replicas = partition.replicas();
-        replica.allowPreviousLog(image.counters().featureLevel() >= FeatureLevel.PREVIOUS_LOG);
+        int level = image.counters().featureLevel();
+        replica.allowPreviousLog(level >= FeatureLevel.PREVIOUS_LOG);
+        // No client sees the offsets of an internal topic, and its applier learns the log end from the EpochStart.
+        replica.allowDenseOffsets(level >= FeatureLevel.DENSE_OFFSETS && !view.internal());
+        if (resources.trim().onImage(partition, level)) {
+            turn.touch(this);
+        }
         followerReads.onImage(turn, partition);
         succession.want(Succession.of(image, partition), turn.monotonicMillis());
         call(turn, () -> replica.onView(resources.tracker().wasCleaned() ? view.asCompacted() : view));
@@ -342,7 +348,7 @@ public final class HostedPartition implements TurnMember {
                 resources.onWritten(turn.loop(), replica.role().leads());
                 absorb(turn, replica.onWritten(turn.writtenSequence()));
                 if (replica.awaitsSync()) {
-                    loop.awaitSync(this, resources.isFsync());
+                    loop.awaitSync(this, resources.isFsync() || replica.awaitsAdoption());
                 }
             }
             // Before any answer goes out: who hears that a batch is committed must be able to read it.

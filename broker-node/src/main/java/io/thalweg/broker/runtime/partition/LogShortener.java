@@ -16,6 +16,7 @@ import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.loop.LoopTask;
 import io.thalweg.broker.runtime.loop.Turn;
+import io.thalweg.metadata.command.TrimProposal;
 import io.thalweg.metadata.model.BrokerId;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The ways in which a leader's log gets shorter: trims, retention, and the appends of a cleaning. For any thread; each
- * is decided on the partition's loop, against the log as it is there. The futures are completed on that loop.
+ * is decided on the partition's loop, against the log as it is there. The futures are completed on a thread that
+ * must not be blocked.
  */
 public final class LogShortener {
 
@@ -36,8 +38,14 @@ public final class LogShortener {
     private final HostedPartition partition;
     private final PartitionResources resources;
     private final PartitionEnvironment environment;
+    private final LoopProposals proposals;
 
-    LogShortener(HostedPartition partition, PartitionResources resources, PartitionEnvironment environment) {
+    LogShortener(
+            HostedPartition partition,
+            PartitionResources resources,
+            PartitionEnvironment environment,
+            LoopProposals proposals) {
+        this.proposals = proposals;
         this.partition = partition;
         this.resources = resources;
         this.environment = environment;
@@ -66,8 +74,31 @@ public final class LogShortener {
         } else {
             // What retention has deleted is named too: the answer is a promise, and retention makes none.
             long logStart = Math.max(Math.min(offset, layout.recordsEnd()), layout.logStart());
-            append(turn, CompactionRecords.trim(partition.name().seed(), logStart), answer);
+            // Retention trims a clean section in every pass, and such a log has gaps anyway.
+            if (resources.trim().isAvailable() && layout.cleanSection() == null) {
+                propose(turn, new TrimProposal(partition.name().uid(), now.leaderEpoch(), logStart), answer);
+            } else {
+                append(turn, CompactionRecords.trim(partition.name().seed(), logStart), answer);
+            }
         }
+    }
+
+    /** Stores a trim in the metadata, where it takes no offset. */
+    private void propose(Turn turn, TrimProposal trim, Answer answer) {
+        proposals.trim(turn, partition.self(), trim, outcome -> {
+            switch (outcome) {
+                case ACCEPTED -> partition.loop().post(later -> accepted(later, trim, answer));
+                case REJECTED ->
+                    answer.refused(new Refusal.ByReplica(new Rejection.NotLeader(null, trim.leaderEpoch())));
+                case UNKNOWN -> answer.refused(new Refusal.ByReplica(new Rejection.TimedOut()));
+            }
+        });
+    }
+
+    /** Responds at the end of the turn, when readers see the new log start. */
+    private void accepted(Turn turn, TrimProposal trim, Answer answer) {
+        partition.run(turn, () -> resources.trim().accepted(trim.leaderEpoch().value(), trim.offset()));
+        turn.atEnd(() -> answer.future.complete(new Outcome.Found<>(trim.offset())));
     }
 
     /** Carries out what retention has found, unless the log has changed under it. */

@@ -8,6 +8,7 @@ import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.command.HandOffProposal;
 import io.thalweg.metadata.command.HolderProposal;
 import io.thalweg.metadata.command.RejectionReason;
+import io.thalweg.metadata.command.TrimProposal;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.PartitionUid;
 import java.util.ArrayList;
@@ -19,8 +20,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the partitions of one loop propose. The proposals of a turn travel in one command, holder sets and hand-offs
- * each, so that a broker that leaves or comes back costs the metadata a few commands and not one per partition. Only
+ * What the partitions of one loop propose. The proposals of a turn travel in one command, one for each
+ * kind, so that a broker that leaves or comes back costs the metadata a few commands and not one per partition. Only
  * for the loop; outcomes arrive on any thread.
  */
 public final class LoopProposals {
@@ -38,6 +39,7 @@ public final class LoopProposals {
     private final MetadataLink metadata;
     private final Collected<HolderProposal> holders = new Collected<>(Command.ProposeHolders::new);
     private final Collected<HandOffProposal> handOffs = new Collected<>(Command.HandOff::new);
+    private final Collected<TrimProposal> trims = new Collected<>(Command.TrimPartitions::new);
 
     public LoopProposals(MetadataLink metadata) {
         this.metadata = metadata;
@@ -51,6 +53,11 @@ public final class LoopProposals {
     /** Proposes at the end of the turn. */
     void handOff(Turn turn, BrokerIdentity proposer, HandOffProposal item, Consumer<ProposalOutcome> onOutcome) {
         handOffs.add(turn, proposer, item, onOutcome);
+    }
+
+    /** Proposes at the end of the turn. */
+    void trim(Turn turn, BrokerIdentity proposer, TrimProposal item, Consumer<ProposalOutcome> onOutcome) {
+        trims.add(turn, proposer, item, onOutcome);
     }
 
     void fault(BrokerIdentity broker, PartitionUid partition, long handledFault, String cause) {

@@ -114,14 +114,11 @@ public final class PartitionReader {
         return wasCleaned(now, source.get()) ? offsetForTime(timeMillis) : new Outcome.Found<>(offset);
     }
 
-    /** As {@code PartitionAccess.firstRecord}. */
-    public Outcome<Long> firstRecord() {
+    /** As {@code PartitionAccess.epochBefore}. */
+    public OptionalLong epochBefore(long offset) {
         Published now = source.get();
-        if (!now.leading()) {
-            return new Outcome.Refused<>(new Refusal.ByReplica(now.notLeader()));
-        }
-        long offset = logOf(now).firstRecord();
-        return new Outcome.Found<>(offset >= 0 ? offset : source.get().layout().logStart());
+        long epoch = offset > now.layout().cut() ? now.epochs().epochAt(offset - 1) : EpochHistory.UNKNOWN;
+        return epoch == EpochHistory.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(epoch);
     }
 
     /** The log as clients see it now. */

@@ -35,6 +35,7 @@ final class PartitionResources {
     private final PartitionEnvironment environment;
     private final ReplicaLogs logs;
     private final AppendListeners pending = new AppendListeners();
+    private final MetadataTrim trim = new MetadataTrim();
     /** Batches of a write that has not returned. */
     private List<RecordBatch> unwritten = List.of();
 
@@ -108,7 +109,13 @@ final class PartitionResources {
     /** What the log means to clients when the replica stands there. */
     LogLayout layout(ReplicaPositions positions) {
         tracker().committed(positions.highWatermark());
-        return tracker().layout(positions.logStart(), positions.role() == ReplicaRole.LEADER_STARTING);
+        return tracker()
+                .layout(positions.logStart(), positions.role() == ReplicaRole.LEADER_STARTING)
+                .trimmed(trim.offset());
+    }
+
+    MetadataTrim trim() {
+        return trim;
     }
 
     private Published stateOf(PartitionReplica replica) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param log the current log, which all else describes
  * @param positions as replication knows them; the log start of clients is in the layout
- * @param offer the evidence for a recovery, if that is not the current log as it is
+ * @param offer the evidence for a recovery
  * @param fault why the replica stopped; null while it did not
  */
 record Published(
@@ -26,7 +26,7 @@ record Published(
         ReplicaPositions positions,
         EpochHistory epochs,
         LogLayout layout,
-        @Nullable LogOffer offer,
+        LogOffer offer,
         @Nullable String fault) {
     /** The same of a replica that has stopped. */
     Published stopped(String cause) {
@@ -42,23 +42,14 @@ record Published(
     }
 
     ReplicaReport report(BrokerIdentity self) {
-        LogOffer offered = offer != null
-                ? offer
-                : new LogOffer(
-                        epochs.last(),
-                        positions.logStart(),
-                        positions.highWatermark(),
-                        positions.logEnd(),
-                        positions.durableEnd() == positions.logEnd(),
-                        false);
         RecoveryEvidence evidence = new RecoveryEvidence(
                 self,
-                offered.lastEpoch(),
-                offered.logStart(),
-                offered.logEnd(),
-                offered.highWatermark(),
-                offered.damaged() || fault != null || positions.role() == ReplicaRole.DAMAGED);
-        boolean still = positions.leader() == null && offered.durable();
+                offer.lastEpoch(),
+                offer.logStart(),
+                offer.logEnd(),
+                offer.highWatermark(),
+                offer.damaged() || fault != null || positions.role() == ReplicaRole.DAMAGED);
+        boolean still = positions.leader() == null && offer.durable();
         return new ReplicaReport(positions.leaderEpoch(), still, evidence, fault);
     }
 

@@ -1,5 +1,6 @@
 package io.thalweg.broker.runtime.partition;
 
+import io.thalweg.broker.compaction.ControlBatches;
 import io.thalweg.broker.compaction.LogLayout;
 import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.log.LogSlice;
@@ -8,12 +9,13 @@ import io.thalweg.broker.record.MalformedBatchException;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordWalk;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
- * Counts the committed records that consumers get. Control records take offsets, too: one begins each leader epoch, so
- * the epoch history tells where those are, a clean section lists its own, and the layout knows those behind the last
- * record. {@link CopyHoles} knows the unused offsets of a copy. Any other control record between two records counts as
- * a record. For any thread.
+ * Counts the committed records that consumers get. Control records take offsets, too: the epoch history tells where
+ * an EpochStart can be, a clean section lists its own, and the layout knows those behind the last record. {@link
+ * CopyHoles} knows the unused offsets of a copy. Any other control record between two records counts as a record. For
+ * any thread.
  */
 final class RecordCount {
 
@@ -32,10 +34,7 @@ final class RecordCount {
         if (from >= end) {
             return compacted;
         }
-        long controls = epochs.entries().stream()
-                .filter(start -> start.firstOffset() >= from && start.firstOffset() < end)
-                .filter(start -> !start.equals(epochs.entries().get(0)) || isEpochStart(start, log))
-                .count();
+        long controls = epochStarts(from, end, log, epochs.entries());
         long unused = controls + log.offsetsOfCleanSection(from, end) + holes.between(from, end, log, compactedTopic);
         return compacted + end - from - unused;
     }
@@ -65,13 +64,28 @@ final class RecordCount {
         }
     }
 
-    /** The oldest epoch may be marked at the log start, whatever is there, when what was before is gone. */
-    private static boolean isEpochStart(EpochOffset oldest, LogicalLog log) {
-        if (oldest.firstOffset() == 0) {
-            return true;
+    /** The EpochStart batches in a range. They precede all epochs without one, so a binary search finds the last. */
+    private static long epochStarts(long from, long end, LogicalLog log, List<EpochOffset> epochs) {
+        long[] offsets = epochs.stream()
+                .mapToLong(EpochOffset::firstOffset)
+                .filter(offset -> offset >= from && offset < end)
+                .distinct()
+                .toArray();
+        if (offsets.length == 0) {
+            return 0;
         }
-        LogSlice first =
-                log.store().readForClients(log.id(), oldest.firstOffset(), Long.MAX_VALUE, 1, ByteBuffer::allocate);
-        return !first.isEmpty() && RecordBatch.wrap(first.batches()).isControl();
+        // The oldest entry may mark the log start instead of the first batch of its epoch.
+        int first = ControlBatches.isEpochStart(log.store(), log.id(), offsets[0]) ? 1 : 0;
+        int low = 1;
+        int high = offsets.length;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (ControlBatches.isEpochStart(log.store(), log.id(), offsets[middle])) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return first + low - 1L;
     }
 }

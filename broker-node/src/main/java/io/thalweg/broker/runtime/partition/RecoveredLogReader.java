@@ -47,7 +47,9 @@ public final class RecoveredLogReader {
                 producerRows(store, log.id()),
                 log.unsyncedAcks(),
                 log.damage() == null ? LogCondition.WHOLE : LogCondition.DAMAGED,
-                ReplicaLogs.isIncomplete(store, log.id()));
+                ReplicaLogs.isIncomplete(store, log.id()),
+                // Recovery may have truncated a damaged log below what its adoption vouches for.
+                log.damage() == null ? ReplicaLogs.adoptedEpoch(store, log.id()) : 0);
     }
 
     private static List<RecordBatch> tail(LogStore store, StoredLog log) {

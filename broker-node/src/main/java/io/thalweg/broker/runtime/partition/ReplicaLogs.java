@@ -12,6 +12,7 @@ import io.thalweg.broker.replication.ReplicationSettings;
 import io.thalweg.broker.replication.action.ReplicaAction;
 import io.thalweg.broker.replication.view.RecoveredLog;
 import io.thalweg.broker.replication.view.ReplicaIdentity;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicaLogs {
     private static final byte[] INCOMPLETE = {1};
     private static final byte[] PREVIOUS = {2};
+    private static final byte[] ADOPTED_EPOCH = {3};
     private static final byte[] MARK = {1};
 
     private final LogStore store;
@@ -85,6 +87,12 @@ public final class ReplicaLogs {
         return store.value(log, LayoutTracker.STORE_TABLE, INCOMPLETE) != null;
     }
 
+    /** The leader epoch that a stored log has adopted, 0 for none. */
+    public static long adoptedEpoch(LogStore store, LogId log) {
+        byte[] value = store.value(log, LayoutTracker.STORE_TABLE, ADOPTED_EPOCH);
+        return value == null ? 0 : ByteBuffer.wrap(value).getLong();
+    }
+
     private LayoutTracker trackerOf(LogId log, RecoveredLog recovered) {
         LayoutTracker made = new LayoutTracker(store, log);
         if (recovered.logEnd() > 0) {
@@ -107,6 +115,12 @@ public final class ReplicaLogs {
     /** The ids of the logs that exist. */
     public List<LogId> all() {
         return previousTracker == null ? List.of(current) : List.of(current, current.twin());
+    }
+
+    /** Adds the adopted epoch of the current log to a write. */
+    public void storeAdoptedEpoch(long epoch, LogChanges changes) {
+        byte[] value = ByteBuffer.allocate(Long.BYTES).putLong(epoch).array();
+        changes.put(current, LayoutTracker.STORE_TABLE, ADOPTED_EPOCH, value);
     }
 
     /** Adds a step to a write. */

@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One pass over all led partitions: finds where each log should begin by age (of the append, by the earliest time that
- * it may be) and size, lets the leader move it and forget producers that are silent. Called by
- * one thread at a time; reads from the disk.
+ * One pass over all hosted partitions. Finds where each led log should begin by age (of the append, by the earliest
+ * time that it may be) and size, and lets every replica forget idle producers. Called by one thread at a time; reads
+ * from the disk.
  */
 public final class RetentionPass {
     private static final Logger LOG = LoggerFactory.getLogger(RetentionPass.class);
@@ -61,10 +61,8 @@ public final class RetentionPass {
             if (positions.leading() && positions.epochCommitted()) {
                 anyHeldBack |= consider(partition, positions);
             }
-            if (positions.leading()) {
-                long appendedBeforeMillis = time.earliestMillis() - producerExpiryMillis;
-                partition.loop().post(turn -> partition.onProducerExpiry(turn, appendedBeforeMillis));
-            }
+            long appendedBeforeMillis = time.earliestMillis() - producerExpiryMillis;
+            partition.loop().post(turn -> partition.onProducerExpiry(turn, appendedBeforeMillis));
         }
         tell(anyHeldBack);
     }

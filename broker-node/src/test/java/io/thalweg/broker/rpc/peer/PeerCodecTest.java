@@ -34,7 +34,7 @@ final class PeerCodecTest {
     @Test
     void shouldReadBackEveryMessageOfAFollower() {
         FollowerMessage.Follow follow = new FollowerMessage.Follow(EPOCH, 1, 2, 3, 4, 5, 6, 7, 8);
-        FollowerMessage.Ack ack = new FollowerMessage.Ack(EPOCH, 9, 8, -7);
+        FollowerMessage.Ack ack = new FollowerMessage.Ack(EPOCH, 9, 8, -7, true);
         FollowerMessage.Unfollow unfollow = new FollowerMessage.Unfollow(EPOCH);
 
         assertThat(PeerDecoder.follow(PeerEncoder.follow(SLOT, PARTITION, follow)))
@@ -51,6 +51,8 @@ final class PeerCodecTest {
                 EPOCH, List.of(new EpochOffset(3, 4, -5), new EpochOffset(1, 0, 0)), 9, 1, 15, 20);
 
         assertThat(PeerDecoder.matched(PeerEncoder.matched(SLOT, matched))).isEqualTo(matched);
+        LeaderMessage.Matched atZero = new LeaderMessage.Matched(EPOCH, 0, 0, 0, 0);
+        assertThat(PeerDecoder.matched(PeerEncoder.matched(SLOT, atZero))).isEqualTo(atZero);
         LeaderMessage.Move move = new LeaderMessage.Move(EPOCH, Lane.BULK);
         assertThat(PeerDecoder.move(PeerEncoder.move(SLOT, move))).isEqualTo(move);
         assertThat(PeerDecoder.watermark(PeerEncoder.watermark(SLOT, watermark)))

@@ -16,6 +16,7 @@ import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.replication.action.ReplicaRole;
+import io.thalweg.broker.replication.view.LogOffer;
 import io.thalweg.broker.replication.view.ReplicaPositions;
 import io.thalweg.broker.rpc.peer.PeerSettings;
 import io.thalweg.broker.rpc.peer.PeerStreams;
@@ -157,7 +158,7 @@ final class PartitionReaderTest {
         looks.add(leader(5, 0, 4));
         LogLayout cleaned = CleanedLogs.clean(store, LOG, SEED, 5, 4);
         Published after = leader(5, cleaned.storedStart(), cleaned.highWatermark());
-        looks.add(new Published(LOG, after.positions(), after.epochs(), cleaned, null, null));
+        looks.add(new Published(LOG, after.positions(), after.epochs(), cleaned, after.offer(), null));
         looks.add(looks.getLast());
         List<ByteBuffer> given = new ArrayList<>();
 
@@ -223,7 +224,7 @@ final class PartitionReaderTest {
                 positions,
                 new EpochHistory(List.of()),
                 new LogLayout(logStart, highWatermark, 0, null, highWatermark, 0),
-                null,
+                new LogOffer(epoch, logStart, highWatermark, 4, true, false),
                 null);
     }
 

@@ -60,6 +60,27 @@ final class RecordCountTest {
         assertThat(from(0)).isEqualTo(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 5})
+    void shouldCountEveryRecordOfEpochsWithoutAnEpochStart(int earlierEpochs) {
+        // given
+        for (int i = 0; i < earlierEpochs; i++) {
+            leaderChanges();
+            record();
+        }
+
+        // when
+        for (int i = 0; i < 4; i++) {
+            epoch++;
+            epochs.add(new EpochOffset(epoch, end(), 0));
+            record();
+        }
+
+        // then
+        assertThat(from(0)).isEqualTo(earlierEpochs + 4);
+        assertThat(from(end() - 1)).isEqualTo(1);
+    }
+
     @Test
     void shouldNotCountTheLeaderChangesBetweenTheRecords() {
         // given

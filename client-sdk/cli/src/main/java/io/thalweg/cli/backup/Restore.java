@@ -33,7 +33,7 @@ public final class Restore {
         List<TopicShape> shapes =
                 manifest.topics().stream().map(Manifest.Topic::shape).toList();
         target.check(shapes);
-        // A new leader takes an offset, so a topic is created only when its turn has come.
+        // Below feature level 3 an election takes an offset, so a topic is created only when its turn has come.
         for (int from = 0; from < shapes.size(); from += Workers.THREADS) {
             int to = Math.min(shapes.size(), from + Workers.THREADS);
             target.prepare(shapes.subList(from, to));

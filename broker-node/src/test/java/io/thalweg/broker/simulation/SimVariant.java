@@ -1,0 +1,22 @@
+package io.thalweg.broker.simulation;
+
+import java.util.SplittableRandom;
+
+/**
+ * The feature level and the kind of load of one run.
+ *
+ * @param denseFromIndex index of the first image in which epochs begin by adoption
+ * @param idling whether the producers pause for long periods, so that epochs pass without a record
+ */
+record SimVariant(long denseFromIndex, boolean idling) {
+    /** Every epoch begins with an EpochStart. */
+    static final long NEVER = Long.MAX_VALUE;
+
+    /** Most runs are at feature level 3; the others are below it, or finalise it on the way. */
+    static SimVariant of(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        int dice = random.nextInt(10);
+        long denseFrom = dice < 7 ? 0 : dice < 9 ? random.nextInt(10, 80) : NEVER;
+        return new SimVariant(denseFrom, random.nextInt(10) < 4);
+    }
+}
