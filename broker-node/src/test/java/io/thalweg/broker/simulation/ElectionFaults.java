@@ -42,7 +42,7 @@ final class ElectionFaults {
 
     /** The power fails while a truncation may not be durable. */
     void onTruncation() {
-        if (simulation.isIdle() && clock.chance(0.5)) {
+        if (isPause() && clock.chance(0.5)) {
             after(clock.between(0, 30), this::cutPower);
         }
     }
@@ -62,9 +62,13 @@ final class ElectionFaults {
 
     /** The power fails before an established leader has written a batch. */
     void onEstablished() {
-        if (simulation.isIdle() && simulation.plan().recovering() && clock.chance(isStorm() ? 0.5 : 0.05)) {
+        if (isPause() && simulation.plan().recovering() && clock.chance(isStorm() ? 0.5 : 0.05)) {
             after(clock.between(0, 30), this::cutPower);
         }
+    }
+
+    private boolean isPause() {
+        return simulation.variant().idling() && simulation.isIdle();
     }
 
     private boolean isStorm() {

@@ -13,26 +13,27 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Shows that the simulation would notice: with a rule switched off, some seed breaks the invariant it protects. The
- * ranges lie within the seeds that CI runs, and begin shortly before the one that finds the fault.
+ * ranges lie within the seeds that CI runs, and begin shortly before the one that finds the fault. {@link
+ * EpochScenariosTest} does the same for the rules of adoption.
  */
 @Tag("simulator")
 @Slow
 final class RuleMutationTest {
     @ParameterizedTest
     @CsvSource({
-        "UNKNOWN_IS_NO_OUTCOME, 70, 400",
+        "UNKNOWN_IS_NO_OUTCOME, 1, 400",
         "ACK_AFTER_COMMIT, 1, 10",
         "TRUNCATE_ON_DIVERGENCE, 1, 60",
-        "TRUNCATE_BY_EPOCH, 140, 400",
+        "TRUNCATE_BY_EPOCH, 40, 400",
         "COMMIT_ON_UNION, 1, 60",
         "COUNT_DURABLE_END, 1050, 1100",
-        "ACK_OF_ENTRY_EPOCH, 240, 1100",
+        "ACK_OF_ENTRY_EPOCH, 80, 1100",
         "STRICT_REMOVAL, 1, 200",
         "WATERMARKS_ONLY_MATCHED, 1, 60",
         "JOIN_WHEN_CAUGHT_UP, 1, 20",
         "DEDUPLICATE, 1, 10",
         "OVERLAY_FOLLOWS_LOG, 1, 100",
-        "ACK_AFTER_FAULT, 200, 900"
+        "ACK_AFTER_FAULT, 50, 900"
     })
     void shouldFindWhatARuleProtects(Rule rule, long first, long last) {
         ReplicationRules rules = ReplicationRules.without(rule);
@@ -43,7 +44,7 @@ final class RuleMutationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"QUARANTINE_BEFORE_CUT, 1, 20", "ROWS_GO_BACK_WITH_LOG, 860, 900"})
+    @CsvSource({"QUARANTINE_BEFORE_CUT, 1, 20", "ROWS_GO_BACK_WITH_LOG, 150, 900"})
     void shouldFindWhatARuleProtectsAfterARecovery(Rule rule, long first, long last) {
         ReplicationRules rules = ReplicationRules.without(rule);
 

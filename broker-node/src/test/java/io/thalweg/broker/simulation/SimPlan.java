@@ -43,6 +43,10 @@ record SimPlan(
     static final ReplicationSettings SETTINGS =
             new ReplicationSettings(700, 150, 30, 200, 500, 1 << 20, TABLE_BYTES, NEAR_BYTES, FAR_BYTES);
 
+    /** Three brokers without random faults. */
+    static final SimPlan SCRIPTED =
+            new SimPlan(3, 2, false, 0, 0, 5, 10, 65_536, 1, 0, Acks.NONE, Map.of(), false, true);
+
     enum Fault {
         CRASH_PROCESS,
         STOP,

@@ -39,6 +39,7 @@ final class SimTurn {
     private final Map<Long, Consumer<SimAnswer>> answers = new HashMap<>();
     private final Map<SimStream, Map<PartitionUid, Wanted>> wanted = new HashMap<>();
     private boolean syncing;
+    private long stallMillis;
 
     SimTurn(SimBroker broker, Simulation simulation, SimLinks links) {
         this.broker = broker;
@@ -109,7 +110,7 @@ final class SimTurn {
         }
         syncing = true;
         long life = broker.life();
-        clock.in(clock.between(1, simulation.plan().syncMillis()), () -> {
+        clock.in(stallMillis + clock.between(1, simulation.plan().syncMillis()), () -> {
             if (broker.life() != life) {
                 return;
             }
@@ -121,6 +122,11 @@ final class SimTurn {
                 simulation.chaos().onFault(broker, e);
             }
         });
+    }
+
+    /** Each sync takes this much longer, until the process ends. */
+    void stallSyncs(long millis) {
+        stallMillis = millis;
     }
 
     private void synced(long sequence) {
@@ -246,6 +252,7 @@ final class SimTurn {
         asked.clear();
         answers.clear();
         wanted.clear();
+        stallMillis = 0;
         syncing = false;
     }
 

@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** One run: a cluster, its clients and its faults, all from one seed; then healing; then everything must be well. */
@@ -50,9 +52,14 @@ final class Simulation {
     private long producerIds;
 
     private Simulation(long seed, ReplicationRules rules, boolean tracing, boolean moving, boolean recovering) {
-        this.clock = new SimClock(seed, tracing);
-        this.plan = SimPlan.draw(clock, moving, recovering);
-        this.variant = SimVariant.of(seed);
+        this(new SimClock(seed, tracing), clock -> SimPlan.draw(clock, moving, recovering), SimVariant.of(seed), rules);
+    }
+
+    private Simulation(
+            SimClock clock, Function<SimClock, SimPlan> planner, SimVariant variant, ReplicationRules rules) {
+        this.clock = clock;
+        this.plan = planner.apply(clock);
+        this.variant = variant;
         this.rules = rules;
         this.oracle = new Oracle(this);
         this.network = new SimNetwork(clock, plan.laneBytes(), brokers);
@@ -108,23 +115,44 @@ final class Simulation {
         return run(simulation, seed);
     }
 
+    /** Runs a script in place of random faults, on one partition whose producers write only when the script says so. */
+    static Result runScript(long seed, ReplicationRules rules, String durability, Consumer<SimScript> script) {
+        Simulation simulation =
+                new Simulation(new SimClock(seed, false), clock -> SimPlan.SCRIPTED, new SimVariant(0, false), rules);
+        simulation.idle = true;
+        return run(simulation, seed, () -> {
+            simulation.startBrokers();
+            simulation.createTopic(1, "ledger", durability, 1);
+            script.accept(new SimScript(simulation));
+            simulation.heal();
+        });
+    }
+
     private static Result run(Simulation simulation, long seed) {
+        return run(simulation, seed, simulation::run);
+    }
+
+    private static Result run(Simulation simulation, long seed, Runnable steps) {
         RuntimeException failure = null;
         try {
-            simulation.run();
+            steps.run();
         } catch (RuntimeException e) {
             failure = e;
         }
         return new Result(seed, simulation.clock.executed(), failure, simulation.clock.trace(), simulation.rare);
     }
 
-    private void run() {
+    private void startBrokers() {
         for (int i = 1; i <= plan.brokers(); i++) {
             BrokerId id = new BrokerId(i);
             brokers.put(id, new SimBroker(id, this));
         }
         brokers.values().forEach(SimBroker::start);
         runUntil(400);
+    }
+
+    private void run() {
+        startBrokers();
         createTopic(1, "ledger", "fsync", 2);
         if (plan.withOsTopic()) {
             createTopic(2, "metrics", "os", 1);
@@ -149,6 +177,11 @@ final class Simulation {
         }
         clock.in(READ_MILLIS, this::read);
         runUntil(400 + plan.chaosMillis());
+        heal();
+    }
+
+    /** Ends all faults, and requires that the cluster becomes healthy. */
+    private void heal() {
         operator.rest();
         cleaner.stop();
         rescuer.calmDown();
@@ -210,7 +243,7 @@ final class Simulation {
         return rules.keeps(ReplicationRules.Rule.STRICT_REMOVAL) ? plan.minIsr() : 1;
     }
 
-    private void runUntil(long time) {
+    void runUntil(long time) {
         boolean more = clock.step(time);
         while (more) {
             more = clock.step(time);
