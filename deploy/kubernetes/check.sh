@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Tries the manifests on a Kubernetes cluster of yours, in namespaces that it makes and deletes.
-#   check.sh --context NAME                 asks the API server only, and starts no pod
+# Tests the manifests on your Kubernetes cluster, in temporary namespaces.
+#   check.sh --context NAME                 only validates the objects with the API server, and starts no pod
 #   check.sh --context NAME --image IMAGE   also runs up to four brokers, with 5 GiB each of the default storage class
-# Exit 0 only when everything that was tried holds; lines that begin with "skipped" say what was not.
+# The exit code is 0 only if every check passes. Lines that begin with "skipped" list the checks that did not run.
 set -euo pipefail
 
 deploy=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -30,7 +30,7 @@ work=$(mktemp -d)
 namespace=default
 made=()
 k() { kubectl --context "$context" --namespace "$namespace" "$@"; }
-quietly() { "$@" >"$work/out" 2>&1 || fail "$* fails:" "$(cat "$work/out")"; }
+quietly() { "$@" >"$work/out" 2>&1 || fail "$* failed:" "$(cat "$work/out")"; }
 
 cleanup() {
   local status=$?
@@ -52,7 +52,7 @@ enter_new_namespace() {
   quietly k label namespace "$namespace" pod-security.kubernetes.io/warn=restricted
 }
 
-# render FOLDER [LINE]...: an overlay on that folder of deploy/kubernetes, without the kinds that the server does not know.
+# render DIRECTORY [LINE]...: renders an overlay of that directory, without the kinds that the API server does not support.
 render() {
   printf '%s\n' "namespace: $namespace" "resources: [$1]" "${@:2}" >"$work/kubernetes/kustomization.yaml"
   k kustomize "$work/kubernetes" | awk -v skipped="$work/skipped" '
@@ -84,10 +84,11 @@ check_overlays() {
     apply --dry-run=server
     echo "ok: overlay ${each##*/} is accepted"
   done
-  for each in load-balancers tls-routes zone-lookup; do
-    render overlays/production "components: [components/$each]" "configMapGenerator: [{name: thalweg-external, literals: [$external]}]"
+  for each in kafka,load-balancers,kafka-load-balancers kafka,tls-routes,kafka-tls-routes zone-lookup,openshift; do
+    render overlays/production "components: [components/${each//,/, components/}]" \
+      "configMapGenerator: [{name: thalweg-external, literals: [$external]}]"
     apply --dry-run=server
-    echo "ok: component $each is accepted"
+    echo "ok: components $each are accepted"
   done
   sort -u "$work/skipped" | sed 's/.*/skipped: &, which this server does not know/'
 }
@@ -134,12 +135,12 @@ run_brokers() {
   await_rollout
 }
 
-# holds WHAT: the cluster takes a thousand further records, and has all earlier ones once.
+# holds STEP: produces 1,000 more records, and verifies that the topic contains every record exactly once.
 written=0
 holds() {
   seq $((written + 1)) $((written + 1000)) | quietly thalweg produce check
   written=$((written + 1000))
-  thalweg consume check --until-end --format '%v%n' | sort -n | cmp -s - <(seq "$written") || fail "other records after: $1"
+  thalweg consume check --until-end --format '%v%n' | sort -n | cmp -s - <(seq "$written") || fail "records are missing or duplicated after: $1"
   echo "ok: $1"
 }
 
@@ -160,7 +161,7 @@ check_other_namespace() {
   namespace=${made[0]}
   quietly k run reader --image "$image" --restart=Never -- consume check --until-end --format 'record %v%n' -b "$bootstrap"
   quietly k wait pod/reader '--for=jsonpath={.status.phase}=Succeeded' --timeout=5m
-  [ "$(k logs reader | grep -c '^record')" -eq "$written" ] || fail "a pod of another namespace reads other records"
+  [ "$(k logs reader | grep -c '^record')" -eq "$written" ] || fail "a pod of another namespace did not read all records"
   echo "ok: a pod of another namespace reads all records"
 }
 
@@ -185,7 +186,7 @@ check_brokers() {
 
 cp -R "$deploy/kubernetes" "$deploy/monitoring" "$work"
 touch "$work/skipped"
-# It fails when one extension of the server is down, and still lists the rest.
+# This command fails if an extension API server is down, but still lists the other resources.
 k api-resources --no-headers >"$work/served" || grep -q StatefulSet "$work/served" || fail "no API server in the context $context"
 enter_new_namespace
 check_overlays

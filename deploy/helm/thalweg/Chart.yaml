@@ -1,4 +1,4 @@
-# Try it: helm template thalweg deploy/helm/thalweg
+# Usage: helm template thalweg deploy/helm/thalweg
 apiVersion: v2
 name: thalweg
 description: A clustered log broker

@@ -1,4 +1,4 @@
-# The same as deploy/kubernetes/overlays/one-broker.
+# Equivalent to deploy/kubernetes/overlays/one-broker.
 replicas: 1
 voters: 1
 resources:

@@ -1,4 +1,4 @@
-# The same as deploy/kubernetes/overlays/production.
+# Equivalent to deploy/kubernetes/overlays/production.
 settings:
   log.format: json
 javaOptions: -Xmx2g -XX:MaxDirectMemorySize=512m

@@ -1,5 +1,5 @@
 # The defaults are equivalent to deploy/kubernetes/base: three brokers without TLS or authentication.
-# See docs/operations/kubernetes.md#helm.
+# See docs/operations/kubernetes-helm.md.
 
 # The cluster ID, a UUID from uuidgen. It cannot be changed later. If empty, a fixed ID for test clusters is used.
 clusterId: ""
@@ -12,12 +12,16 @@ image:
   repository: thalweg/thalweg
   # Defaults to the chart's appVersion.
   tag: ""
+  # Always, IfNotPresent or Never. If empty, the Kubernetes default is used.
+  pullPolicy: ""
   # Names of image pull Secrets.
   pullSecrets: []
 
 # Broker settings, such as `session.timeout: 10s`. See docs/operations/configuration.md.
 settings: {}
 javaOptions: -Xmx512m -XX:MaxDirectMemorySize=256m
+# For `kubectl exec … thalweg`, whose JVM shares the memory limit with the broker. It also gets the -D options of javaOptions.
+commandJavaOptions: -Xmx192m -XX:MaxDirectMemorySize=128m
 resources:
   requests: {cpu: 500m, memory: 1536Mi}
   limits: {memory: 1536Mi}
@@ -26,6 +30,38 @@ storage:
   size: 20Gi
   # If empty, the default storage class is used.
   className: ""
+# The size limit of /tmp, which holds native libraries. Kubernetes evicts a pod that exceeds it. Empty for no limit.
+tmpSizeLimit: 512Mi
+
+probes:
+  startup: {periodSeconds: 5, timeoutSeconds: 5, failureThreshold: 120}
+  readiness: {periodSeconds: 5, timeoutSeconds: 5, failureThreshold: 3}
+  liveness: {periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6}
+# Lets cached DNS entries for a replaced pod expire before a rollout stops the next pod.
+minReadySeconds: 30
+podDisruptionBudget:
+  enabled: true
+  # 0 blocks all evictions. 2 requires five voters, and five replicas of every topic.
+  maxUnavailable: 1
+  # A pod that is not ready may still be a voter or an in-sync replica, so AlwaysAllow can break the quorum.
+  unhealthyPodEvictionPolicy: IfHealthyBudget
+
+# The security contexts of all pods and containers of the chart.
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 10001
+  runAsGroup: 10001
+  fsGroup: 10001
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: {type: RuntimeDefault}
+containerSecurityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities: {drop: [ALL]}
+# Omits runAsUser, runAsGroup and fsGroup, so that OpenShift can assign them.
+openShift: false
+# Annotations of the brokers' ServiceAccount.
+serviceAccountAnnotations: {}
 
 # With `required`, a pod stays Pending if it would share a node with another broker, or unbalance the zones.
 antiAffinity: preferred
@@ -34,6 +70,8 @@ zoneSpread: preferred
 rackFromZone: false
 # Required for rackFromZone before Kubernetes 1.35. Needs permission to get nodes: docs/operations/kubernetes.md#zones.
 zoneLookup: false
+# nodeAffinity, podAffinity or podAntiAffinity, in manifest syntax. A podAntiAffinity replaces the rule of antiAffinity.
+affinity: {}
 nodeSelector: {}
 tolerations: []
 priorityClassName: ""
@@ -43,14 +81,25 @@ podLabels: {}
 extraEnv: []
 extraVolumeMounts: []
 extraVolumes: []
+initContainers: []
+sidecars: []
 
-# Enables TLS and ACLs. Requires cert-manager and the Secret NAME-admin that you create.
+# Either certManager.enabled or tls.secretName enables TLS and ACLs. Both require the admin secret.
 certManager:
   enabled: false
+  # Your own issuer, such as {kind: ClusterIssuer, name: internal}. If empty, the chart creates a CA for this cluster.
+  issuerRef: {}
+tls:
+  # Your own Secret with tls.crt, tls.key and ca.crt. See docs/operations/kubernetes-helm.md#your-own-certificates.
+  secretName: ""
+# The Secret that you create, with the admin secret under the key `secret`. Defaults to NAME-admin.
+adminSecretName: ""
 networkPolicy:
   enabled: false
   monitoringNamespace: monitoring
-# Lets pods authenticate with their service accounts. Requires certManager.
+  # Further namespaces that may reach the console, such as the namespace of the ingress controller.
+  consoleNamespaces: []
+# Lets pods authenticate with their service accounts. Requires TLS.
 serviceAccounts:
   enabled: false
   issuer: https://kubernetes.default.svc.cluster.local
@@ -63,7 +112,7 @@ monitoring:
   # The labels by which your Prometheus selects PodMonitors and rules.
   labels: {}
 
-# Access from outside Kubernetes, at bootstrap.DOMAIN and broker-N.DOMAIN. Requires certManager.
+# Access from outside Kubernetes, at bootstrap.DOMAIN and broker-N.DOMAIN. Requires TLS.
 external:
   # none, load-balancers or tls-routes
   type: none
@@ -73,3 +122,69 @@ external:
   sourceRanges: []
   # For tls-routes. The namespace defaults to the namespace of the release.
   gateway: {name: "", namespace: "", port: 443}
+
+kafka:
+  # Opens the Kafka port at NAME.NAMESPACE.svc:9092.
+  enabled: false
+  # Also exposes the port through `external`. All Kafka clients, including those inside Kubernetes, then use the external addresses.
+  external: false
+
+console:
+  # The Service NAME-console, on port 7480. With TLS, it requires the setting `http.tls: true`.
+  service:
+    enabled: false
+    # A type other than ClusterIP requires TLS.
+    type: ClusterIP
+    annotations: {}
+  # Also creates the Service. Requires TLS. See docs/operations/kubernetes-helm.md#console.
+  ingress:
+    enabled: false
+    host: ""
+    className: ""
+    annotations: {}
+    # The Secret with the certificate for `host`. If empty, the ingress controller uses its default certificate.
+    tlsSecretName: ""
+
+# A CronJob that creates, verifies and prunes backups. See docs/operations/kubernetes-helm.md#backups.
+backup:
+  enabled: false
+  schedule: 0 3 * * *
+  # Set one of these: an existing PersistentVolumeClaim, or s3://BUCKET/PREFIX.
+  claimName: ""
+  s3Url: ""
+  verify: true
+  # A backup is removed when it is neither among the newest `keep` backups nor younger than `keepDays`.
+  keep: 7
+  keepDays: 30
+  # Further options of `thalweg backup create`, such as [--exclude, "tmp-*"].
+  extraArgs: []
+  # For the S3 endpoint and credentials, in manifest syntax.
+  extraEnv: []
+  extraEnvFrom: []
+  extraVolumeMounts: []
+  extraVolumes: []
+  # Annotations of the ServiceAccount NAME-backup, such as an IAM role.
+  serviceAccountAnnotations: {}
+
+# A Job that runs `thalweg apply` after each install and upgrade. See docs/operations/kubernetes-helm.md#topics-users-and-acls.
+apply:
+  # The topics, users, acls and quotas, as YAML or as text from --set-file. If empty, no Job runs.
+  document:
+  # Further options of `thalweg apply`.
+  extraArgs: []
+  # For Secrets that the document refers to, in manifest syntax.
+  extraEnv: []
+  extraEnvFrom: []
+  extraVolumeMounts: []
+  extraVolumes: []
+
+# The pods of backup, apply and `helm test`.
+jobs:
+  javaOptions: -Xmx512m -XX:MaxDirectMemorySize=256m
+  resources:
+    requests: {cpu: 100m, memory: 512Mi}
+    limits: {memory: 1Gi}
+  nodeSelector: {}
+  tolerations: []
+  podAnnotations: {}
+  podLabels: {}

@@ -1,5 +1,5 @@
-# The three-broker base. Try it: kubectl apply -k deploy/kubernetes/base
-# Adapt it with an overlay: image, storage class and size, resources, and a cluster id of your own.
+# Three brokers without TLS or authentication. Usage: kubectl apply -k deploy/kubernetes/base
+# Use an overlay to set the image, the storage class and size, the resources and the cluster ID.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
@@ -15,9 +15,9 @@ configMapGenerator:
     files:
       - thalweg.properties
     options:
-      # As in the chart: pods that a rollout has not reached yet need the ConfigMap of the version before.
+      # Matches the chart. During a rollout, the old pods still need the previous ConfigMap.
       annotations: {helm.sh/resource-policy: keep}
-# Services and the StatefulSet select by these; part-of is the name of the StatefulSet, see name-references.yaml.
+# The selector labels. The value of part-of is the name of the StatefulSet; see name-references.yaml.
 labels:
   - pairs:
       app.kubernetes.io/name: thalweg

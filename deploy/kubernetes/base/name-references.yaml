@@ -1,5 +1,5 @@
-# Where the names of this cluster stand beside `metadata.name`. A namePrefix or nameSuffix of an overlay changes them, too, so
-# that several clusters share a namespace: addresses lead to the own brokers, and Services select the own pods.
+# The fields that refer to this cluster's objects by name. Kustomize applies an overlay's namePrefix or nameSuffix to these
+# fields too, so that several clusters in one namespace have separate addresses and selectors.
 nameReference:
   - kind: StatefulSet
     group: apps

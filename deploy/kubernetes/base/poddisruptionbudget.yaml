@@ -4,5 +4,7 @@ metadata:
   name: thalweg
 spec:
   maxUnavailable: 1
+  # A pod that is not ready may still be a voter or an in-sync replica, so AlwaysAllow could break the quorum.
+  unhealthyPodEvictionPolicy: IfHealthyBudget
   selector:
     matchLabels: {}

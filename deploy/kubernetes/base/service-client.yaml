@@ -1,4 +1,4 @@
-# The bootstrap address for clients inside the cluster: thalweg:7400. From there they learn every broker's own name.
+# The bootstrap address for clients inside Kubernetes: thalweg:7400. Clients then connect to each broker by its own DNS name.
 apiVersion: v1
 kind: Service
 metadata:

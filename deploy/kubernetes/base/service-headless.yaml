@@ -1,4 +1,4 @@
-# Gives every broker its own name. Names must resolve before a broker is ready: voters have to find each other first.
+# Gives each broker a DNS name. The names must resolve before the pods are ready, because the voters first have to connect.
 apiVersion: v1
 kind: Service
 metadata:

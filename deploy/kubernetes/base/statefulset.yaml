@@ -4,12 +4,14 @@ metadata:
   name: thalweg
 spec:
   replicas: 3
-  # Broker ids begin at 1, so pods do too.
+  # Pod ordinals start at 1 to match the broker IDs.
   ordinals:
     start: 1
   serviceName: thalweg-headless
   # Voters need each other to become ready, so they start together.
   podManagementPolicy: Parallel
+  # Lets cached DNS entries for a replaced pod expire before a rollout stops the next pod.
+  minReadySeconds: 30
   updateStrategy:
     type: RollingUpdate
   persistentVolumeClaimRetentionPolicy:
@@ -27,7 +29,7 @@ spec:
       serviceAccountName: thalweg
       automountServiceAccountToken: false
       enableServiceLinks: false
-      # SIGTERM starts the drain in the broker itself: leaders move away, then it stops. No hook script is needed.
+      # On SIGTERM, the broker transfers leadership of its partitions and then exits, so no preStop hook is needed.
       terminationGracePeriodSeconds: 300
       securityContext:
         runAsNonRoot: true
@@ -56,12 +58,12 @@ spec:
       containers:
         - name: broker
           image: thalweg
-          # `kubectl describe pod` shows why a start was refused.
+          # Makes `kubectl describe pod` show why the broker failed to start.
           terminationMessagePolicy: FallbackToLogsOnError
-          # The image runs `thalweg`; these are its arguments.
+          # The entrypoint of the image is `thalweg`.
           args: ["server", "--config", "/etc/thalweg/thalweg.properties"]
           env:
-            # Pod thalweg-N is broker N (this label needs Kubernetes 1.28).
+            # Pod thalweg-N is broker N. This label requires Kubernetes 1.28.
             - name: THALWEG_BROKER_ID
               valueFrom:
                 fieldRef:
@@ -74,24 +76,27 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.namespace
-            # The names of this StatefulSet and its Service; kustomize puts an overlay's prefix before them.
+            # The names of this StatefulSet and its headless Service. Kustomize adds an overlay's prefix and suffix.
             - name: SET_NAME
               value: thalweg
             - name: SERVICE_NAME
               value: thalweg-headless
-            # Resolves in every namespace, whatever the domain of the Kubernetes cluster is.
+            # This name resolves in every namespace, with any cluster domain.
             - name: THALWEG_LISTENER_CLIENT_ADVERTISED
               value: $(POD_NAME).$(SERVICE_NAME).$(POD_NAMESPACE).svc:7400
-            # For `kubectl exec … thalweg`.
+            # The bootstrap address for `kubectl exec … thalweg`.
             - name: THALWEG_BOOTSTRAP
               value: $(THALWEG_LISTENER_CLIENT_ADVERTISED)
             - name: THALWEG_LISTENER_PEER_ADVERTISED
               value: $(POD_NAME).$(SERVICE_NAME):7401
-            # The first three pods are the voters. The list does not depend on `replicas`, so scaling out restarts nobody.
+            # The first three pods are the voters. The list does not depend on `replicas`, so scaling restarts no broker.
             - name: THALWEG_METADATA_VOTERS
               value: 1@$(SET_NAME)-1.$(SERVICE_NAME):7401:7402,2@$(SET_NAME)-2.$(SERVICE_NAME):7401:7402,3@$(SET_NAME)-3.$(SERVICE_NAME):7401:7402
             - name: THALWEG_JAVA_OPTS
               value: -Xmx512m -XX:MaxDirectMemorySize=256m
+            # `kubectl exec … thalweg` starts a second JVM, which shares the container's memory limit with the broker.
+            - name: THALWEG_COMMAND_JAVA_OPTS
+              value: -Xmx192m -XX:MaxDirectMemorySize=128m
           ports:
             - name: client
               containerPort: 7400
@@ -106,18 +111,21 @@ spec:
               path: /health/live
               port: http
             periodSeconds: 5
+            timeoutSeconds: 5
             failureThreshold: 120
           readinessProbe:
             httpGet:
               path: /health/ready
               port: http
             periodSeconds: 5
+            timeoutSeconds: 5
             failureThreshold: 3
           livenessProbe:
             httpGet:
               path: /health/live
               port: http
             periodSeconds: 10
+            timeoutSeconds: 5
             failureThreshold: 6
           resources:
             requests:
@@ -136,7 +144,7 @@ spec:
             - name: config
               mountPath: /etc/thalweg
               readOnly: true
-            # RocksDB and the compression libraries unpack their native code here.
+            # RocksDB and the compression libraries extract their native libraries here.
             - name: tmp
               mountPath: /tmp
       volumes:
@@ -144,7 +152,8 @@ spec:
           configMap:
             name: thalweg-config
         - name: tmp
-          emptyDir: {}
+          emptyDir:
+            sizeLimit: 512Mi
   volumeClaimTemplates:
     - metadata:
         name: data

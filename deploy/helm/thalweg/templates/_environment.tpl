@@ -1,4 +1,4 @@
-{{/* The broker's environment. A variable can use only those before it. */}}
+{{/* The broker's environment. A variable can refer only to the variables that precede it. */}}
 {{- define "thalweg.environment" -}}
 {{- $name := include "thalweg.name" . }}
 {{- $voters := list }}
@@ -33,7 +33,15 @@
   value: {{ join "," $voters }}
 - name: THALWEG_JAVA_OPTS
   value: {{ quote .Values.javaOptions }}
-{{- if .Values.certManager.enabled }}
+{{- $extraNames := list }}
+{{- range .Values.extraEnv }}
+{{- $extraNames = append $extraNames .name }}
+{{- end }}
+{{- if not (has "THALWEG_COMMAND_JAVA_OPTS" $extraNames) }}
+- name: THALWEG_COMMAND_JAVA_OPTS
+  value: {{ include "thalweg.commandJavaOptions" . | quote }}
+{{- end }}
+{{- if include "thalweg.tlsSecret" . }}
 - name: THALWEG_CA_FILE
   value: /run/thalweg/tls/ca.crt
 - name: THALWEG_TOKEN_FILE
@@ -48,12 +56,12 @@
 {{- end }}
 {{- range $key, $value := $settings }}
 - name: THALWEG_{{ $key | upper | replace "." "_" }}
-  {{- /* As JSON, or a large number would be written as 5e+07. */}}
+  {{- /* toJson prevents a large number from being written as 5e+07. */}}
   value: {{ kindIs "string" $value | ternary $value (toJson $value) | quote }}
 {{- end }}
 {{- end }}
 
-{{/* The settings that follow from other values. `settings` overrides them. */}}
+{{/* The settings that are derived from other values. `settings` overrides them. */}}
 {{- define "thalweg.impliedSettings" -}}
 {{- with .Values.clusterId }}
 cluster.id: {{ quote . }}
@@ -64,9 +72,10 @@ broker.rack.file: /run/thalweg/topology/zone
 {{- if .Values.monitoring.podMonitor }}
 metrics.names: true
 {{- end }}
-{{- if .Values.certManager.enabled }}
+{{- if include "thalweg.tlsSecret" . }}
 tls.certificate: /run/thalweg/tls/tls.crt
 tls.key: /run/thalweg/tls/tls.key
+{{- /* Brokers of 0.2.0 do not accept the name tls.ca. */}}
 tls.authorities: /run/thalweg/tls/ca.crt
 admin.secret.file: /run/thalweg/admin/secret
 {{- end }}
@@ -81,4 +90,26 @@ oidc.keys.token.file: /run/thalweg/api-server/token
 listener.external.bind: 0.0.0.0:7403
 listener.external.advertised: broker-$(THALWEG_BROKER_ID).$(EXTERNAL_DOMAIN):{{ include "thalweg.externalPort" . }}
 {{- end }}
+{{- if .Values.kafka.enabled }}
+listener.kafka.bind: 0.0.0.0:9092
+{{- if .Values.kafka.external }}
+{{- $host := eq .Values.external.type "tls-routes" | ternary "kafka" "broker" }}
+listener.kafka.advertised: {{ $host }}-$(THALWEG_BROKER_ID).$(EXTERNAL_DOMAIN):{{ include "thalweg.externalKafkaPort" . }}
+{{- else }}
+listener.kafka.advertised: $(POD_NAME).$(SERVICE_NAME).$(POD_NAMESPACE).svc:9092
+{{- end }}
+{{- end }}
+{{- if and .Values.console.service.enabled (not (include "thalweg.https" .)) }}
+{{- $service := printf "%s-console" (include "thalweg.name" .) }}
+{{- $qualified := printf "%s.%s" $service .Release.Namespace }}
+console.hosts: {{ $service }},{{ $qualified }},{{ $qualified }}.svc,{{ $qualified }}.svc.cluster.local
+{{- end }}
+{{- end }}
+
+{{/* Commands share the broker's system properties, such as a trust store, except those for JMX and the broker's log. */}}
+{{- define "thalweg.commandJavaOptions" -}}
+{{- range regexFindAll `\S+` (.Values.javaOptions | default "") -1 }}
+{{- if and (hasPrefix "-D" .) (not (regexMatch `^-D(com\.sun\.management\.|logback\.configurationFile=)` .)) }}{{ . }} {{ end }}
+{{- end }}
+{{- .Values.commandJavaOptions }}
 {{- end }}

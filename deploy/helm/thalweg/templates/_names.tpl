@@ -1,4 +1,4 @@
-{{/* The release `billing` has the names of an overlay with the prefix `billing-`. Alerts look for the word thalweg. */}}
+{{/* The release `billing` gets the same names as an overlay with the prefix `billing-`. The alerts select names that contain thalweg. */}}
 {{- define "thalweg.name" -}}
 {{ .Release.Name }}{{ if not (contains "thalweg" .Release.Name) }}-thalweg{{ end }}
 {{- end }}
@@ -8,13 +8,9 @@ app.kubernetes.io/name: thalweg
 app.kubernetes.io/part-of: {{ include "thalweg.name" . }}
 {{- end }}
 
-{{/* With the hash of the content that kustomize appends, so Helm takes over from it without a restart. */}}
+{{/* The name ends with the content hash that kustomize appends, so that Helm can take over from kustomize without a restart. */}}
 {{- define "thalweg.configMap" -}}
 {{- $data := dict "thalweg.properties" (.Files.Get "files/thalweg.properties") -}}
 {{- $hash := dict "kind" "ConfigMap" "name" "" "data" $data | toJson | sha256sum | trunc 10 -}}
 {{ include "thalweg.name" . }}-config-{{ $hash | replace "0" "g" | replace "1" "h" | replace "3" "k" | replace "a" "m" | replace "e" "t" }}
-{{- end }}
-
-{{- define "thalweg.externalPort" -}}
-{{ eq .Values.external.type "tls-routes" | ternary .Values.external.gateway.port 7400 }}
 {{- end }}

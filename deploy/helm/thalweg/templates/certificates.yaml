@@ -1,5 +1,6 @@
 {{- if .Values.certManager.enabled }}
 {{- $name := include "thalweg.name" . }}
+{{- if not .Values.certManager.issuerRef }}
 apiVersion: cert-manager.io/v1
 kind: Issuer
 metadata:
@@ -26,6 +27,7 @@ metadata:
   name: {{ $name }}-brokers
 spec:
   ca: {secretName: {{ $name }}-ca}
+{{- end }}
 ---
 apiVersion: cert-manager.io/v1
 kind: Certificate
@@ -48,5 +50,5 @@ spec:
     {{- end }}
   usages: [digital signature, server auth, client auth]
   privateKey: {algorithm: ECDSA, size: 256, encoding: PKCS8, rotationPolicy: Always}
-  issuerRef: {kind: Issuer, name: {{ $name }}-brokers}
+  issuerRef: {{ .Values.certManager.issuerRef | default (dict "kind" "Issuer" "name" (printf "%s-brokers" $name)) | toJson }}
 {{- end }}

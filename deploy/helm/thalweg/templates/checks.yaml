@@ -1,25 +1,76 @@
-{{- /* What values.schema.json cannot say. Renders nothing. */}}
+{{- /* The rules that values.schema.json cannot express. Renders nothing. */}}
+{{- include "thalweg.defaults" . }}
+{{- $tls := include "thalweg.tlsSecret" . }}
+{{- $enableTls := "set certManager.enabled or tls.secretName." }}
 {{- if lt 52 (len (include "thalweg.name" .)) }}
-{{- fail "The name of the release is too long: with -thalweg it may have 52 characters, or Kubernetes makes no pods." }}
+{{- fail "The release name is too long. Including -thalweg, it may have at most 52 characters, or Kubernetes cannot create the pods." }}
 {{- end }}
 {{- if and (int .Values.replicas) (lt (int .Values.replicas) (int .Values.voters)) }}
-{{- fail "replicas is less than voters. For a new cluster of one broker set voters to 1 too." }}
+{{- fail "replicas is less than voters. For a new cluster with one broker, also set voters to 1." }}
 {{- end }}
-{{- if and .Values.serviceAccounts.enabled (not .Values.certManager.enabled) }}
-{{- fail "serviceAccounts needs TLS: set certManager.enabled." }}
+{{- if gt (int .Values.podDisruptionBudget.maxUnavailable) (max 1 (div .Values.voters 2)) }}
+{{- fail "podDisruptionBudget.maxUnavailable would let evictions break the metadata quorum: set it to 1." }}
 {{- end }}
 {{- if and .Values.zoneLookup (not .Values.rackFromZone) }}
-{{- fail "zoneLookup does nothing alone: set rackFromZone." }}
+{{- fail "zoneLookup has no effect on its own: set rackFromZone." }}
 {{- end }}
+
+{{- if and .Values.certManager.enabled .Values.tls.secretName }}
+{{- fail "certManager.enabled and tls.secretName both provide the certificate: set only one of them." }}
+{{- end }}
+{{- with .Values.certManager.issuerRef }}
+{{- $_ := required "certManager.issuerRef.name is required." .name }}
+{{- if not $.Values.certManager.enabled }}
+{{- fail "certManager.issuerRef has no effect on its own: set certManager.enabled." }}
+{{- end }}
+{{- end }}
+{{- if and .Values.adminSecretName (not $tls) }}
+{{- fail (print "adminSecretName requires TLS: " $enableTls) }}
+{{- end }}
+{{- if and .Values.serviceAccounts.enabled (not $tls) }}
+{{- fail (print "serviceAccounts requires TLS: " $enableTls) }}
+{{- end }}
+
 {{- if ne .Values.external.type "none" }}
-{{- if not .Values.certManager.enabled }}
-{{- fail "external would open a plaintext cluster to everybody: set certManager.enabled." }}
+{{- if not $tls }}
+{{- fail (print "external would expose an unsecured cluster: " $enableTls) }}
 {{- end }}
-{{- $_ := required "external.domain is needed: brokers are reached at broker-N.DOMAIN." .Values.external.domain }}
+{{- $_ := required "external.domain is needed, because clients connect to broker-N.DOMAIN." .Values.external.domain }}
 {{- end }}
+{{- if and .Values.kafka.external (or (not .Values.kafka.enabled) (eq .Values.external.type "none")) }}
+{{- fail "kafka.external has no effect on its own: set kafka.enabled and external.type." }}
+{{- end }}
+
+{{- $ingress := .Values.console.ingress }}
+{{- $service := .Values.console.service }}
+{{- if and (not $tls) (or $ingress.enabled (and $service.enabled (ne $service.type "ClusterIP"))) }}
+{{- fail (print "The console would expose the records of an unsecured cluster: " $enableTls) }}
+{{- end }}
+{{- if and $tls (or $ingress.enabled $service.enabled) (not (include "thalweg.https" .)) }}
+{{- fail "Logging in to the console from another machine requires HTTPS: add `http.tls: true` to settings." }}
+{{- end }}
+{{- if $ingress.enabled }}
+{{- $_ := required "console.ingress.host is required." $ingress.host }}
+{{- if and .Values.networkPolicy.enabled (not .Values.networkPolicy.consoleNamespaces) }}
+{{- fail "The network policy would block the ingress controller: add its namespace to networkPolicy.consoleNamespaces." }}
+{{- end }}
+{{- end }}
+
+{{- if .Values.backup.enabled }}
+{{- if eq (empty .Values.backup.claimName) (empty .Values.backup.s3Url) }}
+{{- fail "backup requires exactly one store: set backup.claimName or backup.s3Url." }}
+{{- end }}
+{{- if lt 45 (len (include "thalweg.name" .)) }}
+{{- fail "The release name is too long for the backup CronJob. Including -thalweg, it may have at most 45 characters." }}
+{{- end }}
+{{- end }}
+
 {{- $own := list "broker.id" "data.dir" "metadata.voters" "http.bind" "listener.raft.bind" "listener.external.bind" }}
+{{- if .Values.kafka.enabled }}
+{{- $own = append $own "listener.kafka.bind" }}
+{{- end }}
 {{- range concat $own (list "listener.client.bind" "listener.client.advertised" "listener.peer.bind" "listener.peer.advertised") }}
 {{- if hasKey $.Values.settings . }}
-{{- fail (printf "The chart sets %s to fit its pods and Services: remove it from settings." .) }}
+{{- fail (printf "The chart sets %s to match its pods and Services: remove it from settings." .) }}
 {{- end }}
 {{- end }}

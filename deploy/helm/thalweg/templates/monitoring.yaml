@@ -1,3 +1,4 @@
+{{- include "thalweg.defaults" . }}
 {{- $name := include "thalweg.name" . }}
 {{- if .Values.monitoring.podMonitor }}
 ---
@@ -16,12 +17,12 @@ spec:
     - port: http
       path: /metrics
       interval: 15s
-      {{- if eq (get .Values.settings "http.tls" | toString) "true" }}
+      {{- if include "thalweg.https" . }}
       scheme: https
       tlsConfig:
         serverName: {{ $name }}.{{ .Release.Namespace }}.svc
         ca:
-          secret: {name: {{ $name }}-tls, key: ca.crt}
+          secret: {name: {{ include "thalweg.tlsSecret" . | default (printf "%s-tls" $name) }}, key: ca.crt}
       {{- end }}
       relabelings:
         - {action: replace, sourceLabels: [__meta_kubernetes_pod_name], targetLabel: instance}

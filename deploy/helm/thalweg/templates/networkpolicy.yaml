@@ -1,3 +1,4 @@
+{{- include "thalweg.defaults" . }}
 {{- if .Values.networkPolicy.enabled }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -17,13 +18,24 @@ spec:
             matchLabels: {thalweg-client: "true"}
         - namespaceSelector:
             matchLabels: {thalweg-client: "true"}
-      ports: [{port: 7400}]
+      ports: [{port: 7400}, {port: 9092}]
     - from:
         - namespaceSelector:
             matchLabels:
               kubernetes.io/metadata.name: {{ quote .Values.networkPolicy.monitoringNamespace }}
+        {{- range .Values.networkPolicy.consoleNamespaces }}
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: {{ quote . }}
+        {{- end }}
       ports: [{port: 7480}]
     {{- if ne .Values.external.type "none" }}
     - ports: [{port: 7403}]
+    {{- end }}
+    {{- if .Values.kafka.external }}
+    - ports: [{port: 9092}]
+    {{- end }}
+    {{- if and .Values.console.service.enabled (ne .Values.console.service.type "ClusterIP") }}
+    - ports: [{port: 7480}]
     {{- end }}
 {{- end }}

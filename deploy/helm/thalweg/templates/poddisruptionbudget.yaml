@@ -1,9 +1,14 @@
+{{- include "thalweg.defaults" . }}
+{{- $budget := .Values.podDisruptionBudget }}
+{{- if $budget.enabled }}
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: {{ include "thalweg.name" . }}
   labels: {{- include "thalweg.labels" . | nindent 4 }}
 spec:
-  maxUnavailable: 1
+  maxUnavailable: {{ $budget.maxUnavailable }}
+  unhealthyPodEvictionPolicy: {{ $budget.unhealthyPodEvictionPolicy }}
   selector:
     matchLabels: {{- include "thalweg.labels" . | nindent 6 }}
+{{- end }}

@@ -3,4 +3,7 @@ kind: ServiceAccount
 metadata:
   name: {{ include "thalweg.name" . }}
   labels: {{- include "thalweg.labels" . | nindent 4 }}
+  {{- with .Values.serviceAccountAnnotations }}
+  annotations: {{- toYaml . | nindent 4 }}
+  {{- end }}
 automountServiceAccountToken: false

@@ -1,5 +1,6 @@
+{{- include "thalweg.defaults" . }}
 {{- $labels := include "thalweg.labels" . }}
-{{- $protocol := .Values.certManager.enabled | ternary "tcp" "kubernetes.io/h2c" }}
+{{- $protocol := include "thalweg.tlsSecret" . | empty | ternary "kubernetes.io/h2c" "tcp" }}
 apiVersion: v1
 kind: Service
 metadata:
@@ -10,6 +11,9 @@ spec:
   selector: {{- nindent 4 $labels }}
   ports:
     - {name: client, port: 7400, targetPort: client, appProtocol: {{ $protocol }}}
+    {{- if .Values.kafka.enabled }}
+    - {name: kafka, port: 9092, targetPort: kafka, appProtocol: tcp}
+    {{- end }}
 ---
 apiVersion: v1
 kind: Service
@@ -25,3 +29,6 @@ spec:
     - {name: peer, port: 7401, targetPort: peer, appProtocol: {{ $protocol }}}
     - {name: raft, port: 7402, targetPort: raft, appProtocol: {{ $protocol }}}
     - {name: http, port: 7480, targetPort: http, appProtocol: http}
+    {{- if .Values.kafka.enabled }}
+    - {name: kafka, port: 9092, targetPort: kafka, appProtocol: tcp}
+    {{- end }}

@@ -1,8 +1,10 @@
-{{- /* deploy/kubernetes has the reasons for what stands here. */}}
+{{- /* The comments in deploy/kubernetes explain these fields. */}}
+{{- include "thalweg.defaults" . }}
 {{- $name := include "thalweg.name" . }}
 {{- $labels := include "thalweg.labels" . }}
-{{- $image := printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) | quote }}
-{{- $scheme := eq (get .Values.settings "http.tls" | toString) "true" | ternary ", scheme: HTTPS" "" }}
+{{- $tlsSecret := include "thalweg.tlsSecret" . }}
+{{- $scheme := include "thalweg.https" . | empty | ternary "" ", scheme: HTTPS" }}
+{{- $affinity := .Values.affinity | default dict }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -13,6 +15,7 @@ spec:
   ordinals: {start: 1}
   serviceName: {{ $name }}-headless
   podManagementPolicy: Parallel
+  minReadySeconds: {{ int .Values.minReadySeconds }}
   updateStrategy: {type: RollingUpdate}
   persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Retain}
   selector:
@@ -24,28 +27,20 @@ spec:
       annotations: {{- mergeOverwrite $scrape .Values.podAnnotations | toYaml | nindent 8 }}
     spec:
       serviceAccountName: {{ $name }}
-      automountServiceAccountToken: false
-      enableServiceLinks: false
       terminationGracePeriodSeconds: 300
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: {type: RuntimeDefault}
-      {{- with .Values.image.pullSecrets }}
-      imagePullSecrets:
-        {{- range . }}
-        - name: {{ quote . }}
-        {{- end }}
-      {{- end }}
+      {{- include "thalweg.podFields" . | nindent 6 }}
       {{- range $field, $value := pick .Values "nodeSelector" "tolerations" "priorityClassName" }}
       {{- if $value }}
       {{ $field }}: {{ toJson $value }}
       {{- end }}
       {{- end }}
       affinity:
+        {{- range $kind, $rules := $affinity }}
+        {{- if $rules }}
+        {{ $kind }}: {{ toJson $rules }}
+        {{- end }}
+        {{- end }}
+        {{- if not $affinity.podAntiAffinity }}
         podAntiAffinity:
           {{- if eq .Values.antiAffinity "required" }}
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -60,18 +55,19 @@ spec:
                 labelSelector:
                   matchLabels: {{- nindent 20 $labels }}
           {{- end }}
+        {{- end }}
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: {{ eq .Values.zoneSpread "required" | ternary "DoNotSchedule" "ScheduleAnyway" }}
           labelSelector:
             matchLabels: {{- nindent 14 $labels }}
-      {{- if .Values.zoneLookup }}
+      {{- if or .Values.zoneLookup .Values.initContainers }}
       initContainers:
+        {{- if .Values.zoneLookup }}
         - name: zone
-          image: {{ $image }}
+          {{- include "thalweg.containerFields" . | nindent 10 }}
           args: [node-zone, $(NODE_NAME), /run/thalweg/topology/zone, "--api-server=https://kubernetes.default.svc", --account=/run/account]
-          terminationMessagePolicy: FallbackToLogsOnError
           env:
             - name: NODE_NAME
               valueFrom:
@@ -79,19 +75,18 @@ spec:
           resources:
             requests: {cpu: 100m, memory: 384Mi}
             limits: {memory: 384Mi}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: topology, mountPath: /run/thalweg/topology}
             - {name: account, mountPath: /run/account, readOnly: true}
             - {name: tmp, mountPath: /tmp}
+        {{- end }}
+        {{- with .Values.initContainers }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
       {{- end }}
       containers:
         - name: broker
-          image: {{ $image }}
-          terminationMessagePolicy: FallbackToLogsOnError
+          {{- include "thalweg.containerFields" . | nindent 10 }}
           args: [server, --config, /etc/thalweg/thalweg.properties]
           env: {{- include "thalweg.environment" . | nindent 12 }}
           ports:
@@ -99,31 +94,27 @@ spec:
             - {name: peer, containerPort: 7401}
             - {name: raft, containerPort: 7402}
             - {name: http, containerPort: 7480}
+            {{- if .Values.kafka.enabled }}
+            - {name: kafka, containerPort: 9092}
+            {{- end }}
             {{- if ne .Values.external.type "none" }}
             - {name: external, containerPort: 7403}
             {{- end }}
           startupProbe:
             httpGet: {path: /health/live, port: http{{ $scheme }}}
-            periodSeconds: 5
-            failureThreshold: 120
+            {{- toYaml .Values.probes.startup | nindent 12 }}
           readinessProbe:
             httpGet: {path: /health/ready, port: http{{ $scheme }}}
-            periodSeconds: 5
-            failureThreshold: 3
+            {{- toYaml .Values.probes.readiness | nindent 12 }}
           livenessProbe:
             httpGet: {path: /health/live, port: http{{ $scheme }}}
-            periodSeconds: 10
-            failureThreshold: 6
+            {{- toYaml .Values.probes.liveness | nindent 12 }}
           resources: {{- toYaml .Values.resources | nindent 12 }}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: data, mountPath: /var/lib/thalweg}
             - {name: config, mountPath: /etc/thalweg, readOnly: true}
             - {name: tmp, mountPath: /tmp}
-            {{- if .Values.certManager.enabled }}
+            {{- if $tlsSecret }}
             - {name: tls, mountPath: /run/thalweg/tls, readOnly: true}
             - {name: admin, mountPath: /run/thalweg/admin, readOnly: true}
             {{- end }}
@@ -136,17 +127,19 @@ spec:
             {{- with .Values.extraVolumeMounts }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
+        {{- with .Values.sidecars }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
       volumes:
         - name: config
           configMap:
             name: {{ include "thalweg.configMap" . }}
-        - name: tmp
-          emptyDir: {}
-        {{- if .Values.certManager.enabled }}
+        {{- include "thalweg.tmpVolume" . | nindent 8 }}
+        {{- if $tlsSecret }}
         - name: tls
-          secret: {secretName: {{ $name }}-tls, defaultMode: 288}
+          secret: {secretName: {{ quote $tlsSecret }}, defaultMode: 288}
         - name: admin
-          secret: {secretName: {{ $name }}-admin, defaultMode: 288}
+          secret: {secretName: {{ include "thalweg.adminSecret" . | quote }}, defaultMode: 288}
         {{- end }}
         {{- if .Values.serviceAccounts.enabled }}
         - name: api-server
@@ -180,7 +173,7 @@ spec:
   volumeClaimTemplates:
     - metadata:
         name: data
-        {{- /* As kustomize writes them. On a claim, Kubernetes puts those of the selector in their place. */}}
+        {{- /* These labels match the output of kustomize, and cannot be changed. Kubernetes overrides them with the selector's labels. */}}
         labels: {app.kubernetes.io/name: thalweg, app.kubernetes.io/part-of: thalweg}
       spec:
         accessModes: [ReadWriteOnce]

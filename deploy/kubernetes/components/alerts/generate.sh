@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Writes prometheusrule.yaml from deploy/monitoring/alerts.yaml: kustomize cannot put a file into an object.
+# Generates prometheusrule.yaml from deploy/monitoring/alerts.yaml, because kustomize cannot embed a file in an object.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 

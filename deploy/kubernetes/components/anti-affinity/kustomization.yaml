@@ -1,5 +1,5 @@
-# No two brokers of a cluster share a node; a pod that finds none of its own waits.
-# Try it: kubectl kustomize deploy/kubernetes/overlays/production
+# Prevents two brokers of a cluster from sharing a node. A pod stays Pending until a node is available.
+# Example: kubectl kustomize deploy/kubernetes/overlays/production
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 configurations:

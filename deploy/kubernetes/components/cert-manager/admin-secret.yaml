@@ -1,5 +1,5 @@
-# Stands for the Secret that you create (docs/operations/kubernetes.md); pods wait until it exists. Kustomize leaves this
-# object out of its output. It is here so that the name gets an overlay's prefix and two clusters never share a secret.
+# A placeholder for the Secret that you create (see docs/operations/kubernetes.md). Pods wait until that Secret exists.
+# Kustomize omits this object from its output, but applies an overlay's prefix to its name, so each cluster has its own Secret.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -1,4 +1,4 @@
-# An authority for this cluster alone: whoever may order certificates from the brokers' issuer can become a broker.
+# A CA dedicated to this cluster, because anyone who can request certificates from the brokers' issuer can act as a broker.
 apiVersion: cert-manager.io/v1
 kind: Issuer
 metadata:
@@ -14,13 +14,13 @@ spec:
   isCA: true
   commonName: thalweg-ca
   secretName: thalweg-ca
-  # Ten years, renewed one year before the end.
+  # Valid for ten years, and renewed one year before expiry.
   duration: 87600h
   renewBefore: 8760h
   privateKey:
     algorithm: ECDSA
     size: 256
-    # With a new key, clients and brokers that still have the old ca.crt would refuse the next certificate.
+    # With a new key, clients and brokers that still have the old ca.crt would reject the next broker certificate.
     rotationPolicy: Never
   issuerRef:
     kind: Issuer

@@ -1,26 +1,26 @@
-# One certificate for all brokers, so scaling out needs no new one. Brokers take a renewal without a restart.
+# All brokers share one certificate, so scaling out needs no new one. Brokers load a renewed certificate without a restart.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
   name: thalweg-tls
 spec:
   secretName: thalweg-tls
-  # Seven days, renewed every two: cert-manager may be down for five.
+  # Valid for seven days and renewed every two, which tolerates a cert-manager outage of five days.
   duration: 168h
   renewBefore: 120h
   commonName: thalweg-broker
-  # dns-names/replacements.yaml fills in Services and namespace by position: add further names at the end.
+  # dns-names/replacements.yaml inserts the Service names and the namespace by index, so add further names at the end.
   dnsNames:
-    # Among brokers, as in the base: the voters of a running cluster know each other by these names.
+    # The peer addresses. They match the base, because a running cluster has stored the addresses of its voters.
     - "*.thalweg-headless"
-    # What clients are told. OpenSSL takes no wildcard before a single label.
+    # The addresses advertised to clients. OpenSSL rejects a wildcard that is followed by only one label.
     - "*.thalweg-headless.thalweg.svc"
-    # For bootstrap.
+    # The bootstrap addresses.
     - thalweg
     - thalweg.thalweg
     - thalweg.thalweg.svc
     - thalweg.thalweg.svc.cluster.local
-  # A broker is also the client of other brokers.
+  # A broker also connects to other brokers as a client.
   usages: [digital signature, server auth, client auth]
   privateKey:
     algorithm: ECDSA

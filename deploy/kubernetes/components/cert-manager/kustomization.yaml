@@ -1,6 +1,6 @@
-# TLS on all ports with certificates from cert-manager, and the admin secret. With both, a new cluster enforces access
-# rules from its first start. Try it: kubectl kustomize deploy/kubernetes/overlays/secure
-# The overlay must set `namespace` and list the folder dns-names under `transformers`.
+# Enables TLS with certificates from cert-manager, and mounts the admin secret. A new cluster then enforces ACLs from its
+# first start. The overlay must set `namespace` and list the directory dns-names under `transformers`.
+# Example: kubectl kustomize deploy/kubernetes/overlays/secure
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:

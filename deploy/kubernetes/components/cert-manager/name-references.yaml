@@ -1,4 +1,4 @@
-# The Secret of a Certificate has the Certificate's name, and follows a namePrefix or nameSuffix with it.
+# A Certificate and its Secret have the same name, so a namePrefix or nameSuffix must apply to both.
 nameReference:
   - kind: Issuer
     group: cert-manager.io

@@ -1,4 +1,4 @@
-# A mesh or gateway must pass the bytes through: they are no cleartext HTTP/2.
+# The traffic is TLS instead of cleartext HTTP/2, so a service mesh or gateway must pass it through unchanged.
 apiVersion: v1
 kind: Service
 metadata:

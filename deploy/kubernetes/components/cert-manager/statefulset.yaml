@@ -16,12 +16,12 @@ spec:
               value: /run/thalweg/tls/ca.crt
             - name: THALWEG_ADMIN_SECRET_FILE
               value: /run/thalweg/admin/secret
-            # For `kubectl exec … thalweg`, which so is the user admin.
+            # Authenticates `kubectl exec … thalweg` as the user admin.
             - name: THALWEG_CA_FILE
               value: /run/thalweg/tls/ca.crt
             - name: THALWEG_TOKEN_FILE
               value: /run/thalweg/admin/secret
-          # Whole folders: the kubelet never updates a file that is mounted by subPath.
+          # Mounts whole directories, because the kubelet never updates a file that is mounted with subPath.
           volumeMounts:
             - name: tls
               mountPath: /run/thalweg/tls
@@ -29,7 +29,7 @@ spec:
             - name: admin
               mountPath: /run/thalweg/admin
               readOnly: true
-      # Mode 288 is 0440: the files belong to root and the pod's fsGroup.
+      # Mode 288 is octal 0440. The files are owned by root and the pod's fsGroup.
       volumes:
         - name: tls
           secret:

@@ -1,11 +1,11 @@
-# What load-balancers and tls-routes share; list one of those, not this. Brokers get the port 7403, whose clients are told
-# broker-N.DOMAIN. The overlay names the domain in a ConfigMap: docs/operations/kubernetes.md#clients-outside-kubernetes.
+# The common part of load-balancers and tls-routes; list one of those components instead. Opens port 7403, which advertises
+# broker-N.DOMAIN. The overlay sets the domain in a ConfigMap: docs/operations/kubernetes.md#clients-outside-kubernetes.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:
   - services.yaml
 patches:
-  # Changes nothing, and fails without the component cert-manager: no open cluster is exposed by mistake.
+  # This empty patch fails without the component cert-manager, so that an unsecured cluster cannot be exposed by mistake.
   - patch: |-
       apiVersion: cert-manager.io/v1
       kind: Certificate
@@ -30,7 +30,7 @@ patches:
   - target: {kind: NetworkPolicy, name: thalweg}
     patch: |-
       - {op: add, path: /spec/ingress/-, value: {ports: [{port: 7403}]}}
-  # Only kustomize reads it.
+  # Omits the ConfigMap from the output, because only kustomize reads it.
   - patch: |-
       apiVersion: v1
       kind: ConfigMap

@@ -1,4 +1,4 @@
-# One for bootstrap, and one for each broker. A broker that starts or stops is not ready, and may lead all the same.
+# One Service for bootstrap, and one per broker. A broker can lead partitions while its pod is not ready, such as during shutdown.
 apiVersion: v1
 kind: Service
 metadata:

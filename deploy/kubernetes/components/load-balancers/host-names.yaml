@@ -1,4 +1,4 @@
-# ExternalDNS makes the DNS records from these; without it, make them yourself.
+# ExternalDNS creates the DNS records from these annotations. Without ExternalDNS, create the records manually.
 apiVersion: v1
 kind: Service
 metadata:

@@ -1,12 +1,12 @@
-# Clients outside Kubernetes, by a load balancer for each broker and one for bootstrap.DOMAIN:7400.
-# Try it with the overlay in docs/operations/kubernetes.md#clients-outside-kubernetes.
+# Access for clients outside Kubernetes, through one load balancer per broker and one for bootstrap.DOMAIN:7400.
+# See docs/operations/kubernetes.md#clients-outside-kubernetes.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 components:
   - ../external-port
 patches:
   - path: host-names.yaml
-  # Local keeps the client's address, for the audit log and the limit on failed log-ins.
+  # Local preserves the client's source address, for the audit log and the limit on failed logins.
   - target: {kind: Service, labelSelector: app.kubernetes.io/component=external}
     patch: |-
       - {op: add, path: /spec/type, value: LoadBalancer}

@@ -1,5 +1,5 @@
-# Closes each port of the brokers to all pods that do not need it. Needs a network plugin that enforces policies.
-# Try it: kubectl kustomize deploy/kubernetes/overlays/secure
+# Restricts each broker port to the pods that need it. Requires a network plugin that enforces policies.
+# Example: kubectl kustomize deploy/kubernetes/overlays/secure
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:

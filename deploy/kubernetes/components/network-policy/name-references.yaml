@@ -1,4 +1,4 @@
-# part-of is the name of the StatefulSet, so the brokers of another cluster in the namespace stay out.
+# The value of part-of is the name of the StatefulSet, so the policy does not admit the brokers of another cluster.
 nameReference:
   - kind: StatefulSet
     group: apps

@@ -9,7 +9,7 @@ spec:
       app.kubernetes.io/part-of: thalweg
   policyTypes: [Ingress]
   ingress:
-    # Brokers. The client port is for the command line in a broker's pod.
+    # Brokers. They use the client port for the console and for `kubectl exec … thalweg`.
     - from:
         - podSelector:
             matchLabels:
@@ -19,7 +19,7 @@ spec:
         - port: 7400
         - port: 7401
         - port: 7402
-    # Applications: labelled pods of this namespace, and all pods of labelled namespaces.
+    # Applications: labeled pods in this namespace, and all pods in labeled namespaces.
     - from:
         - podSelector:
             matchLabels: {thalweg-client: "true"}
@@ -27,8 +27,10 @@ spec:
             matchLabels: {thalweg-client: "true"}
       ports:
         - port: 7400
-    # Prometheus. The kubelet's probes come from the pod's own node, which no policy shuts out.
-    # The console is on this port, too: without enforced rules, it shows records to that namespace.
+        # The Kafka port. It is listed here, so that the order of the components kafka and network-policy does not matter.
+        - port: 9092
+    # Prometheus. Probes need no rule, because policies never block traffic from the pod's own node.
+    # This port also serves the console, so that namespace can read records unless ACLs are enforced.
     - from:
         - namespaceSelector:
             matchLabels: {kubernetes.io/metadata.name: monitoring}

@@ -1,10 +1,11 @@
-# The Prometheus Operator scrapes each broker. Try it: kubectl kustomize deploy/kubernetes/overlays/production
+# Makes the Prometheus Operator scrape each broker.
+# Example: kubectl kustomize deploy/kubernetes/overlays/production
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:
   - podmonitor.yaml
 patches:
-  # Alerts and dashboard name topics and groups. Whoever reaches port 7480 sees those names; network-policy closes it.
+  # The alerts and the dashboard need topic and group names. They are visible on port 7480, which network-policy restricts.
   - target: {kind: StatefulSet, name: thalweg}
     patch: |-
       - op: add

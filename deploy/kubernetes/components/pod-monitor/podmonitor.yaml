@@ -3,7 +3,7 @@ kind: PodMonitor
 metadata:
   name: thalweg
 spec:
-  # The job is the name of the StatefulSet. Alerts and dashboard tell clusters apart by namespace and job.
+  # The job is the name of the StatefulSet. The alerts and the dashboard identify a cluster by namespace and job.
   jobLabel: app.kubernetes.io/part-of
   selector:
     matchLabels:
@@ -14,7 +14,7 @@ spec:
       path: /metrics
       interval: 15s
       relabelings:
-        # Its address would change with each restart.
+        # Uses the pod name as the instance, because the pod IP changes with each restart.
         - action: replace
           sourceLabels: [__meta_kubernetes_pod_name]
           targetLabel: instance

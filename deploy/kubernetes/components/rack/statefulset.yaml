@@ -8,7 +8,7 @@ spec:
       containers:
         - name: broker
           env:
-            # A file, because a broker refuses an empty one. An empty variable would mean no rack.
+            # The broker refuses to start if this file is empty, whereas an empty variable would silently mean no rack.
             - name: THALWEG_BROKER_RACK_FILE
               value: /run/thalweg/topology/zone
           volumeMounts:

@@ -8,10 +8,10 @@ spec:
       containers:
         - name: broker
           env:
-            # That of kubeadm. Yours: kubectl get --raw /.well-known/openid-configuration
+            # The default issuer of kubeadm. To find yours, run: kubectl get --raw /.well-known/openid-configuration
             - name: THALWEG_OIDC_ISSUER
               value: https://kubernetes.default.svc.cluster.local
-            # The name of the StatefulSet; kustomize puts an overlay's prefix before it.
+            # The name of the StatefulSet; kustomize adds an overlay's prefix and suffix.
             - name: THALWEG_OIDC_AUDIENCE
               value: thalweg
             - name: THALWEG_OIDC_KEYS
@@ -25,7 +25,7 @@ spec:
               mountPath: /run/thalweg/api-server
               readOnly: true
       volumes:
-        # The API server shows its public keys to every service account, so the brokers' account needs no role.
+        # Every service account may read the API server's public keys, so the brokers need no role.
         - name: api-server
           projected:
             defaultMode: 288

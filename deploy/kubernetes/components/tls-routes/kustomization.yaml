@@ -1,5 +1,5 @@
-# Clients outside Kubernetes, through a gateway that passes TLS on by the name that they ask for. Needs Gateway API 1.5.
-# Try it with the overlay in docs/operations/kubernetes.md#clients-outside-kubernetes.
+# Access for clients outside Kubernetes, through a gateway that routes TLS connections by SNI. Requires Gateway API 1.5.
+# See docs/operations/kubernetes.md#clients-outside-kubernetes.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 components:

@@ -1,4 +1,4 @@
-# kustomization.yaml fills in the words in capitals.
+# kustomization.yaml replaces the upper-case placeholders.
 apiVersion: gateway.networking.k8s.io/v1
 kind: TLSRoute
 metadata:

@@ -1,5 +1,5 @@
-# Makes the component rack work before Kubernetes 1.35: an init container asks the API server for the node's zone.
-# List it after rack. The service account needs the right to get nodes: docs/operations/kubernetes.md#zones.
+# Makes the component rack work before Kubernetes 1.35: an init container reads the node's zone from the API server.
+# List it after rack. The service account needs permission to get nodes: docs/operations/kubernetes.md#zones.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

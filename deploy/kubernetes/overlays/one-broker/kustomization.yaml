@@ -1,5 +1,5 @@
-# One broker, for development: plaintext, open to all, and a lost volume loses the records.
-# Try it: kubectl apply -k deploy/kubernetes/overlays/one-broker
+# One broker for development, without TLS, authentication or replication.
+# Usage: kubectl apply -k deploy/kubernetes/overlays/one-broker
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
@@ -7,7 +7,7 @@ resources:
 replicas:
   - {name: thalweg, count: 1}
 patches:
-  # By position: a merge would move the variable before those that it uses.
+  # Patches by index, because a strategic merge would move the variable ahead of the variables that it refers to.
   - target: {kind: StatefulSet, name: thalweg}
     patch: |-
       - {op: test, path: /spec/template/spec/containers/0/env/8/name, value: THALWEG_METADATA_VOTERS}

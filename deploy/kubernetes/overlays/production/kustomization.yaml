@@ -1,5 +1,5 @@
-# The overlay `secure` on three nodes in different zones, monitored, with room to work. Needs Kubernetes 1.35
-# or the component zone-lookup, cert-manager and the Prometheus Operator. Try it as docs/operations/kubernetes.md says.
+# The overlay `secure` on three nodes in different zones, with monitoring and larger resources. Requires cert-manager, the
+# Prometheus Operator, and Kubernetes 1.35 or the component zone-lookup. See docs/operations/kubernetes.md#production.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: thalweg

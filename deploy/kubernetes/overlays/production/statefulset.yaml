@@ -12,7 +12,7 @@ spec:
               value: -Xmx2g -XX:MaxDirectMemorySize=512m
             - name: THALWEG_LOG_FORMAT
               value: json
-          # Half of the memory is page cache. No limit on the processor: a throttled broker delays all its partitions.
+          # Half of the memory is for the page cache. There is no CPU limit, because throttling delays all partitions of a broker.
           resources:
             requests:
               cpu: "2"

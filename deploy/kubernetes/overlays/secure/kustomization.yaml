@@ -1,4 +1,4 @@
-# Three brokers with TLS, access rules and a network policy from their first start. Needs cert-manager. Try it:
+# Three brokers with TLS, ACLs and a network policy. Requires cert-manager. Usage:
 #   kubectl create namespace thalweg
 #   openssl rand -hex 32 | kubectl -n thalweg create secret generic thalweg-admin --from-file=secret=/dev/stdin
 #   kubectl apply -k deploy/kubernetes/overlays/secure

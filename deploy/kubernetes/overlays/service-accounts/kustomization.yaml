@@ -1,5 +1,5 @@
-# The overlay `secure`, and pods log in with their service accounts: no secret has to be handed to an application.
-# Try it like that overlay, with: kubectl apply -k deploy/kubernetes/overlays/service-accounts
+# The overlay `secure`, where pods authenticate with their service accounts and need no distributed secret.
+# Create the namespace and the admin secret as for `secure`, then run: kubectl apply -k deploy/kubernetes/overlays/service-accounts
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

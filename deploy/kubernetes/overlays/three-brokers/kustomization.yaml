@@ -1,5 +1,5 @@
-# Three brokers that fit on one small node, to try failures and upgrades: plaintext and open to all.
-# Try it: kubectl apply -k deploy/kubernetes/overlays/three-brokers
+# Three brokers that fit on one small node, for testing failures and upgrades, without TLS or authentication.
+# Usage: kubectl apply -k deploy/kubernetes/overlays/three-brokers
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -11,18 +11,20 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The chart renders what kustomize renders, so all that is tested of the one holds for the other. */
+/** The chart renders the same objects as kustomize, so the tests of the manifests also apply to the chart. */
 final class HelmChartTest {
-    private static final Path CHART = Overlays.DEPLOY.resolve("helm/thalweg");
+    private static final Path CHART = Helm.CHART;
 
     @TempDir
     private Path folder;
@@ -69,6 +71,59 @@ final class HelmChartTest {
 
         Schemas.check(chart);
         assertThat(comparable(chart)).containsExactlyInAnyOrderElementsOf(comparable(Kustomize.render(all)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            kafka | kafka.enabled=true
+            openshift | openShift=true
+            """)
+    void shouldRenderAComponentOfTheBase(String component, String value) throws Exception {
+        Path overlay = new Overlays(folder)
+                .write("mine", "resources: [../../base]\ncomponents: [../../components/" + component + "]");
+
+        assertThat(render("thalweg", "--set", value)).containsExactlyInAnyOrderElementsOf(Kustomize.render(overlay));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tls-routes", "load-balancers"})
+    void shouldExposeTheKafkaPortAsKustomizeDoes(String type) throws Exception {
+        String page = "kubernetes.md";
+        Overlays overlays = new Overlays(folder);
+        overlays.write("external", Overlays.onPage(page, "components/" + type));
+        Path overlay = overlays.write("kafka", """
+                namespace: thalweg
+                namePrefix: billing-
+                resources: [../external]
+                components: [../../components/kafka, ../../components/kafka-%s]
+                transformers: [../../components/cert-manager/dns-names]
+                """.formatted(type));
+
+        List<JsonNode> chart = render(
+                "billing",
+                "--namespace=thalweg",
+                "-f",
+                CHART + "/values-production.yaml",
+                "-f",
+                values(Overlays.onPage(page, "type: " + type)),
+                "--set=kafka.enabled=true,kafka.external=true");
+
+        Schemas.check(chart);
+        assertThat(comparable(chart)).containsExactlyInAnyOrderElementsOf(comparable(Kustomize.render(overlay)));
+    }
+
+    /** {@code helm upgrade --reuse-values} passes only the values that the installed chart had. */
+    @Test
+    void shouldUseTheDefaultsOfValuesThatAReleasedChartLacks() throws Exception {
+        List<String> released = Files.readAllLines(Path.of("src/test/resources/released/chart-values.txt"));
+        String absent = new StrictYaml()
+                .tree(Files.readString(CHART.resolve("values.yaml"))).propertyNames().stream()
+                        .filter(name -> released.stream().noneMatch(line -> line.startsWith(name + " ")))
+                        .map(name -> name + "=null")
+                        .collect(Collectors.joining(","));
+
+        assertThat(absent).contains("probes=null");
+        assertThat(Helm.render("thalweg", "--set", absent)).isEqualTo(Helm.render("thalweg"));
     }
 
     @Test
@@ -124,6 +179,15 @@ final class HelmChartTest {
             settings.data\\.dir=/tmp | remove it from settings
             external.type=load-balancers | set certManager.enabled
             external.type=load-balancers,certManager.enabled=true | external.domain is needed
+            kafka.external=true,kafka.enabled=true | set kafka.enabled and external.type
+            kafka.enabled=true,settings.listener\\.kafka\\.bind=b:1 | remove it from settings
+            podDisruptionBudget.maxUnavailable=2 | break the metadata quorum
+            certManager.enabled=true,tls.secretName=own | set only one
+            certManager.issuerRef.name=own | set certManager.enabled
+            console.ingress.enabled=true | expose the records of an unsecured cluster
+            console.service.enabled=true,console.service.type=NodePort | expose the records of an unsecured cluster
+            console.ingress.enabled=true,tls.secretName=own | requires HTTPS
+            backup.enabled=true | exactly one store
             """)
     void shouldRefuseValuesThatCannotWork(String values, String words) {
         assertThatThrownBy(() -> render("thalweg", "--set", values)).hasMessageContaining(words);
@@ -134,9 +198,9 @@ final class HelmChartTest {
     }
 
     private static List<JsonNode> render(String release, String... options) throws Exception {
-        String[] command = Stream.concat(Stream.of("helm", "template", release, CHART.toString()), Stream.of(options))
-                .toArray(String[]::new);
-        return new StrictYaml().trees(Program.run(command).succeeded());
+        return Helm.render(
+                release,
+                Stream.concat(Stream.of("--skip-tests"), Stream.of(options)).toArray(String[]::new));
     }
 
     /** Helm adds the namespace when it installs, and patches order lists in their own way. */
@@ -158,6 +222,7 @@ final class HelmChartTest {
                         .forEach(container.putObject("env")::put);
                 keyByName(pod, "volumes");
                 keyByName(container, "volumeMounts");
+                keyByName(container, "ports");
             }
         }
         return objects;

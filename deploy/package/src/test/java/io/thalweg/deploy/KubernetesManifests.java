@@ -121,7 +121,7 @@ public final class KubernetesManifests {
         }
     }
 
-    /** The environment of a pod as the kubelet makes it, for the pod of that number. */
+    /** The environment of the broker process in the pod with that number, after the kubelet and the launcher. */
     public static Map<String, String> environment(StatefulSet set, Container container, int pod) {
         Map<String, String> known = fields(set, pod);
         Map<String, String> environment = new HashMap<>();
@@ -136,6 +136,7 @@ public final class KubernetesManifests {
             }
             environment.put(variable.getName(), value);
         }
+        environment.remove("THALWEG_COMMAND_JAVA_OPTS");
         return environment;
     }
 }

@@ -63,7 +63,12 @@ final class RenderedOverlay {
     ServerSettings settings(int pod) throws IOException, SettingsException {
         Path file = Files.writeString(
                 folder.resolve("thalweg.properties"),
-                objects("ConfigMap").get(0).at("/data/thalweg.properties").stringValue());
+                objects.stream()
+                        .map(object -> object.at("/data/thalweg.properties"))
+                        .filter(JsonNode::isString)
+                        .findFirst()
+                        .orElseThrow()
+                        .stringValue());
         Map<String, String> environment = KubernetesManifests.environment(set, container(), pod);
         String rack = environment.get("THALWEG_BROKER_RACK_FILE");
         if (rack != null) {

@@ -153,6 +153,7 @@ final class SecureOverlaysTest {
         assertThat(sources(policy, listeners.client().bind().port()))
                 .hasSize(3)
                 .allMatch(source -> source.equals(brokers) || source.contains("thalweg-client"));
+        assertThat(sources(policy, 9092)).hasSize(2).allMatch(source -> source.contains("thalweg-client"));
         assertThat(sources(policy, listeners.http().bind().port()))
                 .singleElement()
                 .asString()

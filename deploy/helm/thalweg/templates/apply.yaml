@@ -1,0 +1,40 @@
+{{- include "thalweg.defaults" . }}
+{{- $document := .Values.apply.document }}
+{{- if and $document (int .Values.replicas) }}
+{{- $name := printf "%s-apply" (include "thalweg.name" .) }}
+{{- /* The default replication factor of a topic depends on the number of brokers, so the Job waits for all of them. */}}
+{{- $script := printf "%s\n%s" (include "thalweg.awaitBrokers" .) `exec thalweg apply -f /apply/document.yaml --yes "$@"` }}
+{{- $job := dict "root" . "job" "apply" "script" $script "options" .Values.apply "volume" (dict "configMap" (dict "name" $name)) }}
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ $name }}
+  labels: {{- include "thalweg.jobLabels" $job | nindent 4 }}
+data:
+  document.yaml: {{ kindIs "string" $document | ternary $document (toYaml $document) | toJson }}
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: {{ $name }}
+  labels: {{- include "thalweg.jobLabels" $job | nindent 4 }}
+  annotations:
+    helm.sh/hook: post-install,post-upgrade
+    helm.sh/hook-delete-policy: before-hook-creation
+spec:
+  activeDeadlineSeconds: 1800
+  ttlSecondsAfterFinished: 86400
+  backoffLimit: 4
+  # Exit code 2 means an invalid document or option, which a retry cannot fix.
+  podFailurePolicy:
+    rules:
+      - action: FailJob
+        onExitCodes: {operator: In, values: [2]}
+  template:
+    metadata:
+      labels: {{- include "thalweg.jobPodLabels" $job | nindent 8 }}
+      annotations: {{ toJson .Values.jobs.podAnnotations }}
+    spec:
+      serviceAccountName: {{ include "thalweg.name" . }}
+      {{- include "thalweg.jobPodSpec" $job | nindent 6 }}
+{{- end }}

@@ -1,0 +1,167 @@
+package io.thalweg.deploy;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The options of the chart that have no kustomize component, with the examples of the manual. */
+final class ChartOptionsTest {
+    private static final String PAGE = "kubernetes-helm.md";
+
+    @TempDir
+    private Path folder;
+
+    @BeforeAll
+    static void requireHelm() {
+        assumeTrue(Program.isInstalled("helm"), "helm is not installed");
+    }
+
+    @Test
+    void shouldPassPodOptionsToTheStatefulSet() throws Exception {
+        RenderedOverlay release = render("""
+                image: {pullPolicy: Always}
+                javaOptions: -Xmx4g -Djavax.net.ssl.trustStore=/t -Dcom.sun.management.jmxremote.port=1
+                probes: {liveness: {timeoutSeconds: 9}}
+                minReadySeconds: 0
+                tmpSizeLimit: 2Gi
+                podDisruptionBudget: {enabled: false}
+                podSecurityContext: {runAsUser: 7, fsGroup: null}
+                affinity:
+                  nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1, preference: {}}]}
+                initContainers: [{name: first, image: a}]
+                sidecars: [{name: proxy, image: b}]
+                serviceAccountAnnotations: {role: r}
+                """);
+        PodSpec pod = release.set().getSpec().getTemplate().getSpec();
+        Container broker = release.container();
+
+        assertThat(broker.getImagePullPolicy()).isEqualTo("Always");
+        assertThat(broker.getEnv())
+                .filteredOn("name", "THALWEG_COMMAND_JAVA_OPTS")
+                .extracting("value")
+                .containsExactly("-Djavax.net.ssl.trustStore=/t -Xmx192m -XX:MaxDirectMemorySize=128m");
+        assertThat(broker.getLivenessProbe().getTimeoutSeconds()).isEqualTo(9);
+        assertThat(broker.getLivenessProbe().getFailureThreshold()).isEqualTo(6);
+        assertThat(release.set().getSpec().getMinReadySeconds()).isZero();
+        assertThat(release.volumeOf(Path.of("/tmp/file")).getEmptyDir().getSizeLimit())
+                .hasToString("2Gi");
+        assertThat(release.objects("PodDisruptionBudget")).isEmpty();
+        assertThat(pod.getSecurityContext().getRunAsUser()).isEqualTo(7);
+        assertThat(pod.getSecurityContext().getFsGroup()).isNull();
+        assertThat(pod.getAffinity().getNodeAffinity()).isNotNull();
+        assertThat(pod.getAffinity().getPodAntiAffinity()).isNotNull();
+        assertThat(pod.getInitContainers()).map(Container::getName).containsExactly("first");
+        assertThat(pod.getContainers()).map(Container::getName).containsExactly("broker", "proxy");
+        assertThat(text(release.object("ServiceAccount", "thalweg"), "/metadata/annotations/role"))
+                .isEqualTo("r");
+    }
+
+    @Test
+    void shouldSecureTheClusterWithAnExistingSecret() throws Exception {
+        RenderedOverlay release = render(Overlays.onPage(PAGE, "secretName"));
+        var security = release.settings(1).security();
+
+        assertThat(security.isSecured()).isTrue();
+        assertThat(release.volumeOf(requireNonNull(security.tls()).peer().key())
+                        .getSecret()
+                        .getSecretName())
+                .isEqualTo("broker-certificate");
+        assertThat(release.volumeOf(requireNonNull(security.adminSecretFile()))
+                        .getSecret()
+                        .getSecretName())
+                .isEqualTo("broker-admin");
+        assertThat(release.objects("Certificate")).isEmpty();
+        assertThat(text(release.object("Service", "thalweg"), "/spec/ports/0/appProtocol"))
+                .isEqualTo("tcp");
+    }
+
+    @Test
+    void shouldRequestTheCertificateFromAnExistingIssuer() throws Exception {
+        RenderedOverlay release = render(Overlays.onPage(PAGE, "issuerRef"));
+
+        assertThat(release.objects("Issuer")).isEmpty();
+        assertThat(release.objects("Certificate"))
+                .map(certificate -> text(certificate, "/spec/issuerRef/kind"))
+                .containsExactly("ClusterIssuer");
+    }
+
+    @Test
+    void shouldRouteTheIngressToTheConsole() throws Exception {
+        RenderedOverlay release =
+                render(Overlays.onPage(PAGE, "ingress:"), "--set=certManager.enabled=true,networkPolicy.enabled=true");
+        JsonNode ingress = release.object("Ingress", "thalweg-console");
+        JsonNode service = release.object("Service", "thalweg-console");
+        JsonNode backend = ingress.at("/spec/rules/0/http/paths/0/backend/service");
+
+        Schemas.check(List.of(ingress, service, release.object("NetworkPolicy", "thalweg")));
+        assertThat(backend.get("name")).isEqualTo(service.at("/metadata/name"));
+        assertThat(backend.at("/port/number")).isEqualTo(service.at("/spec/ports/0/port"));
+        assertThat(text(service, "/spec/ports/0/appProtocol")).isEqualTo("https");
+        assertThat(release.object("NetworkPolicy", "thalweg").at("/spec/ingress/2"))
+                .asString()
+                .contains("7480", "ingress");
+    }
+
+    @Test
+    void shouldRunJobsAsClientsWithoutTheBrokersKey() throws Exception {
+        RenderedOverlay release = render(
+                Overlays.onPage(PAGE, "s3Url") + Overlays.onPage(PAGE, "document:"), "--set=certManager.enabled=true");
+        ObjectNode test = (ObjectNode) release.object("Pod", "thalweg-test");
+        Map<String, String> brokers = release.set().getSpec().getSelector().getMatchLabels();
+
+        for (JsonNode template : List.of(
+                release.object("CronJob", "thalweg-backup").at("/spec/jobTemplate/spec/template"),
+                release.object("Job", "thalweg-apply").at("/spec/template"),
+                test.retain("metadata", "spec"))) {
+            PodTemplateSpec pod = new StrictYaml().model(template, PodTemplateSpec.class);
+            Map<String, String> labels = pod.getMetadata().getLabels();
+
+            assertThat(labels).containsEntry("thalweg-client", "true");
+            assertThat(labels.entrySet().containsAll(brokers.entrySet()))
+                    .as("selected by the brokers' Services")
+                    .isFalse();
+            assertThat(pod.getSpec().getVolumes())
+                    .filteredOn(volume -> volume.getName().equals("tls"))
+                    .flatMap(volume -> volume.getSecret().getItems())
+                    .extracting("key")
+                    .containsExactly("ca.crt");
+        }
+    }
+
+    @Test
+    void shouldKeepTheLinesOfADocumentThatIsGivenAsText() throws Exception {
+        String document = "# orders\ntopics:\n  - {name: orders}\n";
+        Path file = Files.writeString(folder.resolve("cluster.yaml"), document);
+
+        RenderedOverlay release = render("{}", "--set-file=apply.document=" + file);
+
+        assertThat(text(release.object("ConfigMap", "thalweg-apply"), "/data/document.yaml"))
+                .isEqualTo(document);
+    }
+
+    private RenderedOverlay render(String values) throws Exception {
+        return render(values, "--namespace=default");
+    }
+
+    private RenderedOverlay render(String values, String option) throws Exception {
+        Path file = Files.writeString(folder.resolve("values.yaml"), values);
+        return new RenderedOverlay(folder, Helm.render("thalweg", "-f", file.toString(), option));
+    }
+
+    private static String text(JsonNode object, String path) {
+        return object.at(path).stringValue();
+    }
+}
