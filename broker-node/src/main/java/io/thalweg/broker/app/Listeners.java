@@ -201,7 +201,7 @@ final class Listeners {
                     clientConnections(listener),
                     service,
                     tls.kafkaPort(threads, metrics));
-            MemoryMeters.register(metrics, "kafka", port::heldBytes, 2 * KafkaPort.MOST_HELD_BYTES);
+            MemoryMeters.register(metrics, "kafka", port::heldBytes, KafkaPort.MAX_TOTAL_BYTES);
             return port;
         } catch (IOException e) {
             throw refusal(listener.bindKey(), listener.bind(), e);

@@ -43,6 +43,22 @@ public final class ApiTable {
 
     private final Map<ApiKeys, Api> apis = new EnumMap<>(ApiKeys.class);
 
+    private record Streamed(int lowestVersion, StreamedRequest.Factory factory) {}
+
+    private final Map<ApiKeys, Streamed> streamed = new EnumMap<>(ApiKeys.class);
+
+    /** Lets the large requests of an API in the table be processed while they arrive, from that version on. */
+    public void stream(ApiKeys key, int lowestVersion, StreamedRequest.Factory factory) {
+        streamed.put(key, new Streamed(lowestVersion, factory));
+    }
+
+    /** Returns null if such requests must be buffered, or are not served. */
+    StreamedRequest.@Nullable Factory streaming(short key, short version) {
+        Api api = find(key);
+        Streamed found = api == null || !api.serves(version) ? null : streamed.get(api.key());
+        return found == null || version < found.lowestVersion() ? null : found.factory();
+    }
+
     /** Adds an API that is not in the table yet. */
     public <Q extends ApiMessage> void add(
             ApiKeys key, int lowestVersion, int highestVersion, Class<Q> requestType, Handler<Q> handler) {

@@ -148,7 +148,7 @@ public final class KafkaAdmission {
         return mayBeServed() ? MOST_FRAME_BYTES : MOST_FRAME_BYTES_BEFORE_LOGIN;
     }
 
-    private boolean mayBeServed() {
+    boolean mayBeServed() {
         return session != null
                 || !parts.logins().needsCredential()
                 || (!usesSasl && parts.logins().namesUser(transport.tlsSession()));

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import thalweg.shaded.kafka.common.message.RequestHeaderData;
@@ -34,7 +35,15 @@ import thalweg.shaded.kafka.common.protocol.Errors;
 public final class KafkaConnection {
 
     /** Key, version and correlation id. */
-    private static final int LEAST_FRAME_BYTES = 8;
+    public static final int FIXED_HEADER_BYTES = 8;
+
+    /** A longer request is streamed if its API allows that. */
+    private static final int MAX_UNSTREAMED_BYTES = 2 << 20;
+
+    /** The default of Kafka's {@code socket.request.max.bytes}. */
+    public static final int MAX_STREAMED_BYTES = 100 << 20;
+
+    private static final int FIRST_VERSION_WITH_SOFTWARE_NAME = 3;
 
     static final int MOST_OPEN_REQUESTS = 256;
     static final int MOST_OPEN_BYTES = 8 << 20;
@@ -64,7 +73,13 @@ public final class KafkaConnection {
     /** The open request is a message of SASL without a header, and so is its answer. */
     private boolean bare;
 
+    private @Nullable Receiving receiving;
+    private volatile boolean namesSoftware;
     private volatile boolean closed;
+
+    /** A streamed request that has not ended. */
+    private record Receiving(
+            ApiKeys api, int correlationId, int bytes, long startNanos, KafkaCall call, StreamedRequest request) {}
 
     /** A request whose answer has not been sent. */
     private record Open(
@@ -95,6 +110,19 @@ public final class KafkaConnection {
     /** From any thread. */
     public SocketAddress remoteAddress() {
         return remoteAddress;
+    }
+
+    /**
+     * Whether the client has sent ApiVersions 3 or later, which names its software. Clients that predate Kafka 2.4 do
+     * not. From any thread.
+     */
+    public boolean namesSoftware() {
+        return namesSoftware;
+    }
+
+    /** From any thread. */
+    public BatchMemory batchMemory() {
+        return service.batchMemory();
     }
 
     /** Runs the task on the event loop, later; from any thread. */
@@ -170,12 +198,79 @@ public final class KafkaConnection {
 
     /** How short the next frame may be. */
     public int leastFrameBytes() {
-        return admission.expectsBareToken() ? Short.BYTES : LEAST_FRAME_BYTES;
+        return admission.expectsBareToken() ? Short.BYTES : FIXED_HEADER_BYTES;
     }
 
     /** How long the next frame may be. */
-    public int mostFrameBytes() {
-        return admission.mostFrameBytes();
+    public int maxFrameBytes(short apiKey, short version) {
+        return streams(apiKey, version, MAX_STREAMED_BYTES) ? MAX_STREAMED_BYTES : admission.mostFrameBytes();
+    }
+
+    /** Whether such a frame goes to {@link #startStreamed} instead of {@link #onFrame}. */
+    public boolean streams(short apiKey, short version, int frameBytes) {
+        return frameBytes > MAX_UNSTREAMED_BYTES
+                && !admission.expectsBareToken()
+                && admission.mayBeServed()
+                && service.apis().streaming(apiKey, version) != null;
+    }
+
+    /** Starts a request that it {@link #takes} and {@link #streams}, after its {@link #FIXED_HEADER_BYTES}. */
+    public void startStreamed(short apiKey, short version, int correlationId, int frameBytes) {
+        bare = false;
+        ApiKeys api = ApiKeys.forId(apiKey);
+        try {
+            KafkaCall call = new KafkaCall(this, version, "", admission.admit(api));
+            StreamedRequest request = Objects.requireNonNull(service.apis().streaming(apiKey, version))
+                    .start(call, frameBytes - FIXED_HEADER_BYTES);
+            receiving = new Receiving(api, correlationId, frameBytes, service.nowNanos(), call, request);
+        } catch (RejectedException e) {
+            refuse(e.failure());
+        }
+    }
+
+    /** Whether the next bytes belong to a streamed request. */
+    public boolean isStreaming() {
+        return receiving != null;
+    }
+
+    /** The memory that the streamed request holds outside of {@link BatchMemory}. */
+    public long streamedBytes() {
+        return receiving == null ? 0 : receiving.request().heldBytes();
+    }
+
+    /**
+     * Passes bytes to the streamed request, and advances the buffer past those that it has consumed.
+     *
+     * @return false if the socket must not be read until the transport is told to resume
+     */
+    public boolean continueStreamed(ByteBuffer bytes) {
+        Receiving current = Objects.requireNonNull(receiving);
+        if (draining || !admission.isCurrent()) {
+            return false;
+        }
+        CompletableFuture<? extends ApiMessage> answer;
+        try {
+            answer = current.request().read(bytes);
+        } catch (IllegalArgumentException e) {
+            refuseMalformed(current.api(), current.call().version(), e);
+            return false;
+        }
+        if (answer != null) {
+            receiving = null;
+            await(new Open(
+                    current.api(),
+                    current.correlationId(),
+                    current.bytes(),
+                    current.startNanos(),
+                    current.call(),
+                    answer));
+        }
+        return !closed && pauses.get() == 0;
+    }
+
+    private void refuseMalformed(ApiKeys api, short version, RuntimeException cause) {
+        refuse(Failure.invalid(
+                "The client's " + api.name + " request of version " + version + " cannot be parsed: " + cause));
     }
 
     /** Whether no request waits for its answer. */
@@ -206,6 +301,9 @@ public final class KafkaConnection {
         int start = frame.position();
         short key = frame.getShort(start);
         short version = frame.getShort(start + Short.BYTES);
+        if (key == ApiKeys.API_VERSIONS.id && version >= FIRST_VERSION_WITH_SOFTWARE_NAME) {
+            namesSoftware = true;
+        }
         ApiTable.Api api = service.apis().find(key);
         if (api != null && api.serves(version)) {
             start(api, version, frame);
@@ -238,8 +336,7 @@ public final class KafkaConnection {
             header = reader.header(api.key(), version);
             request = reader.body(api.key(), version);
         } catch (RuntimeException e) {
-            refuse(Failure.invalid(
-                    "The client's " + api.key().name + " request of version " + version + " cannot be parsed: " + e));
+            refuseMalformed(api.key(), version, e);
             return;
         }
         try {
@@ -357,6 +454,11 @@ public final class KafkaConnection {
     public void onClosed() {
         closed = true;
         admission.close();
+        if (receiving != null) {
+            receiving.request().abort();
+            receiving.call().end();
+            receiving = null;
+        }
         for (Open request = open.poll(); request != null; request = open.poll()) {
             abandon(request);
         }

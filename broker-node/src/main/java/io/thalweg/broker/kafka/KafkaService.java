@@ -21,12 +21,14 @@ public final class KafkaService {
     private final RequestListener listener;
     private final LongSupplier nanos;
     private final AtomicLong nextWarningNanos;
+    private final BatchMemory batchMemory;
 
     public KafkaService(ApiTable apis, KafkaAdmission.Parts admissions, RequestListener listener, LongSupplier nanos) {
         this.apis = apis;
         this.admissions = admissions;
         this.listener = listener;
         this.nanos = nanos;
+        this.batchMemory = new BatchMemory(BatchMemory.MAX_BYTES, nanos);
         this.nextWarningNanos = new AtomicLong(nanos.getAsLong());
     }
 
@@ -35,6 +37,10 @@ public final class KafkaService {
         KafkaConnection connection = new KafkaConnection(this, transport, admissions);
         connection.admission().awaitLogin();
         return connection;
+    }
+
+    public BatchMemory batchMemory() {
+        return batchMemory;
     }
 
     ApiTable apis() {

@@ -30,6 +30,9 @@ public final class ProducerTable {
     public static final byte STORE_TABLE = 1;
 
     static final long KAFKA_SEQUENCES = 1L << 31;
+    /** The leader epoch of an unstamped batch that {@link #allowAnySequence} has marked. No leader has this epoch. */
+    private static final long ANY_SEQUENCE = Long.MIN_VALUE;
+
     private static final ProducerCheck NEXT = new ProducerCheck.Next();
 
     private final Deque<Uncommitted> overlay = new ArrayDeque<>(0);
@@ -70,6 +73,14 @@ public final class ProducerTable {
         return row.getKey();
     }
 
+    /**
+     * Marks an unstamped batch with Kafka records, so that it is accepted with any sequence if its producer is unknown.
+     * The caller must know that the producer has no earlier batch pending. Stamping the batch removes the mark.
+     */
+    public static void allowAnySequence(RecordBatch batch) {
+        batch.stamp(batch.baseOffset(), ANY_SEQUENCE, batch.appendTimeMillis());
+    }
+
     /** What the producer's sequence says about an unstamped batch that would be appended now. */
     public ProducerCheck check(RecordBatch batch) {
         if (!batch.hasProducer()) {
@@ -79,7 +90,7 @@ public final class ProducerTable {
         Deque<SequencedBatch> pending = overlayByProducer.get(batch.producerId());
         SequencedBatch last = last(state, pending);
         if (last == null) {
-            return startsAnew(batch);
+            return batch.hasKafkaRecords() && batch.leaderEpoch() == ANY_SEQUENCE ? NEXT : startsAnew(batch);
         }
         if (batch.producerEpoch() != last.producerEpoch()) {
             return batch.producerEpoch() < last.producerEpoch()
@@ -102,13 +113,15 @@ public final class ProducerTable {
 
     /**
      * Such a batch is acknowledged and not stored, so there must be no doubt. A Kafka sequence that is far lower than
-     * the remembered ones lies ahead of them, behind the wrap.
+     * the remembered ones lies ahead of them, behind the wrap. A Kafka producer may also have started above 0, so
+     * nothing precedes its batches until some were forgotten.
      */
     private static boolean isOlder(RecordBatch batch, ProducerState state) {
         long behind = state.batches().get(0).firstSequence() - batch.lastSequence();
         return state.epoch() == batch.producerEpoch()
                 && behind > 0
-                && (!batch.hasKafkaRecords() || behind < KAFKA_SEQUENCES / 2);
+                && (!batch.hasKafkaRecords()
+                        || (behind < KAFKA_SEQUENCES / 2 && state.batches().size() == ProducerState.REMEMBERED));
     }
 
     /** A stamped batch was appended to the log. */

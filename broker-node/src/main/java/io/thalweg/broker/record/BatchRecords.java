@@ -9,7 +9,7 @@ public final class BatchRecords {
     /** Bound on a record section after decompression that every reader keeps. */
     public static final int MAX_SECTION_BYTES = 64 << 20;
 
-    /** Of a compressed batch, {@link #firstWithoutKey} unpacks at most that many times its length, and 1 MiB. */
+    /** Of a compressed batch, {@link #withoutKey} unpacks at most that many times its length, and 1 MiB. */
     private static final int KEY_CHECK_GROWTH = 64;
 
     private static final int KEY_CHECK_BYTES = 1 << 20;
@@ -31,23 +31,30 @@ public final class BatchRecords {
         return records;
     }
 
-    /**
-     * The index of the first record without a key, or -1 if none is seen. It runs on threads of the network, so it
-     * unpacks only the begin of a large compressed batch.
-     */
+    /** The index of the first record without a key, or -1 if {@link #withoutKey} finds none. */
     public static int firstWithoutKey(RecordBatch batch) {
+        List<Integer> first = withoutKey(batch, 1);
+        return first.isEmpty() ? -1 : first.get(0);
+    }
+
+    /**
+     * Returns the indexes of up to {@code maxCount} records without a key. This runs on network threads, so it
+     * decompresses only the beginning of a large batch.
+     */
+    public static List<Integer> withoutKey(RecordBatch batch, int maxCount) {
         int maxBytes = batch.codecId() == Codec.NONE.id()
                 ? MAX_SECTION_BYTES
                 : (int) Math.min(KEY_CHECK_BYTES, (long) KEY_CHECK_GROWTH * batch.length());
+        List<Integer> indexes = new ArrayList<>();
         try (RecordWalk walk = RecordWalk.of(batch, maxBytes)) {
-            for (int index = 0; walk.next(); index++) {
+            for (int index = 0; indexes.size() < maxCount && walk.next(); index++) {
                 if (!walk.hasKey()) {
-                    return index;
+                    indexes.add(index);
                 }
             }
-            return -1;
+            return indexes;
         } catch (MalformedBatchException e) {
-            return -1;
+            return indexes;
         }
     }
 }

@@ -68,6 +68,11 @@ public final class KafkaBatchValidator {
                     "header says " + length + " bytes, got " + size
                             + "; a request must have exactly one batch per partition");
         }
+        return checkSize(size, maxBytes);
+    }
+
+    /** Returns null if a batch of this size in Kafka's format is within the topic's limit. */
+    public static @Nullable BatchProblem checkSize(int size, int maxBytes) {
         if (size - ALLOWANCE_BYTES > maxBytes) {
             return new BatchProblem(
                     BatchProblem.Cause.TOO_LARGE,

@@ -2,6 +2,7 @@ package io.thalweg.broker.record;
 
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /** The header of a batch in Kafka's format 2, and how it follows from ours: docs/design/batch-format.md. */
 public final class KafkaHeader {
@@ -37,11 +38,19 @@ public final class KafkaHeader {
         return batch.length() - RecordBatch.HEADER_BYTES + BYTES;
     }
 
-    /** Whether bytes that a producer sent, unchecked, claim to be its first batch for a partition in its epoch. */
-    public static boolean beginsSequence(ByteBuffer sent) {
-        return sent.remaining() >= BYTES
-                && sent.getLong(sent.position() + PRODUCER_ID_OFFSET) >= 0
-                && sent.getInt(sent.position() + BASE_SEQUENCE_OFFSET) == 0;
+    /** The place of a batch in the sequence of its idempotent producer. */
+    public record Sequence(long producerId, short epoch, int first) {}
+
+    /** Reads the sequence from the unchecked bytes that a producer sent. Returns null if they name no producer. */
+    public static @Nullable Sequence sequence(ByteBuffer sent) {
+        int start = sent.position();
+        if (sent.remaining() < BYTES || sent.getLong(start + PRODUCER_ID_OFFSET) < 0) {
+            return null;
+        }
+        return new Sequence(
+                sent.getLong(start + PRODUCER_ID_OFFSET),
+                sent.getShort(start + PRODUCER_EPOCH_OFFSET),
+                sent.getInt(start + BASE_SEQUENCE_OFFSET));
     }
 
     /** A leader epoch in Kafka's 32 bits: -1, unknown, if it does not fit. */

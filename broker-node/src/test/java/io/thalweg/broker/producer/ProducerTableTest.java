@@ -190,11 +190,40 @@ final class ProducerTableTest {
 
     @Test
     void shouldNotTakeAGapBehindTheWrapForAnOldRepetition() {
-        appendKafka(0, Integer.MAX_VALUE - 9, 8);
+        for (int behind = ProducerState.REMEMBERED; behind > 0; behind--) {
+            appendKafka(0, Integer.MAX_VALUE - 1 - behind, 1);
+        }
         table.committed(logEnd);
 
         assertThat(table.check(kafka(0, 3, 1))).isEqualTo(new ProducerCheck.OutOfOrder(Integer.MAX_VALUE - 1, 3));
-        assertThat(table.check(kafka(0, Integer.MAX_VALUE - 20, 1))).isInstanceOf(ProducerCheck.OldDuplicate.class);
+        assertThat(table.check(kafka(0, Integer.MAX_VALUE - 40, 1))).isInstanceOf(ProducerCheck.OldDuplicate.class);
+    }
+
+    @Test
+    void shouldAcceptAnySequenceOfAMarkedBatchOnlyFromAnUnknownProducer() {
+        RecordBatch marked = kafka(0, 9, 1);
+        ProducerTable.allowAnySequence(marked);
+
+        assertThat(table.check(kafka(0, 9, 1))).isEqualTo(new ProducerCheck.OutOfOrder(0, 9));
+        assertThat(table.check(marked)).isInstanceOf(ProducerCheck.Next.class);
+        appendKafka(0, 0, 2);
+        assertThat(table.check(marked)).isEqualTo(new ProducerCheck.OutOfOrder(2, 9));
+    }
+
+    @Test
+    void shouldIgnoreTheMarkOfANativeBatch() {
+        RecordBatch marked = batch(0, 9, 1);
+        ProducerTable.allowAnySequence(marked);
+
+        assertThat(table.check(marked)).isEqualTo(new ProducerCheck.OutOfOrder(0, 9));
+    }
+
+    @Test
+    void shouldNotAcknowledgeABatchFromBeforeTheFirstStoredSequence() {
+        appendKafka(0, 9, 1);
+        table.committed(logEnd);
+
+        assertThat(table.check(kafka(0, 8, 1))).isEqualTo(new ProducerCheck.OutOfOrder(10, 8));
     }
 
     @Test

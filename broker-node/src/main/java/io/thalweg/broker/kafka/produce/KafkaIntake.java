@@ -3,6 +3,7 @@ package io.thalweg.broker.kafka.produce;
 import com.google.protobuf.ByteString;
 import io.thalweg.broker.record.BatchCheck;
 import io.thalweg.broker.record.BatchProblem;
+import io.thalweg.broker.record.BatchRecords;
 import io.thalweg.broker.record.KafkaBatchValidator;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.Acks;
@@ -20,6 +21,7 @@ import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.proto.v1.ErrorReason;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.OptionalLong;
 import thalweg.shaded.kafka.common.message.ProduceRequestData;
 import thalweg.shaded.kafka.common.protocol.Errors;
@@ -27,7 +29,7 @@ import thalweg.shaded.kafka.common.protocol.Errors;
 /** Turns the batches of one Produce request into appends, or says what is wrong with each. For the event loop. */
 final class KafkaIntake {
 
-    private static final int FIRST_VERSION = 3;
+    static final int FIRST_VERSION = 3;
     private static final int FIRST_VERSION_WITH_ZSTD = 7;
 
     /** A refusal for which Kafka has a more exact error than our reasons lead to. */
@@ -36,12 +38,23 @@ final class KafkaIntake {
 
         private final Errors error;
         private final ErrorReason reason;
+        private final transient List<Integer> keyless;
 
         /** @param reason under which it is counted */
         RefusedException(Errors error, ErrorReason reason, String message) {
+            this(error, reason, message, List.of());
+        }
+
+        private RefusedException(Errors error, ErrorReason reason, String message, List<Integer> keyless) {
             super(message, null, false, false);
             this.error = error;
             this.reason = reason;
+            this.keyless = keyless;
+        }
+
+        /** The indexes of the records whose missing key caused the rejection. */
+        List<Integer> keyless() {
+            return keyless;
         }
 
         Errors error() {
@@ -68,15 +81,44 @@ final class KafkaIntake {
     /** The append has a copy of the batch, so the frame may be given back. */
     AppendRequest read(String topicName, int index, ByteBuffer bytes) throws RejectedException, RefusedException {
         Acks acks = acks();
+        Topic topic = writable(topicName);
+        PartitionId partition = PartitionLookup.partition(image, topic, index).id();
+        RecordBatch batch = validate(bytes, partition, topic.config().maxMessageBytes());
+        requireKeys(topic, batch);
+        return new AppendRequest(
+                partition, batch, acks, OptionalLong.empty(), BatchIntake.timeoutMillis(request.timeoutMs()));
+    }
+
+    /** Checks what is known before the batch is received, so that a rejected batch needs no memory. */
+    void precheck(String topicName, int index, int size) throws RejectedException, RefusedException {
+        acks();
+        Topic topic = writable(topicName);
+        PartitionLookup.partition(image, topic, index);
+        BatchProblem problem =
+                KafkaBatchValidator.checkSize(size, topic.config().maxMessageBytes());
+        if (problem != null) {
+            throw refusal(problem);
+        }
+    }
+
+    private Topic writable(String topicName) throws RejectedException, RefusedException {
         requireServed();
         rights.require(ByteString.EMPTY, topicName);
         Topic topic = PartitionLookup.topic(image, ByteString.EMPTY, topicName);
         BatchIntake.requireWritable(topic);
-        PartitionId partition = PartitionLookup.partition(image, topic, index).id();
-        RecordBatch batch = validate(bytes, partition, topic.config().maxMessageBytes());
-        BatchIntake.requireKeys(topic, batch);
-        return new AppendRequest(
-                partition, batch, acks, OptionalLong.empty(), BatchIntake.timeoutMillis(request.timeoutMs()));
+        return topic;
+    }
+
+    private static void requireKeys(Topic topic, RecordBatch batch) throws RefusedException {
+        try {
+            BatchIntake.requireKeys(topic, batch);
+        } catch (RejectedException e) {
+            throw new RefusedException(
+                    Errors.INVALID_RECORD,
+                    e.failure().reason(),
+                    e.failure().message(),
+                    BatchRecords.withoutKey(batch, ProduceAnswer.MAX_RECORD_ERRORS));
+        }
     }
 
     private Acks acks() throws RefusedException {
@@ -109,17 +151,21 @@ final class KafkaIntake {
     private RecordBatch validate(ByteBuffer bytes, PartitionId partition, int maxBytes) throws RefusedException {
         BatchCheck check = KafkaBatchValidator.validate(bytes, BatchIntake.seed(partition), maxBytes);
         if (check instanceof BatchProblem problem) {
-            boolean large = problem.cause() == BatchProblem.Cause.TOO_LARGE;
-            throw new RefusedException(
-                    ProduceErrors.of(problem.cause()),
-                    large ? ErrorReason.ERROR_REASON_RECORD_TOO_LARGE : ErrorReason.ERROR_REASON_CORRUPT_BATCH,
-                    problem.message());
+            throw refusal(problem);
         }
         RecordBatch batch = ((BatchCheck.Sound) check).batch();
         if (batch.codecId() == Codec.ZSTD.id() && version < FIRST_VERSION_WITH_ZSTD) {
             throw invalid(Errors.UNSUPPORTED_COMPRESSION_TYPE, "zstd needs a client for Kafka 2.1 or later.");
         }
         return batch;
+    }
+
+    private static RefusedException refusal(BatchProblem problem) {
+        boolean large = problem.cause() == BatchProblem.Cause.TOO_LARGE;
+        return new RefusedException(
+                ProduceErrors.of(problem.cause()),
+                large ? ErrorReason.ERROR_REASON_RECORD_TOO_LARGE : ErrorReason.ERROR_REASON_CORRUPT_BATCH,
+                problem.message());
     }
 
     private static RefusedException invalid(Errors error, String message) {

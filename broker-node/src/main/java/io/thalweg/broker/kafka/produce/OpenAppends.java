@@ -26,6 +26,11 @@ final class OpenAppends {
         return bytes.addAndGet(counter(append), weight(append)) > OVERLAP_BYTES;
     }
 
+    /** Whether the partition has so much pending that a batch which can wait should do so. */
+    boolean isCongested(AppendRequest append) {
+        return bytes.get(counter(append)) > 2 * OVERLAP_BYTES;
+    }
+
     void close(AppendRequest append) {
         bytes.addAndGet(counter(append), -weight(append));
     }

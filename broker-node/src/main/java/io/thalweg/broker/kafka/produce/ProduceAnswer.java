@@ -3,6 +3,7 @@ package io.thalweg.broker.kafka.produce;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaIds;
 import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.record.KafkaHeader;
 import io.thalweg.broker.replication.action.Appended;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.produce.Appender;
@@ -12,9 +13,14 @@ import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
+import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import thalweg.shaded.kafka.common.message.ProduceResponseData;
+import thalweg.shaded.kafka.common.message.ProduceResponseData.BatchIndexAndErrorMessage;
 import thalweg.shaded.kafka.common.message.ProduceResponseData.NodeEndpoint;
 import thalweg.shaded.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import thalweg.shaded.kafka.common.message.ProduceResponseData.TopicProduceResponse;
@@ -26,6 +32,14 @@ import thalweg.shaded.kafka.common.protocol.Errors;
  */
 final class ProduceAnswer {
 
+    /** The number of records that one response names as invalid. */
+    static final int MAX_RECORD_ERRORS = 10_000;
+
+    /** The heap size of an entry of the response, without its text. */
+    private static final int ENTRY_BYTES = 128;
+
+    private static final String NO_KEY = "A record of a compacted topic must have a key.";
+    private static final int LAST_VERSION_OF_KAFKAJS = 7;
     private static final int FIRST_VERSION_WITH_STORAGE_ERROR = 4;
     private static final int FIRST_VERSION_WITH_LEADERS = 10;
     private static final int MOST_MESSAGE_CHARS = 400;
@@ -34,24 +48,37 @@ final class ProduceAnswer {
     private final KafkaParts parts;
     private final KafkaCall call;
     private final boolean unheard;
-    private final RefusedPartitions refused;
+    private final RejectedSequences rejected;
     private final ProduceResponseData response = new ProduceResponseData();
     private final CompletableFuture<ProduceResponseData> done = new CompletableFuture<>();
 
     /** The open slots, and one until all are opened. */
     private final AtomicInteger open = new AtomicInteger(1);
 
+    private final AtomicLong heldBytes = new AtomicLong();
     private TopicProduceResponse topic = new TopicProduceResponse();
+    private int recordErrors;
 
     /** @param unheard whether the client reads no answer */
-    ProduceAnswer(KafkaParts parts, KafkaCall call, boolean unheard, RefusedPartitions refused) {
+    ProduceAnswer(KafkaParts parts, KafkaCall call, boolean unheard) {
         this.parts = parts;
         this.call = call;
         this.unheard = unheard;
-        this.refused = refused;
+        this.rejected = call.connection().state(RejectedSequences.class, () -> new RejectedSequences(parts.nanos()));
+    }
+
+    /** The approximate heap size of the response so far. */
+    long heldBytes() {
+        return heldBytes.get();
+    }
+
+    /** Whether the client may be one that cannot renumber its batches after {@code UNKNOWN_PRODUCER_ID}. */
+    private boolean keepsSequences() {
+        return call.version() <= LAST_VERSION_OF_KAFKAJS && !call.connection().namesSoftware();
     }
 
     void beginTopic(String name) {
+        heldBytes.addAndGet(ENTRY_BYTES + name.length());
         topic = new TopicProduceResponse().setName(name);
         response.responses().add(topic);
     }
@@ -59,13 +86,14 @@ final class ProduceAnswer {
     /**
      * Opens the slot for a partition of the topic that was begun last.
      *
-     * @param first whether the batch begins a producer's sequence
+     * @param sent the batch, or at least its header
      */
-    Slot expect(int partition, boolean first) {
+    Slot expect(int partition, ByteBuffer sent) {
+        heldBytes.addAndGet(ENTRY_BYTES);
         open.incrementAndGet();
         PartitionProduceResponse result = new PartitionProduceResponse().setIndex(partition);
         topic.partitionResponses().add(result);
-        return new Slot(topic.name(), result, first);
+        return new Slot(topic.name(), result, KafkaHeader.sequence(sent));
     }
 
     /** No further slot is opened. */
@@ -119,12 +147,25 @@ final class ProduceAnswer {
     final class Slot {
         private final String topicName;
         private final PartitionProduceResponse result;
-        private final boolean first;
+        private final KafkaHeader.@Nullable Sequence sequence;
+        private boolean resumes;
 
-        private Slot(String topicName, PartitionProduceResponse result, boolean first) {
+        private Slot(String topicName, PartitionProduceResponse result, KafkaHeader.@Nullable Sequence sequence) {
             this.topicName = topicName;
             this.result = result;
-            this.first = first;
+            this.sequence = sequence;
+        }
+
+        /**
+         * Whether the batch may continue the sequence of a producer that the leader does not know. A client retries its
+         * oldest pending batch first, so no batch precedes the retry of the lowest rejected one.
+         */
+        boolean tryResume(SettledLeaders leaders, PartitionId partition) {
+            resumes = sequence != null
+                    && keepsSequences()
+                    && rejected.retriesLowest(topicName, result.index(), sequence)
+                    && leaders.isSettled(partition);
+            return resumes;
         }
 
         void answer(PartitionId partition, Appender.Outcome outcome) {
@@ -137,7 +178,9 @@ final class ProduceAnswer {
                 refuse(error(failure), failure.message());
                 return;
             }
-            refused.onTaken(topicName, result.index());
+            if (sequence != null) {
+                rejected.onAccepted(topicName, result.index(), sequence);
+            }
             long offset = outcome.response().getBaseOffset();
             if (offset == Appended.UNKNOWN_OFFSET) {
                 // Clients take it for a success without an offset.
@@ -158,13 +201,31 @@ final class ProduceAnswer {
             }
             boolean forgotten = error == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER
                     && "0".equals(failure.details().get("expected"))
-                    && !refused.contains(topicName, result.index());
-            return forgotten ? Errors.UNKNOWN_PRODUCER_ID : error;
+                    && sequence != null
+                    && !rejected.followsRejectedStart(topicName, result.index(), sequence);
+            if (!forgotten) {
+                return error;
+            }
+            // The first error is definite and makes the client retry, which is when the batch can resume the sequence.
+            return keepsSequences() && !resumes ? Errors.NOT_ENOUGH_REPLICAS : Errors.UNKNOWN_PRODUCER_ID;
+        }
+
+        /** Names the records that caused a rejection; before {@link #refuse}, on the event loop. */
+        void nameKeyless(List<Integer> indexes) {
+            for (int index : indexes.subList(0, Math.min(indexes.size(), MAX_RECORD_ERRORS - recordErrors))) {
+                recordErrors++;
+                heldBytes.addAndGet(ENTRY_BYTES);
+                result.recordErrors()
+                        .add(new BatchIndexAndErrorMessage()
+                                .setBatchIndex(index)
+                                .setBatchIndexErrorMessage(NO_KEY));
+            }
         }
 
         void refuse(Errors error, String message) {
-            if (first) {
-                refused.onRefused(topicName, result.index());
+            heldBytes.addAndGet(Math.min(message.length(), MOST_MESSAGE_CHARS));
+            if (sequence != null) {
+                rejected.onRejected(topicName, result.index(), sequence);
             }
             if (unheard) {
                 // As in Kafka: it is the only way to make such a client look for the leader again.

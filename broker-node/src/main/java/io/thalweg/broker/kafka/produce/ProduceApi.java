@@ -2,13 +2,16 @@ package io.thalweg.broker.kafka.produce;
 
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaParts;
-import io.thalweg.broker.record.KafkaHeader;
+import io.thalweg.broker.producer.ProducerTable;
 import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.broker.rpc.produce.AppendBudget;
 import io.thalweg.broker.rpc.produce.Appender;
 import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.broker.security.quota.Direction;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import thalweg.shaded.kafka.common.message.ProduceRequestData;
 import thalweg.shaded.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import thalweg.shaded.kafka.common.message.ProduceRequestData.TopicProduceData;
@@ -25,18 +28,18 @@ final class ProduceApi {
     private final Appender appender;
     private final OpenAppends openAppends = new OpenAppends();
 
+    private final SettledLeaders leaders;
+
     ProduceApi(KafkaParts parts) {
         this.parts = parts;
         this.appender = Appender.of(parts.data().produce(), parts.wallMillis(), parts.nanos());
+        this.leaders = new SettledLeaders(parts.view()::image);
+        parts.timer().scheduleWithFixedDelay(leaders::sample, 0, SettledLeaders.SAMPLE_SECONDS, TimeUnit.SECONDS);
     }
 
     CompletableFuture<ProduceResponseData> answer(ProduceRequestData request, KafkaCall call) {
-        if (request.acks() == 0) {
-            call.omitAnswer();
-        }
-        RefusedPartitions refused = call.connection().state(RefusedPartitions.class, RefusedPartitions::new);
-        ProduceAnswer answer = new ProduceAnswer(parts, call, request.acks() == 0, refused);
-        KafkaIntake intake = new KafkaIntake(parts.view().image(), request, call.version(), call.caller());
+        ProduceAnswer answer = begin(request, call);
+        KafkaIntake intake = intake(request, call);
         long bytes = 0;
         boolean atLimit = false;
         for (TopicProduceData topic : request.topicData()) {
@@ -46,13 +49,31 @@ final class ProduceApi {
                         ? records.buffer()
                         : ByteBuffer.allocate(0);
                 bytes += sent.remaining();
-                ProduceAnswer.Slot slot = answer.expect(partition.index(), KafkaHeader.beginsSequence(sent));
-                atLimit |= append(intake, topic.name(), partition.index(), sent, slot);
+                ProduceAnswer.Slot slot = answer.expect(partition.index(), sent);
+                AppendRequest append = checked(slot, () -> intake.read(topic.name(), partition.index(), sent));
+                atLimit |= append != null && append(append, slot, () -> {});
             }
         }
+        return finish(answer, call, bytes, atLimit);
+    }
+
+    ProduceAnswer begin(ProduceRequestData request, KafkaCall call) {
+        if (request.acks() == 0) {
+            call.omitAnswer();
+        }
+        return new ProduceAnswer(parts, call, request.acks() == 0);
+    }
+
+    KafkaIntake intake(ProduceRequestData request, KafkaCall call) {
+        return new KafkaIntake(parts.view().image(), request, call.version(), call.caller());
+    }
+
+    /** Completes the response, and delays the connection's next request as quota and memory require. */
+    CompletableFuture<ProduceResponseData> finish(
+            ProduceAnswer answer, KafkaCall call, long unchargedBytes, boolean atLimit) {
         BackPressure pressure = new BackPressure(call.connection()::pauseReading, call.connection()::onClose);
         CompletableFuture<ProduceResponseData> done =
-                answer.complete(pressure.charge(call.caller().throttle(Direction.PRODUCE), bytes));
+                answer.complete(pressure.charge(call.caller().throttle(Direction.PRODUCE), unchargedBytes));
         pressure.awaitRoom(parts.data().produce().budget(), done);
         if (atLimit) {
             pressure.awaitAnswer(done);
@@ -60,23 +81,43 @@ final class ProduceApi {
         return done;
     }
 
-    /** Gives whether the partition is at its limit. */
-    private boolean append(KafkaIntake intake, String topic, int index, ByteBuffer sent, ProduceAnswer.Slot slot) {
+    /** A validation step of {@link KafkaIntake}. */
+    interface Check<T> {
+        T run() throws RejectedException, KafkaIntake.RefusedException;
+    }
+
+    /** Returns the result of the check, or fills the slot with its error and returns null. */
+    <T> @Nullable T checked(ProduceAnswer.Slot slot, Check<T> check) {
         try {
-            AppendRequest append = intake.read(topic, index, sent);
-            boolean atLimit = openAppends.open(append);
-            appender.append(append, outcome -> {
-                openAppends.close(append);
-                slot.answer(append.partition(), outcome);
-            });
-            return atLimit;
+            return check.run();
         } catch (RejectedException e) {
             parts.listener().onError(e.failure().reason());
             slot.refuse(ProduceErrors.of(e.failure()), e.failure().message());
         } catch (KafkaIntake.RefusedException e) {
             parts.listener().onError(e.reason());
+            slot.nameKeyless(e.keyless());
             slot.refuse(e.error(), String.valueOf(e.getMessage()));
         }
-        return false;
+        return null;
+    }
+
+    /** Whether the broker or the partition is close to rejecting appends as overloaded. */
+    boolean isCongested(AppendRequest append) {
+        AppendBudget budget = parts.data().produce().budget();
+        return budget.held() > budget.mostBytes() / 4 * 3 || openAppends.isCongested(append);
+    }
+
+    /** Returns whether the partition is at its limit. Runs {@code completed} on any thread. */
+    boolean append(AppendRequest append, ProduceAnswer.Slot slot, Runnable completed) {
+        if (slot.tryResume(leaders, append.partition())) {
+            ProducerTable.allowAnySequence(append.batch());
+        }
+        boolean atLimit = openAppends.open(append);
+        appender.append(append, outcome -> {
+            openAppends.close(append);
+            completed.run();
+            slot.answer(append.partition(), outcome);
+        });
+        return atLimit;
     }
 }

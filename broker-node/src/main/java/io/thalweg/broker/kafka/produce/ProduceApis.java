@@ -16,8 +16,13 @@ public final class ProduceApis {
     private ProduceApis() {}
 
     public static void addTo(ApiTable table, KafkaParts parts) {
+        ProduceApi produce = new ProduceApi(parts);
         // Versions below 3 are refused, but librdkafka stops compressing unless it finds version 0 in the list.
-        table.add(ApiKeys.PRODUCE, 0, 11, ProduceRequestData.class, new ProduceApi(parts)::answer);
+        table.add(ApiKeys.PRODUCE, 0, 11, ProduceRequestData.class, produce::answer);
+        table.stream(
+                ApiKeys.PRODUCE,
+                KafkaIntake.FIRST_VERSION,
+                (call, bytes) -> new StreamedProduce(produce, parts, call, bytes));
         ProducerIds ids = parts.data().producerIds();
         table.add(
                 ApiKeys.INIT_PRODUCER_ID,

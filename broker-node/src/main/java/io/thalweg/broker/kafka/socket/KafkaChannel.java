@@ -34,6 +34,8 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
     private static final Logger LOG = LoggerFactory.getLogger(KafkaChannel.class);
     /** Length and API key, by which the connection decides whether it takes the request. */
     private static final int PREFIX_BYTES = Integer.BYTES + Short.BYTES;
+    /** Also the version, on which the limit of a frame depends. */
+    private static final int VERSION_END = PREFIX_BYTES + Short.BYTES;
     /** A frame up to this length gets its memory at once; a longer one as its bytes arrive. */
     private static final int TRUSTED_FRAME_BYTES = 2 << 20;
     /** A frame up to this length is read even when memory is short. */
@@ -46,6 +48,9 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
     private final Channel channel;
     private final HeldBytes requests;
     private final HeldBytes answers;
+    /** Counts {@link #unread} in place of {@link #requests} while a request is streamed, which may take long. */
+    private final HeldBytes streams;
+
     private final KafkaConnection connection;
     /** What was read and not handed on: whole frames, then the beginning of one. */
     private ByteBuf unread = Unpooled.EMPTY_BUFFER;
@@ -58,10 +63,11 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
     private boolean delivering;
     private boolean ended;
 
-    KafkaChannel(Channel channel, KafkaService service, HeldBytes requests, HeldBytes answers) {
+    KafkaChannel(Channel channel, KafkaService service, HeldBytes requests, HeldBytes answers, HeldBytes streams) {
         this.channel = channel;
         this.requests = requests;
         this.answers = answers;
+        this.streams = streams;
         this.connection = service.connect(this);
     }
 
@@ -84,7 +90,7 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
     /** Copies no more than the frame that has begun lacks, if the connection takes that frame. */
     private void append(ByteBuf bytes) {
         try {
-            if (unread.readableBytes() >= PREFIX_BYTES && lacking() > 0 && lacking() < bytes.readableBytes()) {
+            if (hasRoom && lacking() > 0 && lacking() < bytes.readableBytes()) {
                 copy(bytes, lacking());
                 deliver();
             }
@@ -107,7 +113,7 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
     private void copy(ByteBuf bytes, int length) {
         if (unread.writableBytes() < length) {
             int has = unread.readableBytes();
-            int frame = has < PREFIX_BYTES ? 0 : has + lacking();
+            int frame = hasRoom ? has + lacking() : 0;
             moveTo(Math.max(has + length, Math.min(frame, 2 * has)));
         }
         unread.writeBytes(bytes, length);
@@ -155,7 +161,11 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
             unread.release();
             unread = Unpooled.EMPTY_BUFFER;
         }
-        requests.set(this, unread.capacity());
+        if (connection.isStreaming()) {
+            streams.set(this, unread.capacity() + connection.streamedBytes());
+        } else {
+            requests.set(this, unread.capacity());
+        }
         channel.config().setAutoRead(reads || ended);
     }
 
@@ -163,24 +173,57 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
     private boolean deliver() {
         delivering = true;
         try {
-            while (unread.readableBytes() >= PREFIX_BYTES) {
+            while (!connection.isStreaming() || stream()) {
+                if (connection.isStreaming() || unread.readableBytes() < PREFIX_BYTES) {
+                    return true;
+                }
                 int start = unread.readerIndex();
                 int length = unread.getInt(start);
-                if (length < connection.leastFrameBytes() || length > connection.mostFrameBytes()) {
-                    refuseLength(length);
+                short apiKey = unread.getShort(start + Integer.BYTES);
+                if (length >= KafkaConnection.FIXED_HEADER_BYTES
+                        && unread.readableBytes() < Integer.BYTES + KafkaConnection.FIXED_HEADER_BYTES
+                        && length <= KafkaConnection.MAX_STREAMED_BYTES) {
+                    return true;
+                }
+                short version = unread.readableBytes() < VERSION_END ? -1 : unread.getShort(start + PREFIX_BYTES);
+                int maxLength = connection.maxFrameBytes(apiKey, version);
+                if (length < connection.leastFrameBytes() || length > maxLength) {
+                    refuseLength(length, maxLength);
                     return false;
                 }
-                if (!connection.takes(unread.getShort(start + Integer.BYTES))) {
+                if (!connection.takes(apiKey)) {
                     return false;
                 }
-                if (lacking() > 0) {
+                if (connection.streams(apiKey, version, length)) {
+                    requests.set(this, 0);
+                    connection.startStreamed(
+                            apiKey, version, unread.skipBytes(VERSION_END).readInt(), length);
+                } else if (lacking() > 0) {
                     return findRoom(Integer.BYTES + length);
+                } else {
+                    handOn(unread.skipBytes(Integer.BYTES).readRetainedSlice(length));
                 }
-                handOn(unread.skipBytes(Integer.BYTES).readRetainedSlice(length));
             }
-            return true;
+            return false;
         } finally {
             delivering = false;
+        }
+    }
+
+    /** Passes the unread bytes to the streamed request; returns false if the socket must not be read. */
+    private boolean stream() {
+        // The request can close the connection, which releases the buffer.
+        ByteBuf source = unread.retain();
+        try {
+            ByteBuffer bytes = source.nioBuffer();
+            boolean reads = connection.continueStreamed(bytes);
+            source.skipBytes(source.readableBytes() - bytes.remaining());
+            if (!connection.isStreaming()) {
+                streams.set(this, 0);
+            }
+            return reads;
+        } finally {
+            source.release();
         }
     }
 
@@ -194,7 +237,7 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
         }
     }
 
-    private void refuseLength(int length) {
+    private void refuseLength(int length, int maxLength) {
         OtherProtocol other = OtherProtocol.beginningWith(length);
         if (other != null) {
             channel.write(Unpooled.wrappedBuffer(other.answer()));
@@ -202,8 +245,8 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
         connection.refuse(Failure.invalid(
                 other != null
                         ? other.explanation()
-                        : "The request size of " + length + " bytes exceeds the maximum of "
-                                + connection.mostFrameBytes() + ". Lower the client's max.request.size."));
+                        : "The request size of " + length + " bytes exceeds the maximum of " + maxLength
+                                + ". Lower the client's max.request.size."));
     }
 
     @Override
@@ -302,7 +345,9 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
         ended = true;
         unread.release();
         unread = Unpooled.EMPTY_BUFFER;
+        hasRoom = false;
         requests.set(this, 0);
+        streams.set(this, 0);
     }
 
     @Override

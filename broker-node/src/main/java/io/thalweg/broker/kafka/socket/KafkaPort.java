@@ -8,6 +8,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.timeout.IdleStateHandler;
+import io.thalweg.broker.kafka.BatchMemory;
 import io.thalweg.broker.kafka.KafkaService;
 import io.thalweg.broker.net.ConnectionBound;
 import io.thalweg.broker.net.EventLoops;
@@ -23,6 +24,12 @@ public final class KafkaPort {
     /** What half requests may hold, and again what unsent answers may. */
     public static final long MOST_HELD_BYTES = 64L << 20;
 
+    /** What streamed requests may hold besides their batches: unread bytes, and the responses so far. */
+    private static final long MAX_STREAM_BYTES = 32L << 20;
+
+    /** The limit of {@link #heldBytes}. */
+    public static final long MAX_TOTAL_BYTES = 2 * MOST_HELD_BYTES + MAX_STREAM_BYTES + BatchMemory.MAX_BYTES;
+
     private static final long IDLE_MINUTES = 10;
     private static final int LEAST_READ_BYTES = 512;
     private static final int FIRST_READ_BYTES = 2 << 10;
@@ -33,6 +40,7 @@ public final class KafkaPort {
     private final ConnectionBound connections;
     private final HeldBytes requests;
     private final HeldBytes answers;
+    private final HeldBytes streams = new HeldBytes(MAX_STREAM_BYTES, System::nanoTime);
     private final Channel listening;
     private volatile boolean open;
 
@@ -87,7 +95,7 @@ public final class KafkaPort {
         }
         accepted.pipeline()
                 .addLast(new IdleStateHandler(0, 0, IDLE_MINUTES, TimeUnit.MINUTES))
-                .addLast(new KafkaChannel(accepted, service, requests, answers));
+                .addLast(new KafkaChannel(accepted, service, requests, answers, streams));
     }
 
     /** The port that is bound. */
@@ -97,7 +105,10 @@ public final class KafkaPort {
 
     /** What half requests and unsent answers hold together. */
     public long heldBytes() {
-        return requests.held() + answers.held();
+        return requests.held()
+                + answers.held()
+                + streams.held()
+                + service.batchMemory().heldBytes();
     }
 
     /** Lets clients in. */

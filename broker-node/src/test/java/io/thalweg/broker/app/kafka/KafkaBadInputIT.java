@@ -77,7 +77,8 @@ final class KafkaBadInputIT {
                 RawKafka.frame(new EndTxnRequestData(), 3, 0),
                 cutShort,
                 tooOld,
-                beginning((16 << 20) + 1, 6),
+                beginning((16 << 20) + 1, 12),
+                beginning((100 << 20) + 1, 6),
                 beginning(-1, 6),
                 beginning(2, 6));
 

@@ -27,10 +27,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -190,6 +193,58 @@ final class KafkaProduceIT {
                     .isEqualTo(Errors.CORRUPT_MESSAGE);
             assertThat(error(log.produce(raw, sent(Codec.NONE, id, 0, 9, records(1, 9)))))
                     .isEqualTo(Errors.UNKNOWN_PRODUCER_ID);
+        }
+    }
+
+    /** KafkaJS continues its sequence into a topic that was created again, and cannot renumber its batches. */
+    @Test
+    void shouldLetAnOldClientResumeItsSequenceWithTheRetryOfItsOldestBatch() {
+        Log log = new Log("resumed", Map.of());
+        try (RawKafka raw = cluster.raw(log.leader)) {
+            long id = initProducerId(raw, null).producerId();
+            IntFunction<PartitionProduceResponse> send = sequence -> only(raw.ask(
+                    log.request(-1, sent(Codec.NONE, id, 0, sequence, records(1, sequence))),
+                    7,
+                    ProduceResponseData.class));
+
+            assertThat(IntStream.of(7, 8, 8).mapToObj(send).map(KafkaProduceIT::error))
+                    .containsOnly(Errors.NOT_ENOUGH_REPLICAS);
+            assertThat(IntStream.of(7, 7, 8).mapToObj(send).map(KafkaProduceIT::error))
+                    .containsOnly(Errors.NONE);
+            assertThat(error(send.apply(6))).isEqualTo(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+            assertThat(log.readNatively())
+                    .map(record -> record.content().value().remaining())
+                    .containsExactly(7, 8);
+        }
+    }
+
+    @Test
+    void shouldNotResumeTheSequenceOfAClientThatCanRenumber() {
+        Log log = new Log("renumbered", Map.of());
+        try (RawKafka raw = cluster.raw(log.leader)) {
+            raw.ask(new ApiVersionsRequestData(), 3, ApiVersionsResponseData.class);
+            long id = initProducerId(raw, null).producerId();
+            for (int attempt = 0; attempt < 2; attempt++) {
+                ProduceRequestData request = log.request(-1, sent(Codec.NONE, id, 0, 7, records(1, 1)));
+
+                assertThat(error(only(raw.ask(request, 7, ProduceResponseData.class))))
+                        .isEqualTo(Errors.UNKNOWN_PRODUCER_ID);
+            }
+        }
+    }
+
+    @Test
+    void shouldNameEveryRecordWithoutAKey() {
+        Log log = new Log("keyless", Map.of("cleanup.policy", "compact"));
+        List<SimpleRecord> records = new ArrayList<>(threeRecords());
+        records.addAll(threeRecords());
+        try (RawKafka raw = cluster.raw(log.leader)) {
+            for (Codec codec : List.of(Codec.NONE, Codec.GZIP)) {
+                PartitionProduceResponse result = log.produce(raw, sent(codec, records));
+
+                assertThat(error(result)).isEqualTo(Errors.INVALID_RECORD);
+                assertThat(result.recordErrors()).map(each -> each.batchIndex()).containsExactly(1, 4);
+            }
         }
     }
 

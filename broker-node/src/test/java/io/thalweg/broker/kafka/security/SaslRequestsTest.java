@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import thalweg.shaded.kafka.common.message.ProduceResponseData;
+import thalweg.shaded.kafka.common.protocol.ApiKeys;
 
 /** The life of a connection, from its log-in to the end of its credential. */
 final class SaslRequestsTest {
@@ -65,7 +66,7 @@ final class SaslRequestsTest {
 
     @Test
     void shouldLetAPasswordCountWithoutEndAndAllowLargeFramesThen() {
-        int before = port.connection.mostFrameBytes();
+        int before = port.connection.maxFrameBytes(ApiKeys.PRODUCE.id, (short) 3);
 
         showPassword("pencil");
         port.passLoginTime();
@@ -75,7 +76,9 @@ final class SaslRequestsTest {
         assertThat(outcome().sessionLifetimeMs()).isZero();
         assertThat(port.served).containsExactly("alice");
         assertThat(before).isEqualTo(32 << 10);
-        assertThat(port.connection.mostFrameBytes()).isEqualTo(16 << 20);
+        assertThat(port.connection.maxFrameBytes(ApiKeys.PRODUCE.id, (short) 3)).isEqualTo(100 << 20);
+        assertThat(port.connection.maxFrameBytes(ApiKeys.HEARTBEAT.id, (short) 0))
+                .isEqualTo(16 << 20);
     }
 
     @Test
