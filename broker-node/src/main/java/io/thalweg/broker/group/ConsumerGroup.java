@@ -23,6 +23,10 @@ final class ConsumerGroup {
     private record Session(@Nullable MemberConnection connection, long deadlineMillis) {}
 
     private static final int HEARTBEATS_PER_SESSION = 3;
+    /** How long tools still see a group of the consumer type that has neither members nor offsets. */
+    static final int UNUSED_MILLIS = 600_000;
+
+    private static final long IN_USE = Long.MAX_VALUE;
     private static final CommittedOffset START = new CommittedOffset(0, -1, "");
 
     private final GroupId id;
@@ -33,6 +37,10 @@ final class ConsumerGroup {
     private final Map<MemberId, HeartbeatSession> heartbeats = new HashMap<>();
 
     private long heartbeatBytes;
+    /** Whether the group has had heartbeat members, and no classic ones since. */
+    private boolean consumerType;
+
+    private long unusedSinceMillis = IN_USE;
 
     ConsumerGroup(GroupId id, ReadRights rights) {
         this.id = id;
@@ -57,7 +65,40 @@ final class ConsumerGroup {
     }
 
     boolean isEmpty() {
-        return members.isEmpty() && offsets.isEmpty();
+        return members.isEmpty() && offsets.isEmpty() && !consumerType;
+    }
+
+    boolean hasConsumerType() {
+        return consumerType;
+    }
+
+    void restoreConsumerType() {
+        consumerType = true;
+    }
+
+    void setConsumerType(boolean value, DecisionBuilder decision) {
+        if (consumerType != value) {
+            consumerType = value;
+            decision.row(GroupRows.consumerType(id, value));
+        }
+    }
+
+    /** Removes the type, and with it the group, once it has had no members or offsets for {@link #UNUSED_MILLIS}. */
+    void expireType(long nowMillis, DecisionBuilder decision) {
+        if (!members.isEmpty() || !offsets.isEmpty()) {
+            unusedSinceMillis = IN_USE;
+        } else if (unusedSinceMillis == IN_USE) {
+            unusedSinceMillis = nowMillis;
+        } else if (nowMillis - unusedSinceMillis >= UNUSED_MILLIS) {
+            setConsumerType(false, decision);
+        }
+    }
+
+    /** A copy of the offsets, without the negative ones. */
+    SortedMap<PartitionId, CommittedOffset> positions() {
+        SortedMap<PartitionId, CommittedOffset> positions = new TreeMap<>(offsets);
+        positions.values().removeIf(offset -> !offset.isPosition());
+        return positions;
     }
 
     GroupState state() {
@@ -113,8 +154,12 @@ final class ConsumerGroup {
     }
 
     void commit(PartitionId partition, CommittedOffset offset, DecisionBuilder decision) {
-        offsets.put(partition, offset);
-        decision.put(id, partition, offset);
+        if (offset.equals(CommittedOffset.REMOVAL)) {
+            forgetOffset(partition, decision);
+        } else {
+            offsets.put(partition, offset);
+            decision.put(id, partition, offset);
+        }
     }
 
     void forgetOffset(PartitionId partition, DecisionBuilder decision) {

@@ -40,6 +40,12 @@ final class DecisionBuilder {
                 .formatted(group, member.id().value(), origin.clientId(), origin.host(), user, what));
     }
 
+    void add(GroupDecision other) {
+        other.rows().forEach(this::row);
+        effects.addAll(other.effects());
+        notes.addAll(other.notes());
+    }
+
     GroupDecision build() {
         return new GroupDecision(List.copyOf(rows.values()), effects, notes, null);
     }

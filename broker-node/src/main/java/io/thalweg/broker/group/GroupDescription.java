@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  * A group as tools show it, at one moment of its coordinator.
  *
  * @param members those to which the coordinator assigns partitions
+ * @param offsets without negative ones
+ * @param consumerType whether it has had heartbeat members, and no classic ones since
  * @param classic null if the group has such members, or never had classic ones
  */
 public record GroupDescription(
@@ -16,6 +18,7 @@ public record GroupDescription(
         GroupState state,
         List<GroupMember> members,
         SortedMap<PartitionId, CommittedOffset> offsets,
+        boolean consumerType,
         @Nullable ClassicDescription classic) {
 
     /** How many members it has, of either kind. */

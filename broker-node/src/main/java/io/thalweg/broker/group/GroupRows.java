@@ -18,13 +18,14 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * The coordinator's table as bytes. Key: kind (1 member, 2 offset), group, then member id or (topic id, partition).
- * Value: a version byte, then the fields in order. Strings are length-prefixed modified UTF-8, numbers big-endian.
- * docs/design/groups.md has the layout; a stored version is read for ever.
+ * The coordinator's table as bytes. Key: kind (1 member, 2 offset, 7 consumer type), group, then member id, (topic id,
+ * partition) or nothing. Value: a version byte, then the fields in order. Strings are length-prefixed modified UTF-8,
+ * numbers big-endian. docs/design/groups.md has the layout; a stored version is read for ever.
  */
 final class GroupRows {
     private static final int MEMBER = 1;
     private static final int OFFSET = 2;
+    private static final int CONSUMER_TYPE = 7;
     private static final int VERSION = 1;
 
     private GroupRows() {}
@@ -34,6 +35,8 @@ final class GroupRows {
         void member(GroupId group, GroupMember member);
 
         void offset(GroupId group, PartitionId partition, CommittedOffset offset);
+
+        void consumerType(GroupId group);
     }
 
     private interface Fields {
@@ -54,6 +57,15 @@ final class GroupRows {
             out.writeUTF(group.value());
             write(out, partition);
         });
+    }
+
+    /** The row that gives a group the consumer type, or its removal. */
+    static GroupRow consumerType(GroupId group, boolean present) {
+        byte[] key = bytes(out -> {
+            out.writeByte(CONSUMER_TYPE);
+            out.writeUTF(group.value());
+        });
+        return new GroupRow(key, present ? new byte[] {VERSION} : null);
     }
 
     static byte[] encode(CommittedOffset offset) {
@@ -118,6 +130,7 @@ final class GroupRows {
             switch (kind) {
                 case MEMBER -> reader.member(group, readMember(new MemberId(keyIn.readUTF()), valueIn));
                 case OFFSET -> reader.offset(group, readPartition(keyIn), readOffset(valueIn));
+                case CONSUMER_TYPE -> reader.consumerType(group);
                 default -> throw new IllegalArgumentException("unknown group row kind " + kind);
             }
         } catch (IOException e) {

@@ -3,7 +3,6 @@ package io.thalweg.broker.group;
 import io.thalweg.broker.group.GroupRejection.Reason;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,6 +61,11 @@ public final class GroupShard {
             @Override
             public void offset(GroupId group, PartitionId partition, CommittedOffset offset) {
                 group(group).restore(partition, offset);
+            }
+
+            @Override
+            public void consumerType(GroupId group) {
+                group(group).restoreConsumerType();
             }
         });
     }
@@ -197,15 +201,34 @@ public final class GroupShard {
         }
     }
 
-    /** A member without a stream joins, stays or leaves. */
-    public Answered<HeartbeatAnswer> onMemberHeartbeat(HeartbeatRequest request, long nowMillis) {
+    /**
+     * A member without a stream joins, stays or leaves.
+     *
+     * @param storeType whether all brokers can read the row of a group's type
+     */
+    public Answered<HeartbeatAnswer> onMemberHeartbeat(HeartbeatRequest request, boolean storeType, long nowMillis) {
         int others = classic.size(request.group());
         if (others > 0 && request.epoch() == HeartbeatRequest.JOIN) {
             String why = GroupRejection.classicMembers(request.group(), others).message();
             return new Answered<>(
                     GroupDecision.NOTHING, HeartbeatAnswer.refused(HeartbeatError.GROUP_ID_NOT_FOUND, why));
         }
-        return byHeartbeatRules(request.group(), rules -> rules.onHeartbeat(request, nowMillis));
+        return byHeartbeatRules(request.group(), rules -> {
+            HeartbeatAnswer answer = rules.onHeartbeat(request, nowMillis);
+            if (storeType && answer.error() == HeartbeatError.NONE) {
+                rules.storeType(classic);
+            }
+            return answer;
+        });
+    }
+
+    /** The group has classic members, so it loses the consumer type. */
+    public GroupDecision onClassicJoin(GroupId groupId) {
+        ConsumerGroup group = group(groupId);
+        var decision = new DecisionBuilder();
+        group.setConsumerType(false, decision);
+        forgetIfEmpty(group);
+        return decision.build();
     }
 
     /** Commits positions of a member without a stream. */
@@ -239,7 +262,12 @@ public final class GroupShard {
      * The member leaves; its partitions are free at once. Ends its stream, unless that is the one on which it leaves.
      */
     public GroupDecision onLeave(GroupId groupId, MemberId member, MemberConnection connection) {
-        return dismiss(groupId, List.of(member), connection);
+        return dismiss(groupId, List.of(member), connection, "left");
+    }
+
+    /** An administrator removes members, whose partitions are free at once. */
+    public GroupDecision onRemove(GroupId groupId, List<MemberId> members) {
+        return dismiss(groupId, members, null, "was removed on request");
     }
 
     /** The stream broke; the member's session runs on for its timeout. */
@@ -257,22 +285,20 @@ public final class GroupShard {
             groups.values().forEach(group -> group.prolong(stoodStill, nowMillis));
         }
         lastTickMillis = nowMillis;
-        List<GroupRow> rows = new ArrayList<>();
-        List<GroupEffect> effects = new ArrayList<>();
-        List<String> notes = new ArrayList<>();
+        var decision = new DecisionBuilder();
         for (ConsumerGroup group : List.copyOf(groups.values())) {
             List<MemberId> expired = group.expired(nowMillis);
             if (!expired.isEmpty()) {
-                GroupDecision ended = dismiss(group.id(), expired, null);
-                rows.addAll(ended.rows());
-                effects.addAll(ended.effects());
-                notes.addAll(ended.notes());
+                decision.add(dismiss(group.id(), expired, null, "was removed: its session timed out"));
             }
+            group.expireType(nowMillis, decision);
+            forgetIfEmpty(group);
         }
-        return rows.isEmpty() ? GroupDecision.NOTHING : new GroupDecision(rows, effects, notes, null);
+        return decision.build();
     }
 
-    private GroupDecision dismiss(GroupId groupId, List<MemberId> leaving, @Nullable MemberConnection endsItself) {
+    private GroupDecision dismiss(
+            GroupId groupId, List<MemberId> leaving, @Nullable MemberConnection endsItself, String note) {
         ConsumerGroup group = groups.get(groupId);
         if (group == null) {
             return GroupDecision.NOTHING;
@@ -281,7 +307,7 @@ public final class GroupShard {
         for (MemberId member : leaving) {
             GroupMember known = group.member(member);
             if (known != null) {
-                decision.note(groupId, known, endsItself == null ? "was removed: its session timed out" : "left");
+                decision.note(groupId, known, note);
                 if (!Objects.equals(endsItself, group.connectionOf(member))) {
                     endStream(group, member, "the session ended", decision);
                 }
@@ -358,6 +384,7 @@ public final class GroupShard {
         var decision = new DecisionBuilder();
         ConsumerGroup group = group(groupId);
         List.copyOf(group.offsets().keySet()).forEach(partition -> group.forgetOffset(partition, decision));
+        group.setConsumerType(false, decision);
         groups.remove(groupId);
         classic.forget(groupId).forEach(decision::row);
         return decision.build();
@@ -426,7 +453,8 @@ public final class GroupShard {
         ConsumerGroup group = Objects.requireNonNullElseGet(groups.get(id), () -> new ConsumerGroup(id, rights));
         ClassicDescription others = group.members().isEmpty() ? classic.describe(id, topicsByName) : null;
         GroupState state = others == null ? group.state() : others.state().asGroupState();
-        return new GroupDescription(id, state, List.copyOf(group.members()), new TreeMap<>(group.offsets()), others);
+        return new GroupDescription(
+                id, state, List.copyOf(group.members()), group.positions(), group.hasConsumerType(), others);
     }
 
     private boolean exists(GroupId id) {

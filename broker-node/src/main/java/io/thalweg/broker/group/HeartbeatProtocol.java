@@ -59,6 +59,14 @@ final class HeartbeatProtocol {
         return HeartbeatAnswer.left(request.epoch());
     }
 
+    /** Makes the group keep the consumer type when its members have left, in place of an earlier classic type. */
+    void storeType(ClassicGroups classic) {
+        if (!group.hasConsumerType() && !group.members().isEmpty()) {
+            group.setConsumerType(true, decision);
+            classic.forget(group.id()).forEach(decision::row);
+        }
+    }
+
     private HeartbeatAnswer join(HeartbeatRequest request, long nowMillis) {
         GroupMember known = group.member(request.member());
         if (known != null

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
@@ -46,6 +47,7 @@ final class GroupRowsFuzzTest implements FuzzRules {
                         MEMBER, member.origin().with(new HeartbeatTerms(300_000, "rack", false)), subscription)
                 .withTopics(Set.of());
         return List.of(
+                input(GroupRows.consumerType(GROUP, true).key(), new byte[] {1}),
                 input(GroupRows.memberKey(GROUP, MEMBER), GroupRows.encode(heartbeating)),
                 input(GroupRows.offsetKey(GROUP, PARTITION), GroupRows.encode(new CommittedOffset(41, 7, "", true))),
                 input(GroupRows.offsetKey(GROUP, PARTITION), GroupRows.encode(offset)),
@@ -102,6 +104,14 @@ final class GroupRowsFuzzTest implements FuzzRules {
             key = GroupRows.offsetKey(group, partition);
             value = GroupRows.encode(offset);
             what = List.of(group, partition, offset);
+        }
+
+        @Override
+        public void consumerType(GroupId group) {
+            GroupRow row = GroupRows.consumerType(group, true);
+            key = row.key();
+            value = Objects.requireNonNull(row.value());
+            what = group;
         }
     }
 }

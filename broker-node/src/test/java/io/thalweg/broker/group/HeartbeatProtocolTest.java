@@ -32,6 +32,7 @@ class HeartbeatProtocolTest {
     private final CommittedTable table = new CommittedTable();
     private GroupShard shard = new GroupShard(ReadRights.ALL);
     private long now = 1;
+    private boolean storeType;
 
     @BeforeEach
     void tellTopics() {
@@ -55,7 +56,7 @@ class HeartbeatProtocolTest {
     void shouldWriteNoRowForAHeartbeatThatChangesNothing() {
         join("a", "");
 
-        assertThat(shard.onMemberHeartbeat(request("a", 1, "", ALL, BOTH), now)
+        assertThat(shard.onMemberHeartbeat(request("a", 1, "", ALL, BOTH), storeType, now)
                         .decision()
                         .rows())
                 .isEmpty();
@@ -266,8 +267,10 @@ class HeartbeatProtocolTest {
                 .map(group -> LongStream.range(0, 35)
                         .mapToObj(member -> new HeartbeatRequest(
                                 new GroupId(group), new MemberId("m" + member), 0, "", ORIGIN, large, Set.of()))
-                        .takeWhile(request ->
-                                shard.onMemberHeartbeat(request, now).answer().error() == HeartbeatError.NONE)
+                        .takeWhile(request -> shard.onMemberHeartbeat(request, storeType, now)
+                                        .answer()
+                                        .error()
+                                == HeartbeatError.NONE)
                         .count())
                 .toList();
 
@@ -285,6 +288,37 @@ class HeartbeatProtocolTest {
 
         beat("a", HeartbeatRequest.LEAVE, null);
         beat("a", 1, null);
+
+        assertThat(shard.describe(GROUP)).isNull();
+        assertThat(table.isEmpty()).isTrue();
+    }
+
+    @Test
+    void shouldKeepTheTypeOfAnEmptyGroupThroughAFailoverUntilItIsDeleted() {
+        storeType = true;
+        join("a", "");
+        commit("a", 1, BOTH);
+        beat("a", HeartbeatRequest.LEAVE, null);
+
+        failOver();
+        table.keep(shard.onTick(now));
+        table.keep(shard.onTick(now + ConsumerGroup.UNUSED_MILLIS));
+
+        assertThat(Objects.requireNonNull(shard.describe(GROUP)).consumerType()).isTrue();
+        table.keep(shard.onDelete(GROUP));
+        assertThat(table.isEmpty()).isTrue();
+    }
+
+    @Test
+    void shouldRemoveATypedGroupThatHasLongHadNoMembersOrOffsets() {
+        storeType = true;
+        join("a", "");
+        beat("a", HeartbeatRequest.LEAVE, null);
+
+        table.keep(shard.onTick(now));
+        table.keep(shard.onTick(now + ConsumerGroup.UNUSED_MILLIS - 1));
+        assertThat(shard.describe(GROUP)).isNotNull();
+        table.keep(shard.onTick(now + ConsumerGroup.UNUSED_MILLIS));
 
         assertThat(shard.describe(GROUP)).isNull();
         assertThat(table.isEmpty()).isTrue();
@@ -317,7 +351,7 @@ class HeartbeatProtocolTest {
     }
 
     private HeartbeatAnswer send(HeartbeatRequest request) {
-        Answered<HeartbeatAnswer> answered = shard.onMemberHeartbeat(request, now);
+        Answered<HeartbeatAnswer> answered = shard.onMemberHeartbeat(request, storeType, now);
         table.keep(answered.decision());
         return answered.answer();
     }

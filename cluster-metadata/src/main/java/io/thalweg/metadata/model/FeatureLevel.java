@@ -34,6 +34,12 @@ public final class FeatureLevel {
     /** Elections, trims and producer expiry take no offsets. */
     public static final int DENSE_OFFSETS = 3;
 
+    /** Negative committed offsets, and the stored type of a group of Kafka's consumer protocol. */
+    public static final int KAFKA_GROUP_ROWS = 3;
+
+    /** SCRAM salts of fewer than 16 bytes. */
+    public static final int SHORT_SALTS = 3;
+
     /** The highest level that this software supports. A new cluster starts at it. */
     public static final int SUPPORTED = 3;
 

@@ -1,5 +1,7 @@
 package io.thalweg.broker.group.classic;
 
+import io.thalweg.broker.group.GroupDecision;
+import io.thalweg.broker.group.GroupEffect;
 import io.thalweg.broker.group.GroupRow;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,23 +12,32 @@ import java.util.Map;
  * Outcome of a call: rows to append as one batch, and answers to send once those and all earlier rows are committed.
  * A join or sync may be answered by the decision of a later call; each is answered once.
  *
+ * @param effects for members with a stream
  * @param notes lines for the log
  */
-public record ClassicDecision(List<GroupRow> rows, Map<Ticket, ClassicAnswer> answers, List<String> notes) {
+public record ClassicDecision(
+        List<GroupRow> rows, Map<Ticket, ClassicAnswer> answers, List<GroupEffect> effects, List<String> notes) {
 
     /** Whether there is nothing to do. */
     public boolean isEmpty() {
-        return rows.isEmpty() && answers.isEmpty() && notes.isEmpty();
+        return rows.isEmpty() && answers.isEmpty() && effects.isEmpty() && notes.isEmpty();
     }
 
     /** Collects the outcome of one call. Of two rows of one key the later one counts, as in the table. */
     static final class Builder {
         private final List<GroupRow> rows = new ArrayList<>();
         private final Map<Ticket, ClassicAnswer> answers = new LinkedHashMap<>();
+        private final List<GroupEffect> effects = new ArrayList<>();
         private final List<String> notes = new ArrayList<>();
 
         void row(GroupRow row) {
             rows.add(row);
+        }
+
+        void add(GroupDecision other) {
+            rows.addAll(other.rows());
+            effects.addAll(other.effects());
+            notes.addAll(other.notes());
         }
 
         void answer(Ticket ticket, ClassicAnswer answer) {
@@ -42,7 +53,7 @@ public record ClassicDecision(List<GroupRow> rows, Map<Ticket, ClassicAnswer> an
         }
 
         ClassicDecision build() {
-            return new ClassicDecision(rows, answers, notes);
+            return new ClassicDecision(rows, answers, effects, notes);
         }
     }
 }

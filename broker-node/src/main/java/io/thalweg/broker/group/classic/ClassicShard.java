@@ -3,12 +3,16 @@ package io.thalweg.broker.group.classic;
 import io.thalweg.broker.group.ClassicState;
 import io.thalweg.broker.group.CommittedOffset;
 import io.thalweg.broker.group.GroupId;
+import io.thalweg.broker.group.GroupMember;
 import io.thalweg.broker.group.GroupShard;
+import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.ReadRights;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -70,6 +74,9 @@ public final class ClassicShard {
         } else {
             joinWithId(group, join, ticket, now, decision);
         }
+        if (group.members().size() > 0) {
+            decision.add(shard.onClassicJoin(group.id()));
+        }
         delaying |= group.isDelayed();
         return decision.build();
     }
@@ -119,7 +126,9 @@ public final class ClassicShard {
     /** Members leave, or are removed; one rebalance follows for all of them. */
     public ClassicDecision onLeave(GroupId id, List<ClassicIdentity> leaving, Ticket ticket, long nowMillis) {
         var decision = new ClassicDecision.Builder();
-        List<ClassicError> outcomes = new ArrayList<>(groups.get(id).leave(leaving, clock.at(nowMillis), decision));
+        List<ClassicError> outcomes = shard.size(id) > groups.size(id)
+                ? removeOtherMembers(id, leaving, decision)
+                : new ArrayList<>(groups.get(id).leave(leaving, clock.at(nowMillis), decision));
         for (int at = 0; at < leaving.size(); at++) {
             if (offered.take(id, leaving.get(at).memberId())) {
                 outcomes.set(at, ClassicError.NONE);
@@ -127,6 +136,34 @@ public final class ClassicShard {
         }
         decision.answer(ticket, new ClassicAnswer.Left(outcomes));
         return decision.build();
+    }
+
+    /** Kafka's admin client removes members of every protocol with the classic request. */
+    private List<ClassicError> removeOtherMembers(
+            GroupId id, List<ClassicIdentity> leaving, ClassicDecision.Builder decision) {
+        Map<String, MemberId> byId = new HashMap<>();
+        Map<String, MemberId> byInstance = new HashMap<>();
+        for (GroupMember member : Objects.requireNonNull(shard.describe(id)).members()) {
+            byId.put(member.id().value(), member.id());
+            byInstance.put(member.staticId(), member.id());
+        }
+        List<ClassicError> outcomes = new ArrayList<>();
+        List<MemberId> removed = new ArrayList<>();
+        for (ClassicIdentity identity : leaving) {
+            MemberId member = identity.instanceId().isEmpty()
+                    ? byId.get(identity.memberId())
+                    : byInstance.get(identity.instanceId());
+            if (member == null) {
+                outcomes.add(ClassicError.UNKNOWN_MEMBER_ID);
+            } else if (identity.memberId().isEmpty() || identity.memberId().equals(member.value())) {
+                outcomes.add(ClassicError.NONE);
+                removed.add(member);
+            } else {
+                outcomes.add(ClassicError.FENCED_INSTANCE_ID);
+            }
+        }
+        decision.add(shard.onRemove(id, removed));
+        return outcomes;
     }
 
     /**

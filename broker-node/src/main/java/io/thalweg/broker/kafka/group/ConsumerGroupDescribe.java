@@ -58,12 +58,12 @@ final class ConsumerGroupDescribe {
     }
 
     private DescribedGroup described(GroupDescription group, Caller caller, boolean withOperations) {
-        if (group.members().isEmpty()) {
+        if (!GroupKind.of(group).type().equals(GroupKind.CONSUMER)) {
             return refused(Errors.GROUP_ID_NOT_FOUND, "Group " + group.group() + " is not a consumer group.");
         }
         // A group has no epoch of its own; each member counts its assignments.
         int epoch = (int)
-                group.members().stream().mapToLong(GroupMember::epoch).max().orElseThrow();
+                group.members().stream().mapToLong(GroupMember::epoch).max().orElse(0);
         var described = new DescribedGroup()
                 .setGroupState(GroupKind.of(group).state())
                 .setGroupEpoch(epoch)

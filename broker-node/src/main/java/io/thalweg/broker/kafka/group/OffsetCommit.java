@@ -11,6 +11,7 @@ import io.thalweg.broker.kafka.KafkaIds;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.admin.FreshImages;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.access.Operation;
 import java.util.ArrayList;
@@ -77,7 +78,7 @@ final class OffsetCommit {
                         .setErrorCode(error.code());
                 answers.partitions().add(answer);
                 if (partition != null && error == Errors.NONE) {
-                    offsets.put(partition, offset(position));
+                    offsets.put(partition, offset(position, image));
                     taken.add(answer);
                 }
             }
@@ -125,15 +126,16 @@ final class OffsetCommit {
     }
 
     private static Errors check(OffsetCommitRequestPartition position) {
-        if (position.committedOffset() < 0) {
-            return Errors.OFFSET_OUT_OF_RANGE;
-        }
         return metadata(position).length() > CommittedOffset.MAX_METADATA_CHARS
                 ? Errors.OFFSET_METADATA_TOO_LARGE
                 : Errors.NONE;
     }
 
-    private static CommittedOffset offset(OffsetCommitRequestPartition position) {
+    /** Older brokers cannot read a negative offset. Without an offset, clients also apply their reset policy. */
+    private static CommittedOffset offset(OffsetCommitRequestPartition position, ClusterImage image) {
+        if (position.committedOffset() < 0 && image.counters().featureLevel() < FeatureLevel.KAFKA_GROUP_ROWS) {
+            return CommittedOffset.REMOVAL;
+        }
         long epoch = Math.max(KafkaIds.UNKNOWN, position.committedLeaderEpoch());
         return new CommittedOffset(position.committedOffset(), epoch, metadata(position), true);
     }

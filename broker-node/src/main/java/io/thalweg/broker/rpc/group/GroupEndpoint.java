@@ -204,6 +204,7 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
                 groups.offsets(group, partitions, outcome);
                 return outcome.future.thenApply(offsets -> {
                     var found = new TreeMap<>(offsets);
+                    found.values().removeIf(offset -> !offset.isPosition());
                     // Without partitions, all positions of the group are asked for.
                     if (!partitions.isEmpty()) {
                         found.keySet().retainAll(present);

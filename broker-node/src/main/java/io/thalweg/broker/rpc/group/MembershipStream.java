@@ -91,7 +91,7 @@ final class MembershipStream implements StreamObserver<MemberCommand>, MemberStr
                 case HEARTBEAT -> heartbeat(from);
                 case CONFIRMED ->
                     groups.confirmed(
-                            from.group(), from.member(), command.getConfirmed().getMemberEpoch());
+                            from.group(), from.member(), command.getConfirmed().getMemberEpoch(), this);
                 case LEAVE -> leave(from);
                 case JOIN, COMMAND_NOT_SET ->
                     fail(Failure.invalid("A member command must be one of join, heartbeat, confirmed, leave."));

@@ -29,8 +29,11 @@ public interface GroupAccess {
     /** The member is alive. */
     void heartbeat(GroupId group, MemberId member, MemberConnection connection);
 
-    /** The member acts on the assignment of that epoch and on nothing else. */
-    void confirmed(GroupId group, MemberId member, long memberEpoch);
+    /**
+     * The member acts on the assignment of that epoch and on nothing else. If the coordinator is overloaded, the stream
+     * ends, so that the member joins and confirms again.
+     */
+    void confirmed(GroupId group, MemberId member, long memberEpoch, MemberStream stream);
 
     /**
      * The member leaves for good, on its stream, which is told nothing more. The listener hears when it is committed.

@@ -108,7 +108,7 @@ public final class GroupCoordinators implements GroupAccess {
         List<TopicShape> topics = catalog(next);
         deleted.onImage(next, changes);
         Set<TopicId> gone = deleted.with(next);
-        hosted.values().forEach(partition -> partition.mailbox().offer(() -> partition.catalog(topics, gone)));
+        hosted.values().forEach(partition -> partition.postCatalog(topics, gone));
     }
 
     private static List<TopicShape> catalog(ClusterImage image) {
@@ -142,11 +142,11 @@ public final class GroupCoordinators implements GroupAccess {
     }
 
     @Override
-    public void confirmed(GroupId group, MemberId member, long memberEpoch) {
+    public void confirmed(GroupId group, MemberId member, long memberEpoch, MemberStream stream) {
         run(
                 group,
                 partition -> partition.change(shard -> shard.onConfirmed(group, member, memberEpoch), IGNORED),
-                refusal -> {});
+                stream::ended);
     }
 
     @Override
@@ -273,6 +273,7 @@ public final class GroupCoordinators implements GroupAccess {
             return;
         }
         boolean taken = partition.mailbox().offer(() -> {
+            partition.updateCatalog();
             if (partition.overloaded()) {
                 refused.accept(overloaded(id));
             } else {

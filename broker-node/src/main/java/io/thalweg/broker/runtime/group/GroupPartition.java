@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -74,6 +75,9 @@ final class GroupPartition implements CommittedApplier {
     private final MemberLog members = new MemberLog(LOG::info);
     private final Map<MemberConnection, MemberStream> streams = new HashMap<>();
     private final WaitingRequests waiting = new WaitingRequests();
+    /** The newest change of the topics that the loop has not applied. */
+    private final AtomicReference<@Nullable Runnable> catalogUpdate = new AtomicReference<>();
+
     private List<TopicShape> catalog = List.of();
     private Set<TopicId> deleted = Set.of();
     private @Nullable ClassicShard shard;
@@ -156,6 +160,7 @@ final class GroupPartition implements CommittedApplier {
 
     @Override
     public void onTick(long nowMillis) {
+        updateCatalog();
         members.onTick(now());
         if (leading) {
             snapshots.check();
@@ -184,6 +189,7 @@ final class GroupPartition implements CommittedApplier {
     }
 
     private void serve() {
+        updateCatalog();
         var restored = new ClassicShard(rights, now());
         rows.restore(restored, now());
         shard = restored;
@@ -238,6 +244,19 @@ final class GroupPartition implements CommittedApplier {
     }
 
     // ---- requests, already on the loop
+
+    /** From any thread. If the mailbox is full, the next request or tick applies the change. */
+    void postCatalog(List<TopicShape> topics, Set<TopicId> gone) {
+        catalogUpdate.set(() -> catalog(topics, gone));
+        mailbox.offer(this::updateCatalog);
+    }
+
+    void updateCatalog() {
+        Runnable update = catalogUpdate.getAndSet(null);
+        if (update != null) {
+            update.run();
+        }
+    }
 
     void catalog(List<TopicShape> topics, Set<TopicId> gone) {
         catalog = topics;
@@ -343,7 +362,7 @@ final class GroupPartition implements CommittedApplier {
     private void submit(ClassicDecision decision) {
         if (!decision.isEmpty()) {
             answer(
-                    new GroupDecision(decision.rows(), List.of(), decision.notes(), null),
+                    new GroupDecision(decision.rows(), decision.effects(), decision.notes(), null),
                     () -> decision.answers().forEach(waiting::answer),
                     refusal -> decision.answers().keySet().forEach(ticket -> waiting.refuse(ticket, refusal)));
         }

@@ -30,12 +30,16 @@ final class HeartbeatRequests implements HeartbeatAccess {
     /** A broker of the first feature level cannot restore a member that subscribes by names and by pattern at once. */
     @Override
     public void heartbeat(HeartbeatRequest request, GroupListener<HeartbeatAnswer> listener) {
-        if (image.get().counters().featureLevel() < FeatureLevel.KAFKA_RECORDS) {
+        int level = image.get().counters().featureLevel();
+        if (level < FeatureLevel.KAFKA_RECORDS) {
             listener.done(HeartbeatAnswer.refused(
                     HeartbeatError.COORDINATOR_NOT_AVAILABLE,
                     "the cluster's feature level is below " + FeatureLevel.KAFKA_RECORDS));
         } else {
-            run(request.group(), (shard, now) -> shard.onMemberHeartbeat(request, now), listener);
+            run(
+                    request.group(),
+                    (shard, now) -> shard.onMemberHeartbeat(request, level >= FeatureLevel.KAFKA_GROUP_ROWS, now),
+                    listener);
         }
     }
 

@@ -258,7 +258,7 @@ class KafkaGroupsIT {
                 var commit = requests.commit(
                         position(0, version, "m"),
                         position(1, 1, "x".repeat(4_097)),
-                        position(1, -1, ""),
+                        position(1, -2, ""),
                         position(2, 1, ""));
                 int fetchVersion = Math.min(version - 1, 7);
 
@@ -266,14 +266,14 @@ class KafkaGroupsIT {
                         .containsExactly(
                                 Errors.NONE,
                                 Errors.OFFSET_METADATA_TOO_LARGE,
-                                Errors.OFFSET_OUT_OF_RANGE,
+                                Errors.NONE,
                                 Errors.UNKNOWN_TOPIC_OR_PARTITION);
                 assertThat(raw.ask(requests.fetch(0, 1, 2), fetchVersion, OffsetFetchResponseData.class)
                                 .topics()
                                 .get(0)
                                 .partitions())
                         .extracting(OffsetFetchResponsePartition::committedOffset)
-                        .containsExactly((long) version, -1L, -1L);
+                        .containsExactly((long) version, -2L, -1L);
             }
             assertThat(GroupRequests.errors(
                             wrong.ask(requests.commit(position(0, 1, "")), 9, OffsetCommitResponseData.class)))

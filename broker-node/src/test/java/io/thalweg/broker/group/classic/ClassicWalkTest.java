@@ -124,7 +124,7 @@ final class ClassicWalkTest {
         }
 
         private void append(GroupDecision decision) {
-            uncommitted.add(new ClassicDecision(decision.rows(), Map.of(), List.of()));
+            uncommitted.add(new ClassicDecision(decision.rows(), Map.of(), List.of(), List.of()));
         }
 
         private void send(WalkClient.Request request) {

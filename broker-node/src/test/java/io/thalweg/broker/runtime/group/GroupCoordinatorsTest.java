@@ -3,7 +3,11 @@ package io.thalweg.broker.runtime.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.group.CommittedOffset;
+import io.thalweg.broker.group.GroupDescription;
 import io.thalweg.broker.group.GroupId;
+import io.thalweg.broker.group.HeartbeatRequest;
+import io.thalweg.broker.group.MemberId;
+import io.thalweg.broker.group.MemberOrigin;
 import io.thalweg.broker.group.ReadRights;
 import io.thalweg.metadata.apply.Applied;
 import io.thalweg.metadata.apply.CommandApply;
@@ -26,6 +30,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,6 +51,8 @@ final class GroupCoordinatorsTest {
     private GroupPartition hosted = new GroupPartition(
             partition, log.reader(), task -> true, log, () -> 1_000, ReadRights.ALL, () -> true, () -> {});
 
+    private boolean mailboxFull;
+
     @BeforeEach
     void commitAPosition() {
         register(1);
@@ -58,8 +65,10 @@ final class GroupCoordinatorsTest {
                 partition,
                 log.reader(),
                 task -> {
-                    task.run();
-                    return true;
+                    if (!mailboxFull) {
+                        task.run();
+                    }
+                    return !mailboxFull;
                 },
                 log);
         log.appliedBy(hosted);
@@ -100,6 +109,78 @@ final class GroupCoordinatorsTest {
         hosted.onLeading(6);
 
         assertThat(positions()).isEmpty();
+    }
+
+    @Test
+    void shouldApplyAChangeThatMetAFullMailboxAtTheNextTick() {
+        mailboxFull = true;
+        deleteAndForget();
+        see(false);
+
+        hosted.onTick(1_000);
+
+        assertThat(positions()).isEmpty();
+    }
+
+    @Test
+    void shouldApplyAChangeThatMetAFullMailboxBeforeTheNextRequest() {
+        mailboxFull = true;
+        deleteAndForget();
+        see(false);
+        mailboxFull = false;
+
+        var answer = new Heard<SortedMap<PartitionId, CommittedOffset>>();
+        groups.offsets(GROUP, Set.of(), answer);
+        log.commitAll();
+
+        assertThat(answer.answers.get(0)).isEmpty();
+    }
+
+    /** Otherwise the revoked partitions would never reach their new owner. */
+    @Test
+    void shouldEndTheStreamOfAMemberWhoseConfirmationMetAFullMailbox() {
+        List<GroupRefusal> endings = new ArrayList<>();
+        mailboxFull = true;
+
+        groups.confirmed(GROUP, new MemberId("a"), 1, new MemberStream() {
+            @Override
+            public void joined(MemberId member, int heartbeatIntervalMillis) {}
+
+            @Override
+            public void assigned(long memberEpoch, List<PartitionId> partitions) {}
+
+            @Override
+            public void ended(GroupRefusal reason) {
+                endings.add(reason);
+            }
+        });
+
+        assertThat(endings).singleElement().isInstanceOf(GroupRefusal.ByPartition.class);
+    }
+
+    @Test
+    void shouldStoreTheTypeOfAGroupOnlyAtItsFeatureLevel() {
+        register(FeatureLevel.KAFKA_GROUP_ROWS);
+        List<Boolean> stored = new ArrayList<>();
+        for (int level : List.of(FeatureLevel.KAFKA_RECORDS, FeatureLevel.KAFKA_GROUP_ROWS)) {
+            apply(new Command.FinaliseFeatures(level));
+            see(false);
+            var join = new HeartbeatRequest(
+                    GROUP,
+                    new MemberId("a"),
+                    HeartbeatRequest.JOIN,
+                    "",
+                    new MemberOrigin("client", "host", 45_000, ""),
+                    new HeartbeatRequest.Changes(1_000, null, new TreeSet<>(Set.of("orders")), null, null),
+                    Set.of());
+            var described = new Heard<GroupDescription>();
+            groups.heartbeats().heartbeat(join, new Heard<>());
+            groups.describe(GROUP, described);
+            log.commitAll();
+            stored.add(described.answers.get(0).consumerType());
+        }
+
+        assertThat(stored).containsExactly(false, true);
     }
 
     @Test

@@ -1,0 +1,120 @@
+package io.thalweg.broker.group.classic;
+
+import static io.thalweg.broker.group.classic.Coordinator.GROUP;
+import static io.thalweg.broker.group.classic.Coordinator.ORDERS;
+import static io.thalweg.broker.group.classic.Coordinator.ORDERS_0;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.broker.group.CommittedOffset;
+import io.thalweg.broker.group.GroupEffect;
+import io.thalweg.broker.group.HeartbeatRequest;
+import io.thalweg.broker.group.MemberConnection;
+import io.thalweg.broker.group.MemberId;
+import io.thalweg.broker.group.MemberOrigin;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** Groups that Kafka's clients use with both protocols. */
+final class GroupTypeTest {
+
+    private final Coordinator coordinator = new Coordinator();
+
+    @Test
+    void shouldGiveAnEmptyGroupTheTypeOfItsLastMembers() {
+        coordinator.leave(coordinator.stable("classic").get(0).identity());
+        heartbeat("a", HeartbeatRequest.JOIN, "");
+        heartbeat("a", HeartbeatRequest.LEAVE, "");
+        coordinator.failOver();
+
+        assertThat(coordinator.group().consumerType()).isTrue();
+        assertThat(coordinator.group().classic()).isNull();
+
+        coordinator.leave(coordinator.stable("again").get(0).identity());
+        coordinator.failOver();
+
+        assertThat(coordinator.group().consumerType()).isFalse();
+        assertThat(coordinator.classic().generation()).isGreaterThan(2);
+    }
+
+    @Test
+    void shouldRemoveHeartbeatMembersByInstanceIdOrMemberId() {
+        heartbeat("a", HeartbeatRequest.JOIN, "pod-0");
+        heartbeat("b", HeartbeatRequest.JOIN, "pod-1");
+        heartbeat("c", HeartbeatRequest.JOIN, "");
+
+        List<ClassicError> outcomes = coordinator.leave(
+                new ClassicIdentity("", "pod-0"),
+                new ClassicIdentity("former", "pod-1"),
+                new ClassicIdentity("c", ""),
+                new ClassicIdentity("", ""),
+                new ClassicIdentity("", "pod-2"));
+        coordinator.failOver();
+
+        assertThat(outcomes)
+                .containsExactly(
+                        ClassicError.NONE,
+                        ClassicError.FENCED_INSTANCE_ID,
+                        ClassicError.NONE,
+                        ClassicError.UNKNOWN_MEMBER_ID,
+                        ClassicError.UNKNOWN_MEMBER_ID);
+        assertThat(coordinator.group().members())
+                .map(member -> member.id().value())
+                .containsExactly("b");
+    }
+
+    @Test
+    void shouldTellANativeMemberAboutThePartitionsOfARemovedMember() {
+        coordinator.shard().shard().onCatalog(List.of(ORDERS));
+        heartbeat("a", HeartbeatRequest.JOIN, "pod-0");
+        coordinator.shard().shard().onJoin(Coordinator.ownJoin("own"), new MemberConnection(1), 0);
+
+        ClassicDecision decision =
+                coordinator.shard().onLeave(GROUP, List.of(new ClassicIdentity("", "pod-0")), new Ticket(1), 0);
+
+        assertThat(decision.effects())
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        GroupEffect.Assigned.class,
+                        assigned -> assertThat(assigned.partitions()).hasSize(ORDERS.partitions()));
+    }
+
+    @Test
+    void shouldStoreANegativeOffsetButNotDescribeItAsAPosition() {
+        var earliest = new CommittedOffset(-2, -1, "note", true);
+        commit(new CommittedOffset(7, -1, "", true));
+        commit(earliest);
+        coordinator.failOver();
+
+        assertThat(coordinator.shard().shard().offsets(GROUP, Set.of())).isEqualTo(Map.of(ORDERS_0, earliest));
+        assertThat(coordinator.group().offsets()).isEmpty();
+    }
+
+    @Test
+    void shouldStoreNoRowForARemoval() {
+        commit(new CommittedOffset(7, -1, "", true));
+        commit(CommittedOffset.REMOVAL);
+        coordinator.failOver();
+
+        assertThat(coordinator.shard().shard().describe(GROUP)).isNull();
+    }
+
+    private void commit(CommittedOffset offset) {
+        coordinator.keep(coordinator.shard().shard().onClassicCommit(GROUP, Map.of(ORDERS_0, offset)));
+    }
+
+    private void heartbeat(String member, long epoch, String instance) {
+        var request = new HeartbeatRequest(
+                GROUP,
+                new MemberId(member),
+                epoch,
+                instance,
+                new MemberOrigin("client", "host", Coordinator.SESSION_MILLIS, ""),
+                new HeartbeatRequest.Changes(1_000, null, new TreeSet<>(Set.of(ORDERS.name())), null, null),
+                Set.of());
+        coordinator.keep(
+                coordinator.shard().shard().onMemberHeartbeat(request, true, 0).decision());
+    }
+}
