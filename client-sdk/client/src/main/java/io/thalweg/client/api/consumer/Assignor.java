@@ -1,6 +1,10 @@
 package io.thalweg.client.api.consumer;
 
-/** The strategy for assigning partitions to the members of a group. All members must use the same strategy. */
+/**
+ * The strategy for assigning partitions to the members of a group. Members may request different strategies, as during
+ * a rolling restart. The group uses {@link #RANGE} while more than half of its members request it, and {@link
+ * #UNIFORM_STICKY} otherwise.
+ */
 public enum Assignor {
     /** Assigns partitions evenly, and preserves existing assignments where possible. This is the default. */
     UNIFORM_STICKY,
