@@ -22,8 +22,11 @@ public final class AuthorizedOperations {
         return bits(caller, operation -> Right.group(operation, name), "READ DELETE DESCRIBE");
     }
 
+    /** No ACL grants {@code CLUSTER_ACTION}, so it is reported only for callers whom ACLs do not restrict. */
     public static int ofCluster(Caller caller) {
-        return bits(caller, Right::cluster, "CREATE ALTER DESCRIBE DESCRIBE_CONFIGS ALTER_CONFIGS IDEMPOTENT_WRITE");
+        int clusterAction = caller.isRestricted() ? 0 : 1 << AclOperation.CLUSTER_ACTION.code();
+        return clusterAction
+                | bits(caller, Right::cluster, "CREATE ALTER DESCRIBE DESCRIBE_CONFIGS ALTER_CONFIGS IDEMPOTENT_WRITE");
     }
 
     /** Our operations have Kafka's names. */

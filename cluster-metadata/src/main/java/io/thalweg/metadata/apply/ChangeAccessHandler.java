@@ -77,6 +77,9 @@ final class ChangeAccessHandler implements AccessChange.Handler<CommandReply> {
 
     @Override
     public CommandReply createUser(AccessChange.CreateUser change) {
+        if (lacksLevelFor(change.verifiers())) {
+            return shortSalt();
+        }
         User old = before.user(change.name());
         long epoch = old == null ? edit.index() : old.sessionEpoch();
         User user = new User(change.name(), change.superUser(), change.disabled(), change.verifiers(), epoch);
@@ -99,9 +102,22 @@ final class ChangeAccessHandler implements AccessChange.Handler<CommandReply> {
         boolean superUser = Objects.requireNonNullElse(change.superUser(), old.superUser());
         boolean disabled = Objects.requireNonNullElse(change.disabled(), old.disabled());
         List<ScramVerifier> verifiers = Objects.requireNonNullElse(change.verifiers(), old.verifiers());
+        if (lacksLevelFor(verifiers)) {
+            return shortSalt();
+        }
         boolean sessionsEnd = (disabled && !old.disabled()) || !verifiers.equals(old.verifiers());
         next.put(new User(old.name(), superUser, disabled, verifiers, sessionsEnd ? edit.index() : old.sessionEpoch()));
         return CommandReply.done();
+    }
+
+    /** Older brokers cannot decode such a command. Brokers apply a change to their image before they propose it. */
+    private boolean lacksLevelFor(List<ScramVerifier> verifiers) {
+        return edit.counters().featureLevel() < FeatureLevel.SHORT_SALTS
+                && verifiers.stream().anyMatch(ScramVerifier::hasShortSalt);
+    }
+
+    private static CommandReply shortSalt() {
+        return FinaliseFeaturesHandler.notFinalised("a salt of fewer than 16 bytes", FeatureLevel.SHORT_SALTS);
     }
 
     @Override

@@ -14,12 +14,16 @@ import io.thalweg.metadata.image.AccessEdit;
 import io.thalweg.metadata.image.AccessImage;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageEdit;
+import io.thalweg.metadata.model.BrokerSecurity;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.access.AccessLimits;
 import io.thalweg.metadata.model.access.AccessMode;
 import io.thalweg.metadata.model.access.AccessRule;
 import io.thalweg.metadata.model.access.ApiToken;
 import io.thalweg.metadata.model.access.Permission;
 import io.thalweg.metadata.model.access.Quota;
+import io.thalweg.metadata.model.access.ScramMechanism;
+import io.thalweg.metadata.model.access.ScramVerifier;
 import io.thalweg.metadata.model.access.SecretBytes;
 import io.thalweg.metadata.model.access.User;
 import java.util.List;
@@ -65,6 +69,23 @@ final class ChangeAccessTest {
         assertThat(cluster.changes().empty()).isTrue();
         assertThat(reject(new AccessChange.CreateUser("alice", false, false, password(2))))
                 .isEqualTo(RejectionReason.USER_EXISTS);
+    }
+
+    @Test
+    void shouldAcceptAShortSaltOnlyWhenAllBrokersCanReadIt() {
+        SecretBytes key = SecretBytes.of(new byte[32]);
+        var verifiers =
+                List.of(new ScramVerifier(ScramMechanism.SHA_256, SecretBytes.of(new byte[15]), 4_096, key, key));
+        var create = new AccessChange.CreateUser("bob", false, false, verifiers);
+        var alter = new AccessChange.AlterUser("alice", null, null, verifiers);
+
+        assertThat(List.of(reject(create), reject(alter))).containsOnly(RejectionReason.FEATURE_LEVEL_UNSUPPORTED);
+
+        cluster.accept(AccessFixture.life(1, 2, FeatureLevel.SHORT_SALTS, BrokerSecurity.TLS_REQUIRED));
+        cluster.accept(new Command.FinaliseFeatures(FeatureLevel.SHORT_SALTS));
+        accept(create);
+        accept(alter);
+        assertThat(alice().verifiers()).isEqualTo(verifiers);
     }
 
     @Test

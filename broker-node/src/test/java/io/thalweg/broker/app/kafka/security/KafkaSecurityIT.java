@@ -21,6 +21,7 @@ import io.thalweg.proto.v1.ListRulesRequest;
 import io.thalweg.proto.v1.RevokeTokenRequest;
 import io.thalweg.proto.v1.SetQuotaRequest;
 import io.thalweg.proto.v1.UserQuota;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -408,7 +410,20 @@ final class KafkaSecurityIT {
     @Test
     void shouldSetAndDeleteThePasswordOfEachMechanismByItself() throws Exception {
         alter(password("bob", ScramMechanism.SCRAM_SHA_256, "first"));
-        alter(password("bob", ScramMechanism.SCRAM_SHA_512, "second"));
+        var sha512 = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4_096);
+        byte[] shortSalt = {1, 2, 3};
+        alter(new UserScramCredentialUpsertion("bob", sha512, "second".getBytes(StandardCharsets.UTF_8), shortSalt));
+        try (Admin bob = kafka.cluster.admin(scram(512, "bob", "second"))) {
+            var withOperations = new DescribeClusterOptions().includeAuthorizedOperations(true);
+            assertThat(bob.describeCluster(withOperations)
+                            .authorizedOperations()
+                            .get())
+                    .isEmpty();
+            assertThat(admin.describeCluster(withOperations)
+                            .authorizedOperations()
+                            .get())
+                    .contains(AclOperation.CLUSTER_ACTION);
+        }
         var both = admin.describeUserScramCredentials().description("bob").get();
 
         alter(new UserScramCredentialDeletion("bob", ScramMechanism.SCRAM_SHA_256));
