@@ -37,7 +37,7 @@ final class NodeKafka {
         FetchApis.addTo(table, parts);
         AdminApis.addTo(table, parts, newTopics);
         ClassicApis.addTo(table, parts);
-        GroupApis.addTo(table, parts);
+        GroupApis.addTo(table, parts, settings.consumerSessionTimeout());
         SecurityApis.addTo(table, parts);
         GroupAudit.addTo(table, security.authorization().audit());
         var admissions = new KafkaAdmission.Parts(

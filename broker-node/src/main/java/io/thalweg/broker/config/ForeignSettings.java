@@ -29,6 +29,9 @@ final class ForeignSettings {
             entry(
                     "controller\\.quorum\\.election\\.timeout\\.ms",
                     "Set metadata.election.timeout, for example to 600ms."),
+            entry(
+                    "group\\.consumer\\.session\\.timeout\\.ms",
+                    "Set kafka.consumer.session.timeout, for example to 45s."),
             entry("max\\.connections.*", "Set listener.client.connections."),
             entry("(leader|follower)\\.replication\\.throttled\\..*", "Set replication.bulk.bytes.per.second."),
             entry("log\\.cleaner\\.io\\.max\\.bytes\\.per\\.second", "Set compaction.bytes.per.second."),

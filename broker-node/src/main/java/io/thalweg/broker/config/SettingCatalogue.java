@@ -30,6 +30,7 @@ public final class SettingCatalogue {
     static final String KAFKA_ADVERTISED = "listener.kafka.advertised";
     static final String KAFKA_CREATES_TOPICS = "kafka.auto.create.topics";
     static final String NUM_PARTITIONS = "num.partitions";
+    static final String KAFKA_SESSION_TIMEOUT = "kafka.consumer.session.timeout";
     static final String PEER_BIND = "listener.peer.bind";
     static final String PEER_ADVERTISED = "listener.peer.advertised";
     static final String PEER_CONNECTIONS = "listener.peer.connections";
@@ -111,6 +112,12 @@ public final class SettingCatalogue {
                     "a whole number from 1 to 10000",
                     "The number of partitions of a topic that a Kafka client creates without specifying one, also by"
                             + " automatic creation."),
+            new Setting(
+                    KAFKA_SESSION_TIMEOUT,
+                    "45s",
+                    DURATION + "3s to 5m",
+                    "The time without a heartbeat after which a Kafka consumer with group.protocol=consumer is removed"
+                            + " from its group."),
             new Setting(
                     PEER_BIND, "0.0.0.0:7401", HOST_PORT, "The address on which the broker listens for other brokers."),
             new Setting(

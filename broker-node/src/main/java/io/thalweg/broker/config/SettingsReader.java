@@ -85,9 +85,11 @@ final class SettingsReader {
         if (partitions < 1 || partitions > TopicLimits.MAX_PARTITIONS) {
             throw values.notAllowed(SettingCatalogue.NUM_PARTITIONS);
         }
+        Duration session =
+                duration(SettingCatalogue.KAFKA_SESSION_TIMEOUT, Duration.ofSeconds(3), Duration.ofMinutes(5));
         ListenerSettings listener =
                 optional("kafka", SettingCatalogue.KAFKA_BIND, SettingCatalogue.KAFKA_ADVERTISED, 9092);
-        return listener == null ? null : new KafkaSettings(listener, createsTopics, partitions);
+        return listener == null ? null : new KafkaSettings(listener, createsTopics, partitions, session);
     }
 
     private @Nullable ListenerSettings optional(String name, String bindKey, String advertisedKey, int usualPort)

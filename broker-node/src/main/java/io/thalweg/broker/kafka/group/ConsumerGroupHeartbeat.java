@@ -35,9 +35,6 @@ import thalweg.shaded.kafka.common.protocol.Errors;
 
 /** The one request with which members of Kafka's consumer protocol (KIP-848) join, stay and leave. Thread-safe. */
 final class ConsumerGroupHeartbeat {
-    /** Kafka's default. In this protocol the broker decides it. */
-    private static final int SESSION_TIMEOUT_MILLIS = 45_000;
-
     /** The id is only shown, and Kafka's clients make a long one from a long group name. */
     private static final int CLIENT_ID_BYTES = 249;
 
@@ -45,10 +42,12 @@ final class ConsumerGroupHeartbeat {
 
     private final Supplier<UUID> ids;
     private final GroupCalls calls;
+    private final int sessionTimeoutMillis;
 
-    ConsumerGroupHeartbeat(Supplier<UUID> ids, GroupCalls calls) {
+    ConsumerGroupHeartbeat(Supplier<UUID> ids, GroupCalls calls, int sessionTimeoutMillis) {
         this.ids = ids;
         this.calls = calls;
+        this.sessionTimeoutMillis = sessionTimeoutMillis;
     }
 
     CompletableFuture<ConsumerGroupHeartbeatResponseData> answer(
@@ -75,7 +74,7 @@ final class ConsumerGroupHeartbeat {
                     new MemberOrigin(
                             GroupText.shortened(call.clientId(), CLIENT_ID_BYTES),
                             from.address(),
-                            SESSION_TIMEOUT_MILLIS,
+                            sessionTimeoutMillis,
                             from.user()),
                     new HeartbeatRequest.Changes(
                             request.rebalanceTimeoutMs() == UNCHANGED ? null : request.rebalanceTimeoutMs(),

@@ -2,6 +2,7 @@ package io.thalweg.broker.kafka.group;
 
 import io.thalweg.broker.kafka.ApiTable;
 import io.thalweg.broker.kafka.KafkaParts;
+import java.time.Duration;
 import thalweg.shaded.kafka.common.message.ConsumerGroupDescribeRequestData;
 import thalweg.shaded.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import thalweg.shaded.kafka.common.message.DeleteGroupsRequestData;
@@ -18,7 +19,8 @@ public final class GroupApis {
 
     private GroupApis() {}
 
-    public static void addTo(ApiTable table, KafkaParts parts) {
+    /** @param sessionTimeout of the consumer protocol, in which the broker decides it */
+    public static void addTo(ApiTable table, KafkaParts parts, Duration sessionTimeout) {
         var calls = new GroupCalls(parts.groups());
         table.add(
                 ApiKeys.FIND_COORDINATOR,
@@ -67,7 +69,7 @@ public final class GroupApis {
                 0,
                 1,
                 ConsumerGroupHeartbeatRequestData.class,
-                new ConsumerGroupHeartbeat(parts.ids(), calls)::answer);
+                new ConsumerGroupHeartbeat(parts.ids(), calls, Math.toIntExact(sessionTimeout.toMillis()))::answer);
         table.add(
                 ApiKeys.CONSUMER_GROUP_DESCRIBE,
                 0,

@@ -4,12 +4,14 @@ import static io.thalweg.broker.app.TestCluster.soon;
 import static io.thalweg.broker.app.kafka.GroupRequests.position;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
 
 import io.thalweg.proto.v1.DescribeGroupRequest;
 import io.thalweg.proto.v1.FetchOffsetsRequest;
 import io.thalweg.proto.v1.GroupServiceGrpc;
 import io.thalweg.proto.v1.OffsetCommit;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -95,6 +97,26 @@ final class KafkaEmptyGroupsIT {
                 .map(group -> group.type())
                 .containsExactly(Optional.of(GroupType.CONSUMER)));
         admin.deleteConsumerGroups(List.of("typed")).all().get();
+    }
+
+    @Test
+    void shouldRemoveASilentMemberAfterTheConfiguredSessionTimeout(@TempDir Path directory) throws Exception {
+        try (var impatient = KafkaCluster.start(directory, 1, id -> Map.of("kafka.consumer.session.timeout", "3s"));
+                Admin client = impatient.admin("retry.backoff.ms", "20");
+                RawKafka raw = impatient.raw(1)) {
+            client.listConsumerGroupOffsets("silent").all().get();
+            var joined = raw.ask(new GroupRequests("silent").join(), 0, ConsumerGroupHeartbeatResponseData.class);
+            assertThat(joined.errorCode()).isZero();
+
+            // Less than the default timeout.
+            await().atMost(Duration.ofSeconds(40))
+                    .untilAsserted(() -> assertThat(client.describeConsumerGroups(List.of("silent"))
+                                    .all()
+                                    .get()
+                                    .values())
+                            .map(ConsumerGroupDescription::groupState)
+                            .containsExactly(GroupState.EMPTY));
+        }
     }
 
     /** Creates the topic, and waits for the coordinator of the group. */
