@@ -57,7 +57,7 @@ final class HeartbeatWalk {
         }
         assertThat(workedOn()).as("seed %d at rest", seed).hasSize(clients.isEmpty() ? 0 : TOPIC.partitions());
         GroupDescription group = shard.describe(GROUP);
-        assertThat(group == null || group.state() == GroupState.STABLE)
+        assertThat(group == null || group.state() == (clients.isEmpty() ? GroupState.EMPTY : GroupState.STABLE))
                 .as("seed %d is stable", seed)
                 .isTrue();
     }

@@ -78,7 +78,7 @@ final class OffsetCommit {
                         .setErrorCode(error.code());
                 answers.partitions().add(answer);
                 if (partition != null && error == Errors.NONE) {
-                    offsets.put(partition, offset(position, image));
+                    offsets.put(partition, offset(position, image.counters().featureLevel()));
                     taken.add(answer);
                 }
             }
@@ -132,8 +132,8 @@ final class OffsetCommit {
     }
 
     /** Older brokers cannot read a negative offset. Without an offset, clients also apply their reset policy. */
-    private static CommittedOffset offset(OffsetCommitRequestPartition position, ClusterImage image) {
-        if (position.committedOffset() < 0 && image.counters().featureLevel() < FeatureLevel.KAFKA_GROUP_ROWS) {
+    static CommittedOffset offset(OffsetCommitRequestPartition position, int featureLevel) {
+        if (position.committedOffset() < 0 && featureLevel < FeatureLevel.KAFKA_GROUP_ROWS) {
             return CommittedOffset.REMOVAL;
         }
         long epoch = Math.max(KafkaIds.UNKNOWN, position.committedLeaderEpoch());

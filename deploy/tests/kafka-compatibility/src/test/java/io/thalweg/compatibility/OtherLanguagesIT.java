@@ -1,5 +1,6 @@
 package io.thalweg.compatibility;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.thalweg.compatibility.rig.Cluster;
@@ -59,6 +60,16 @@ final class OtherLanguagesIT {
         Path script = installed("with-kafkajs.js");
 
         RoundTrip.check(cluster, "kafkajs", List.of("none", "gzip"), () -> Program.of(NODE, script));
+    }
+
+    @Test
+    void shouldLetKafkaJsContinueAfterARecreatedTopicATrimAndABacklog() throws IOException {
+        Path script = installed("kafkajs-recovery.js");
+
+        String output = Program.of(NODE, script, cluster.bootstrap(), "kafkajs-recovery")
+                .run();
+
+        assertThat(output.lines()).containsExactly("recreated: a b", "trimmed: c", "backlog: 60");
     }
 
     @Test

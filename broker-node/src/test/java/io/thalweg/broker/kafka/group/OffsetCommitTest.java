@@ -1,0 +1,21 @@
+package io.thalweg.broker.kafka.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.broker.group.CommittedOffset;
+import org.junit.jupiter.api.Test;
+import thalweg.shaded.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
+
+final class OffsetCommitTest {
+
+    @Test
+    void shouldStoreANegativeOffsetOnlyWhenAllBrokersCanReadIt() {
+        assertThat(stored(-2, 2)).isEqualTo(CommittedOffset.REMOVAL);
+        assertThat(stored(0, 2).offset()).isZero();
+        assertThat(stored(-2, 3).offset()).isEqualTo(-2);
+    }
+
+    private static CommittedOffset stored(long offset, int featureLevel) {
+        return OffsetCommit.offset(new OffsetCommitRequestPartition().setCommittedOffset(offset), featureLevel);
+    }
+}
