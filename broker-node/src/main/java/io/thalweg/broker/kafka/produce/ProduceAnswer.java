@@ -160,11 +160,11 @@ final class ProduceAnswer {
          * Whether the batch may continue the sequence of a producer that the leader does not know. A client retries its
          * oldest pending batch first, so no batch precedes the retry of the lowest rejected one.
          */
-        boolean tryResume(SettledLeaders leaders, PartitionId partition) {
+        boolean tryResume(StableLeaders leaders, PartitionId partition) {
             resumes = sequence != null
                     && keepsSequences()
                     && rejected.retriesLowest(topicName, result.index(), sequence)
-                    && leaders.isSettled(partition);
+                    && leaders.isStable(partition);
             return resumes;
         }
 

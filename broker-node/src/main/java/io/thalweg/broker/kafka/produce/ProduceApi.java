@@ -28,13 +28,13 @@ final class ProduceApi {
     private final Appender appender;
     private final OpenAppends openAppends = new OpenAppends();
 
-    private final SettledLeaders leaders;
+    private final StableLeaders leaders;
 
     ProduceApi(KafkaParts parts) {
         this.parts = parts;
         this.appender = Appender.of(parts.data().produce(), parts.wallMillis(), parts.nanos());
-        this.leaders = new SettledLeaders(parts.view()::image);
-        parts.timer().scheduleWithFixedDelay(leaders::sample, 0, SettledLeaders.SAMPLE_SECONDS, TimeUnit.SECONDS);
+        this.leaders = new StableLeaders(parts.view()::image);
+        parts.timer().scheduleWithFixedDelay(leaders::sample, 0, StableLeaders.SAMPLE_SECONDS, TimeUnit.SECONDS);
     }
 
     CompletableFuture<ProduceResponseData> answer(ProduceRequestData request, KafkaCall call) {

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Tells whether a client can still be waiting for a response from a partition's previous leader. Thread-safe. */
-final class SettledLeaders {
+final class StableLeaders {
 
     /** Twice the default request timeout of Kafka's clients. */
     static final long SAMPLE_SECONDS = 60;
@@ -18,7 +18,7 @@ final class SettledLeaders {
     /** At least one interval old. */
     private volatile @Nullable ClusterImage previousSample;
 
-    SettledLeaders(Supplier<ClusterImage> image) {
+    StableLeaders(Supplier<ClusterImage> image) {
         this.image = image;
     }
 
@@ -29,7 +29,7 @@ final class SettledLeaders {
     }
 
     /** Whether the partition has its first leader, or has had the same leader for a whole interval. */
-    boolean isSettled(PartitionId id) {
+    boolean isStable(PartitionId id) {
         ClusterImage current = image.get();
         Topic topic = current.topic(id.topic());
         Partition partition = current.partition(id);

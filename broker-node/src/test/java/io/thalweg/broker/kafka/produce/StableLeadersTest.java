@@ -19,29 +19,29 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-final class SettledLeadersTest {
+final class StableLeadersTest {
 
     private static final BrokerId ONE = new BrokerId(1);
     private static final PartitionId PARTITION = new PartitionId(new TopicId(new UUID(2, 2)), 0);
 
     private ClusterImage image = ClusterImage.empty(new UUID(1, 1));
-    private final SettledLeaders leaders = new SettledLeaders(() -> image);
+    private final StableLeaders leaders = new StableLeaders(() -> image);
 
     @Test
     void shouldTrustTheFirstLeaderAtOnceAndALaterOneAfterAWholeInterval() {
         startBroker(1);
-        assertThat(leaders.isSettled(PARTITION)).isFalse();
+        assertThat(leaders.isStable(PARTITION)).isFalse();
         apply(new Command.CreateTopic(
                 PARTITION.topic(), "orders", false, Map.of("min.insync.replicas", "1"), List.of(List.of(ONE))));
-        assertThat(leaders.isSettled(PARTITION)).isTrue();
+        assertThat(leaders.isStable(PARTITION)).isTrue();
 
         leaders.sample();
         startBroker(2);
-        assertThat(leaders.isSettled(PARTITION)).isFalse();
+        assertThat(leaders.isStable(PARTITION)).isFalse();
         leaders.sample();
-        assertThat(leaders.isSettled(PARTITION)).isFalse();
+        assertThat(leaders.isStable(PARTITION)).isFalse();
         leaders.sample();
-        assertThat(leaders.isSettled(PARTITION)).isTrue();
+        assertThat(leaders.isStable(PARTITION)).isTrue();
     }
 
     private void startBroker(int incarnation) {
