@@ -1,9 +1,7 @@
 package io.thalweg.broker.kafka;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -74,14 +72,16 @@ public final class BatchMemory {
 
     /** Evicts the stalled senders if a batch is waiting. The owners of waiting reservations call this periodically. */
     public void evictStalled() {
-        List<Reservation> stalled = new ArrayList<>();
+        Set<Reservation> stalled = new LinkedHashSet<>();
         synchronized (lock) {
             long now = nanos.getAsLong();
             if (!waiting.isEmpty()) {
-                receiving.stream()
-                        .filter(reservation -> now - reservation.progressNanos >= STALL_NANOS)
-                        .forEach(stalled::add);
-                stalled.forEach(receiving::remove);
+                for (Reservation reservation : receiving) {
+                    if (now - reservation.progressNanos >= STALL_NANOS) {
+                        stalled.add(reservation);
+                    }
+                }
+                receiving.removeAll(stalled);
             }
         }
         stalled.forEach(reservation -> reservation.owner.onStalled());
@@ -102,7 +102,7 @@ public final class BatchMemory {
     }
 
     private void release(Reservation reservation) {
-        List<Reservation> granted = new ArrayList<>();
+        Set<Reservation> granted = new LinkedHashSet<>();
         synchronized (lock) {
             waiting.remove(reservation);
             receiving.remove(reservation);
@@ -117,7 +117,7 @@ public final class BatchMemory {
                 grant(next);
                 granted.add(next);
             }
-            granted.forEach(waiting::remove);
+            waiting.removeAll(granted);
         }
         granted.forEach(next -> next.owner.onGranted());
     }

@@ -186,7 +186,10 @@ final class ProduceParser {
             }
             read(
                     Math.max(0, length),
-                    bytes -> after.accept(length < 0 ? null : new String(bytes.array(), StandardCharsets.UTF_8)));
+                    bytes -> after.accept(
+                            length < 0
+                                    ? null
+                                    : StandardCharsets.UTF_8.decode(bytes).toString()));
         };
         if (flexible) {
             length(text);
@@ -216,7 +219,7 @@ final class ProduceParser {
     private void varint(long lowBits, int shift, IntConsumer after) {
         read(1, field -> {
             byte octet = field.get();
-            long value = lowBits | (long) (octet & Byte.MAX_VALUE) << shift;
+            long value = lowBits | ((long) (octet & Byte.MAX_VALUE) << shift);
             if (value > Integer.MAX_VALUE || shift >= Integer.SIZE) {
                 throw new IllegalArgumentException("a varint is too large");
             } else if (octet < 0) {
