@@ -46,6 +46,7 @@ console.log(`recreated: ${await readUntil('b')}`);
 // The committed offset is out of range, so the consumer commits -2.
 await send('trimmed');
 const offset = await send('c');
+await admin.fetchTopicOffsets(topic); // loads the leaders, which the next call expects
 await admin.deleteTopicRecords({ topic, partitions: [{ partition: 0, offset }] });
 console.log(`trimmed: ${await readUntil('c')}`);
 
