@@ -28,7 +28,7 @@ export async function readRecord(
     if (record) return record;
     throw new Failure(
       "RECORD_NOT_FOUND",
-      search.notes()[0] ?? `offset ${offset} holds no record: it is a control record that marks a leader change`,
+      search.notes()[0] ?? `offset ${offset} holds no record: it is a gap in the offsets`,
       "look at the records around it",
     );
   };

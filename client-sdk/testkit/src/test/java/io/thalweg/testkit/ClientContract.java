@@ -147,7 +147,7 @@ abstract class ClientContract {
         var stored =
                 producer(Serdes.string(), settings -> settings.acks(Acks.NONE)).send(topic, "k", "v");
 
-        assertThat(stored.join().offset()).isEqualTo(1);
+        assertThat(stored.join().offset()).isZero();
     }
 
     @Test
@@ -230,7 +230,7 @@ abstract class ClientContract {
         var latest = reader(settings -> settings.reset(OffsetReset.LATEST));
 
         assertThat(latest.lag()).isZero();
-        assertThat(latest.position(first)).isEqualTo(2);
+        assertThat(latest.position(first)).isEqualTo(1);
         append("new");
         assertThat(values(latest, 1)).containsExactly("new");
         assertFails(
@@ -373,7 +373,7 @@ abstract class ClientContract {
 
         consumer.seek(first, Position.time(start.plusMillis(1)));
 
-        assertThat(consumer.position(first)).isEqualTo(2);
+        assertThat(consumer.position(first)).isEqualTo(1);
     }
 
     @Test

@@ -67,7 +67,7 @@ final class RealClientIT extends ClientContract {
                     .send("orders", "k", "v")
                     .join();
 
-            assertThat(stored.offset()).isEqualTo(1);
+            assertThat(stored.offset()).isZero();
             assertThat(member.poll(Duration.ofMinutes(1))).hasSize(1);
             assertThat(cluster.client().admin().describeGroup("billing").join().members())
                     .hasSize(1);

@@ -150,7 +150,7 @@ final class KafkaPortIT {
                         .offset());
             }
 
-            assertThat(offsets).containsExactly(1L, 2L, -1L, 2L);
+            assertThat(offsets).containsExactly(0L, 1L, -1L, 1L);
         }
     }
 
@@ -159,17 +159,17 @@ final class KafkaPortIT {
         cluster.createTopic("behind", 1, Map.of());
         TopicPartition partition = new TopicPartition("behind", 0);
         List<String> written = new ArrayList<>();
-        for (int offset = 1; offset <= 30; offset++) {
+        for (int offset = 0; offset < 30; offset++) {
             String value = offset + "x".repeat(1_000);
             ownLeader("behind").produce("behind", 0, value);
             written.add(offset + ":" + value);
         }
         try (var consumer = cluster.consumer("max.partition.fetch.bytes", "2000")) {
             consumer.assign(List.of(partition));
-            consumer.seek(partition, 1);
+            consumer.seek(partition, 0);
             assertThat(poll(consumer, 20)).isEqualTo(written.subList(0, 20));
 
-            consumer.seek(partition, 6);
+            consumer.seek(partition, 5);
 
             assertThat(poll(consumer, 25)).isEqualTo(written.subList(5, 30));
         }
