@@ -298,7 +298,7 @@ final class Oracle {
         recoveries.committed(replica, end);
         CommittedLog log = committed(replica.uid);
         checkContent(replica, log.end());
-        long tip = replica.broker.store().chainAt(replica.log(), end).orElseThrow();
+        long tip = replica.chainAt(end);
         long known = Objects.requireNonNull(log.chainAt(log.end()));
         List<History.Node> fresh = history(replica.uid).path(known, tip);
         require(fresh != null, "S6", () -> replica + " commits up to " + end + " what does not follow " + log.end());

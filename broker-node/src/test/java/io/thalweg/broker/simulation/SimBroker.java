@@ -314,6 +314,10 @@ final class SimBroker {
     }
 
     private void replayImage(ClusterImage old) {
+        // Hosting relies on the order of images: one that overtook the removal of a replica would revive its log.
+        if (simulation.plan().moving() && old.index() > imageIndex()) {
+            return;
+        }
         for (Partition partition : old.partitionsOf(id)) {
             SimReplica replica = replicas.get(partition.uid());
             if (replica != null) {

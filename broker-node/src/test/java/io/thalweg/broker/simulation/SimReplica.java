@@ -107,11 +107,16 @@ final class SimReplica {
         chains.put(nextOffset, chainAfter);
     }
 
+    /** Chain hash at a batch boundary, even if the log start has passed it in this turn. */
+    long chainAt(long offset) {
+        Long known = chains.get(offset);
+        return known == null ? broker.store().chainAt(log(), offset).orElseThrow() : known;
+    }
+
     void truncated(long fromOffset) {
-        OptionalLong stored = broker.store().chainAt(log(), fromOffset);
-        Long known = chains.get(fromOffset);
+        long chain = chainAt(fromOffset);
         chains.tailMap(fromOffset, true).clear();
-        chains.put(fromOffset, known == null ? stored.orElseThrow() : known);
+        chains.put(fromOffset, chain);
     }
 
     void reset(long logStart, long chain) {
