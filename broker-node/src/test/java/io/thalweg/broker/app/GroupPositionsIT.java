@@ -105,7 +105,7 @@ class GroupPositionsIT {
         client.createTopic(topic, 1, 1);
         long first = client.produce(topic, 0, "a", "b").getBaseOffset();
 
-        // when: each start is a leader change, which takes an offset
+        // when: each start is a leader change
         restart();
         client.produce(topic, 0, "c");
         restart();
@@ -113,9 +113,9 @@ class GroupPositionsIT {
         // then
         ListOffsetsResponse all = from(0);
         assertThat(all.getRecords()).isEqualTo(3);
-        assertThat(all.getHighWatermark()).isGreaterThan(first + 3);
+        assertThat(all.getHighWatermark()).isEqualTo(3);
         assertThat(from(first + 1).getRecords()).isEqualTo(2);
-        assertThat(from(all.getHighWatermark() - 1)).matches(last -> last.hasRecords() && last.getRecords() == 0);
+        assertThat(from(all.getHighWatermark())).matches(last -> last.hasRecords() && last.getRecords() == 0);
     }
 
     private void restart() {

@@ -235,7 +235,7 @@ final class MonitoringIT {
             GroupLag billing = statistics(running.get(0)).describeLag(ALL).getGroups(0);
             assertThat(billing.getUnknownPartitions()).isOne();
             assertThat(billing.getLag())
-                    .as("a new leader's control record is no lag")
+                    .as("an election adds no lag")
                     .isEqualTo(6);
             assertThat(sum(BILLING)).isEqualTo(6);
             assertThat(sum("thalweg_group_lag_unknown_partitions")).isOne();

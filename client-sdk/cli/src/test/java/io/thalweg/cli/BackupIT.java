@@ -156,7 +156,7 @@ final class BackupIT {
         assertThat(fresh.locate(new TopicPartition("orders", 1), Position.earliest()))
                 .isEqualTo(LOG_START);
         assertThat(fresh.locate(new TopicPartition("orders", 0), new Position.AtTime(Instant.ofEpochMilli(1_000_100))))
-                .isEqualTo(51);
+                .isEqualTo(50);
         assertThat(fresh.client().admin().describeTopic("orders").join().config())
                 .containsEntry("retention.ms", "2592000000")
                 .containsEntry("max.message.bytes", "1024");
@@ -171,7 +171,7 @@ final class BackupIT {
     @Test
     void shouldKeepGroupsButNoneAheadOfTheRecords() {
         assertThat(fresh.committed("billing", "orders")).isEqualTo(new CommittedOffset(77, -1, "note"));
-        assertThat(fresh.committed("hasty", "orders").offset()).isEqualTo(251);
+        assertThat(fresh.committed("hasty", "orders").offset()).isEqualTo(250);
     }
 
     @Test
@@ -179,7 +179,7 @@ final class BackupIT {
         for (Credentials credential : List.of(Credentials.password("shop", PASSWORD), Credentials.token(token))) {
             try (ThalwegClient shop = fresh.builder().credentials(credential).connect()) {
                 assertThat(shop.access().whoAmI().join().user()).isEqualTo("shop");
-                assertThatThrownBy(() -> shop.copying().startAtEnd(fresh.log("orders", 0), 251))
+                assertThatThrownBy(() -> shop.copying().startAtEnd(fresh.log("orders", 0), 250))
                         .isInstanceOfSatisfying(
                                 ThalwegException.class,
                                 refusal -> assertThat(refusal.reason()).isEqualTo(ErrorReason.FORBIDDEN));
