@@ -5,6 +5,7 @@ import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.log.LogStore;
 import io.thalweg.broker.record.ControlRecords;
+import io.thalweg.broker.record.CopiedBatches;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
 import java.util.ArrayList;
@@ -18,7 +19,10 @@ public final class ControlBatches {
 
     private ControlBatches() {}
 
-    /** Where the batch that ends at an offset begins if it is a control batch, else the offset. */
+    /**
+     * Where the batch that ends at an offset begins if it is a control batch, else the offset. A gap that is
+     * {@linkplain CopiedBatches#isContent content} counts as a client's batch.
+     */
     static long before(LogStore store, LogId log, long end) {
         List<BatchOutline> last = new ArrayList<>(1);
         store.outline(log, end - 1, end, last::add);
@@ -27,7 +31,9 @@ public final class ControlBatches {
         }
         try {
             LogSlice slice = store.read(log, end - 1, end, 1);
-            return !slice.isEmpty() && RecordBatch.wrap(slice.batches()).isControl() ? slice.baseOffset() : end;
+            return !slice.isEmpty() && !CopiedBatches.isContent(RecordBatch.wrap(slice.batches()))
+                    ? slice.baseOffset()
+                    : end;
         } catch (LogDamage damage) {
             // It counts as a client's batch, so its readers come to it, and report the damage.
             return end;

@@ -3,6 +3,7 @@ package io.thalweg.broker.compaction;
 import io.thalweg.broker.log.LogChanges;
 import io.thalweg.broker.log.LogStore;
 import io.thalweg.broker.record.CompactionRecords;
+import io.thalweg.broker.record.CopiedBatches;
 import io.thalweg.broker.record.EpochOffset;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
@@ -91,7 +92,7 @@ public final class LayoutTracker {
 
     /** A stamped batch was appended. */
     public void appended(RecordBatch batch) {
-        if (!batch.isControl()) {
+        if (CopiedBatches.isContent(batch)) {
             return;
         }
         Run last = runs.peekLast();

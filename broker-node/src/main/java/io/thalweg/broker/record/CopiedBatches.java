@@ -58,11 +58,26 @@ public final class CopiedBatches {
      * append time is 0, so that it never holds up retention.
      */
     public static RecordBatch gap(long from, long to, BatchSeed seed) {
+        return gap(from, to, seed, 0);
+    }
+
+    /** The same with an append time. If that is positive, the gap is {@linkplain #isContent content}. */
+    public static RecordBatch gap(long from, long to, BatchSeed seed, long appendTimeMillis) {
         int offsets = (int) Math.min(to - from, BatchValidator.MAX_RECORDS);
         ByteBuffer bytes = bytesOf(ControlRecords.gap(seed));
         bytes.putInt(BatchHeader.RECORD_COUNT_OFFSET, offsets);
         bytes.putInt(BatchHeader.LAST_OFFSET_DELTA_OFFSET, offsets - 1);
-        return seal(bytes, from, seed);
+        RecordBatch gap = seal(bytes, from, seed);
+        gap.stamp(from, 0, appendTimeMillis);
+        return gap;
+    }
+
+    /**
+     * Whether a batch counts toward the end offset that Kafka clients see, and ages under retention. That holds for
+     * records, and for a gap with an append time, which stands for offsets that the source of a copy had used.
+     */
+    public static boolean isContent(RecordBatch batch) {
+        return !batch.isControl() || (batch.isCopy() && batch.appendTimeMillis() > 0);
     }
 
     private static ByteBuffer bytesOf(RecordBatch batch) {

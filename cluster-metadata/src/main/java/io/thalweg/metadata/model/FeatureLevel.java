@@ -9,6 +9,9 @@ public final class FeatureLevel {
     /** Copied batches and gaps in logs. */
     public static final int COPIES = 2;
 
+    /** Gaps of a copy that have an append time, and count toward the end offset that Kafka clients see. */
+    public static final int TIMED_GAPS = 3;
+
     /** Reassignments with a throttle. */
     public static final int THROTTLE = 2;
 

@@ -74,6 +74,11 @@ final class BatchCopier {
                     ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED,
                     "Copying batches needs feature level " + FeatureLevel.COPIES + "."));
         }
+        if (request.getFillTimeMillis() != 0 && image.counters().featureLevel() < FeatureLevel.TIMED_GAPS) {
+            throw new RejectedException(Failure.of(
+                    ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED,
+                    "fill_time_millis needs feature level " + FeatureLevel.TIMED_GAPS + "."));
+        }
         Topic topic = PartitionLookup.topic(image, request.getTopicId(), "");
         if (topic.internal()) {
             throw new RejectedException(Failure.of(

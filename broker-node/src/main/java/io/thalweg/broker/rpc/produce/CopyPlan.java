@@ -51,6 +51,9 @@ final class CopyPlan {
         if (request.getSourceTopicId().size() != 2 * Long.BYTES) {
             throw new RejectedException(Failure.invalid("source_topic_id must have 16 bytes."));
         }
+        if (request.getFillTimeMillis() < 0) {
+            throw new RejectedException(Failure.invalid("fill_time_millis must not be negative."));
+        }
         ByteBuffer id = request.getSourceTopicId().asReadOnlyByteBuffer();
         var source = new BatchSeed(id.getLong(), id.getLong(), partition.index());
         var plan = new CopyPlan(partition, request.getExpectedLogEnd());
@@ -59,7 +62,7 @@ final class CopyPlan {
         } catch (MalformedBatchException e) {
             throw corrupt(new BatchProblem(BatchProblem.Cause.LENGTH_MISMATCH, String.valueOf(e.getMessage())));
         }
-        plan.fillTo(request.getFillTo());
+        plan.fillTo(request.getFillTo(), request.getFillTimeMillis());
         return plan;
     }
 
@@ -76,7 +79,7 @@ final class CopyPlan {
                 throw new RejectedException(Failure.invalid("from_offset is beyond the first batch."));
             }
             sourceEnd = original.nextOffset();
-            fillTo(Math.max(fromOffset, original.baseOffset()));
+            fillTo(Math.max(fromOffset, original.baseOffset()), 0);
             if (appends.size() == MOST_APPENDS) {
                 return;
             }
@@ -88,9 +91,9 @@ final class CopyPlan {
         }
     }
 
-    private void fillTo(long offset) {
+    private void fillTo(long offset, long appendTimeMillis) {
         while (logEnd < offset && appends.size() < MOST_APPENDS) {
-            add(CopiedBatches.gap(logEnd, offset, seed));
+            add(CopiedBatches.gap(logEnd, offset, seed, appendTimeMillis));
         }
     }
 

@@ -46,6 +46,20 @@ public interface StoredLogs {
     Appended append(LogName log, long logEnd, UUID sourceTopicId, List<StoredBatch> batches, long fillTo);
 
     /**
+     * Like {@link #append(LogName, long, UUID, List, long)}, with an append time for the gaps after the batches.
+     *
+     * @param fillTimeMillis if positive, those gaps count as content of the log: the end offset that Kafka clients see
+     *     lies after them, and retention treats them like records of this age. This requires feature level 3
+     */
+    default Appended append(
+            LogName log, long logEnd, UUID sourceTopicId, List<StoredBatch> batches, long fillTo, long fillTimeMillis) {
+        if (fillTimeMillis != 0) {
+            throw new UnsupportedOperationException("these logs do not support gaps with an append time");
+        }
+        return append(log, logEnd, sourceTopicId, batches, fillTo);
+    }
+
+    /**
      * Asks the leader to <b>delete all records of the log</b> if it ends at {@code logEnd}. The deletion is
      * asynchronous; {@link #ends} shows when it is complete.
      */

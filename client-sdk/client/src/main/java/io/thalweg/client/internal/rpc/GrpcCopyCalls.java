@@ -104,13 +104,15 @@ final class GrpcCopyCalls implements CopyCalls {
             long logEnd,
             UUID sourceTopicId,
             List<StoredBatch> batches,
-            long fillTo) {
+            long fillTo,
+            long fillTimeMillis) {
         var bytes = ByteBuffer.allocate(
                 batches.stream().mapToInt(StoredBatch::length).sum());
         batches.forEach(batch -> bytes.put(batch.bytes()));
         var request = copyTo(log, logEnd)
                 .setSourceTopicId(Ids.toBytes(sourceTopicId))
                 .setFillTo(fillTo)
+                .setFillTimeMillis(fillTimeMillis)
                 .setFromOffset(batches.isEmpty() ? 0 : batches.get(0).offset())
                 .setBatches(UnsafeByteOperations.unsafeWrap(bytes.flip()))
                 .build();

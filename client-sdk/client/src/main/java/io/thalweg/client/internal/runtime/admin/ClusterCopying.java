@@ -77,7 +77,14 @@ public final class ClusterCopying implements Copying {
 
     @Override
     public Appended append(LogName log, long logEnd, UUID sourceTopicId, List<StoredBatch> batches, long fillTo) {
-        return onLeader(log, leader -> calls.append(leader, log, logEnd, sourceTopicId, batches, fillTo));
+        return append(log, logEnd, sourceTopicId, batches, fillTo, 0);
+    }
+
+    @Override
+    public Appended append(
+            LogName log, long logEnd, UUID sourceTopicId, List<StoredBatch> batches, long fillTo, long fillTimeMillis) {
+        return onLeader(
+                log, leader -> calls.append(leader, log, logEnd, sourceTopicId, batches, fillTo, fillTimeMillis));
     }
 
     @Override

@@ -29,7 +29,13 @@ public interface CopyCalls {
     CompletableFuture<Boolean> awaitCommit(BrokerAddress leader, LogName log, long offset, long waitMillis);
 
     CompletableFuture<StoredLogs.Appended> append(
-            BrokerAddress leader, LogName log, long logEnd, UUID sourceTopicId, List<StoredBatch> batches, long fillTo);
+            BrokerAddress leader,
+            LogName log,
+            long logEnd,
+            UUID sourceTopicId,
+            List<StoredBatch> batches,
+            long fillTo,
+            long fillTimeMillis);
 
     CompletableFuture<Long> startAtEnd(BrokerAddress leader, LogName log, long logEnd);
 
