@@ -44,7 +44,12 @@ final class CopiedCluster implements AutoCloseable {
 
     /** One secured broker in this process. */
     CopiedCluster(Path folder) {
-        var broker = new EmbeddedBroker(folder, true);
+        this(folder, Map.of());
+    }
+
+    /** The same with further settings. */
+    CopiedCluster(Path folder, Map<String, String> settings) {
+        var broker = new EmbeddedBroker(folder, true, settings);
         this.folder = folder;
         secure = true;
         stop = broker::close;

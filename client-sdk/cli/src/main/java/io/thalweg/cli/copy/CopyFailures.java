@@ -42,6 +42,22 @@ public final class CopyFailures {
                 AGAIN);
     }
 
+    public static CommandFailure otherKafkaHistory(LogName log, String evidence) {
+        return new CommandFailure(
+                ExitCode.FAILED,
+                "HISTORY_CHANGED",
+                log + " was truncated or replaced in Kafka after it was copied: " + evidence,
+                AGAIN);
+    }
+
+    public static CommandFailure kafkaOffsetTaken(LogName log, long offset) {
+        return new CommandFailure(
+                ExitCode.FAILED,
+                "OFFSET_TAKEN",
+                log + " of the target has already used offset " + offset + ", so the copy cannot keep Kafka's offsets",
+                AGAIN);
+    }
+
     static CommandFailure offsetTaken(LogName log, long offset) {
         return new CommandFailure(
                 ExitCode.FAILED,

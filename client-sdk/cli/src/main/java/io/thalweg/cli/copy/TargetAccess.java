@@ -21,11 +21,15 @@ public final class TargetAccess {
      * @param otherwise how to do without
      */
     public static void check(ThalwegClient target, ExportedAccess access, String otherwise) {
-        if (access.equals(ExportedAccess.NONE)) {
-            return;
+        if (!access.equals(ExportedAccess.NONE)) {
+            check(target, access.mode(), otherwise);
         }
+    }
+
+    /** Fails unless the target is as secure as a source in this mode, and the caller may change its ACLs. */
+    public static void check(ThalwegClient target, AccessMode sourceMode, String otherwise) {
         Identity caller = Workers.await(target.access().whoAmI());
-        if (access.mode() == AccessMode.ENFORCE && caller.mode() != AccessMode.ENFORCE) {
+        if (sourceMode == AccessMode.ENFORCE && caller.mode() != AccessMode.ENFORCE) {
             throw new CommandFailure(
                     ExitCode.REFUSED,
                     "TARGET_NOT_SECURED",

@@ -68,7 +68,7 @@ public final class TargetCluster {
     }
 
     private Present inspect(List<TopicShape> sources) {
-        requireFeatureLevel();
+        requireFeatureLevel(FEATURE_LEVEL, "to accept copies");
         Set<String> names = copying.topics().stream().map(TopicSummary::name).collect(Collectors.toSet());
         Map<String, TopicShape> existing = new HashMap<>();
         new SourceCluster(client)
@@ -104,13 +104,14 @@ public final class TargetCluster {
         saveCheckpoints();
     }
 
-    private void requireFeatureLevel() {
-        if (Workers.await(client.admin().describeFeatures()).finalised() < FEATURE_LEVEL) {
+    /** @param purpose completes the error message */
+    public void requireFeatureLevel(int level, String purpose) {
+        if (Workers.await(client.admin().describeFeatures()).finalised() < level) {
             throw new CommandFailure(
                     ExitCode.REFUSED,
                     "FEATURE_LEVEL_UNSUPPORTED",
-                    "the target requires feature level " + FEATURE_LEVEL + " to accept copies",
-                    "upgrade its brokers, then run `thalweg cluster features --finalise " + FEATURE_LEVEL + "` there");
+                    "the target requires feature level " + level + " " + purpose,
+                    "upgrade its brokers, then run `thalweg cluster features --finalise " + level + "` there");
         }
     }
 

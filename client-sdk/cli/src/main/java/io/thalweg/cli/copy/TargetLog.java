@@ -92,8 +92,12 @@ public final class TargetLog {
         }
     }
 
-    /** From the offset, or from the log start if retention has passed it. */
-    private List<StoredBatch> readKept(long offset) {
+    public long logStart() {
+        return logs.ends(name).logStart();
+    }
+
+    /** Reads from the offset, or from the log start if retention has passed it. */
+    public List<StoredBatch> readKept(long offset) {
         try {
             return logs.read(name, offset, -1);
         } catch (ThalwegException e) {
@@ -132,6 +136,31 @@ public final class TargetLog {
         }
     }
 
+    /**
+     * Appends batches that the caller has built from the records after {@link Checkpoint#recordsEnd}, and fills the log
+     * up to an offset with gaps that count as its content.
+     *
+     * @return false if another attempt has appended meanwhile. Its batches may have other boundaries, so the caller
+     *     must build new ones from the checkpoint
+     */
+    public boolean extend(List<StoredBatch> batches, long end, long nowMillis) {
+        int fruitless = 0;
+        List<StoredBatch> missing = batches;
+        while (!missing.isEmpty() || state.targetEnd() < end) {
+            awaitLeader(fruitless);
+            long before = state.targetEnd();
+            List<StoredBatch> portion = portion(missing);
+            long fillTo = portion.size() == missing.size() ? end : 0;
+            if (!attempt(() -> append(portion, fillTo, nowMillis)) && state.targetEnd() > before) {
+                return false;
+            }
+            fruitless = state.targetEnd() > before ? 0 : fruitless + 1;
+            missing = missing(missing);
+        }
+        state = state.doneTo(end);
+        return true;
+    }
+
     private void fill(List<StoredBatch> batches, long end) {
         int fruitless = 0;
         List<StoredBatch> missing = missing(batches);
@@ -140,7 +169,7 @@ public final class TargetLog {
             long before = state.targetEnd();
             List<StoredBatch> portion = portion(missing);
             long fillTo = portion.size() == missing.size() ? end : 0;
-            attempt(() -> append(portion, fillTo));
+            attempt(() -> append(portion, fillTo, 0));
             fruitless = state.targetEnd() > before ? 0 : fruitless + 1;
             missing = missing(missing);
         }
@@ -174,26 +203,30 @@ public final class TargetLog {
         return batches.subList(0, count);
     }
 
-    private void append(List<StoredBatch> batches, long fillTo) {
+    private void append(List<StoredBatch> batches, long fillTo, long fillTimeMillis) {
         Checkpoint next = state;
         if (!mayShift && !batches.isEmpty() && batches.get(0).offset() < next.targetEnd()) {
             throw CopyFailures.offsetTaken(name, batches.get(0).offset());
         }
-        StoredLogs.Appended appended = logs.append(name, next.targetEnd(), sourceTopicId, batches, fillTo);
+        StoredLogs.Appended appended =
+                logs.append(name, next.targetEnd(), sourceTopicId, batches, fillTo, fillTimeMillis);
         for (StoredBatch batch : batches.subList(0, appended.batches())) {
             next = next.copied(batch, batch.offset(), Math.max(batch.offset(), next.targetEnd()));
         }
         state = next.endingAt(appended.logEnd());
     }
 
-    private void attempt(Runnable change) {
+    /** Returns false if the log ended elsewhere than expected. */
+    private boolean attempt(Runnable change) {
         try {
             change.run();
+            return true;
         } catch (ThalwegException e) {
             if (e.reason() != ErrorReason.LOG_END_MISMATCH) {
                 throw e;
             }
             catchUp();
+            return false;
         }
     }
 

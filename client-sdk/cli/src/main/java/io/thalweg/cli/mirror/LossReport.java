@@ -1,5 +1,6 @@
 package io.thalweg.cli.mirror;
 
+import io.thalweg.cli.copy.Losses;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.client.api.copy.LogName;
@@ -7,7 +8,7 @@ import java.time.Instant;
 import java.util.function.Consumer;
 
 /** Stops the mirror when the copy lacks something, or prints a note if the operator has accepted losses. */
-record LossReport(boolean skipLost, Consumer<String> notes) implements MirroredLog.Losses {
+record LossReport(boolean skipLost, Consumer<String> notes) implements Losses {
     @Override
     public void lost(LogName log, long from, long to) {
         report(
@@ -26,6 +27,15 @@ record LossReport(boolean skipLost, Consumer<String> notes) implements MirroredL
                         + " deleted keys",
                 "raise delete.retention.ms and delete the topic in the target to copy it again, or add --skip-lost to"
                         + " keep such keys");
+    }
+
+    @Override
+    public void tooLarge(LogName log, long offset) {
+        report(
+                "RECORD_TOO_LARGE",
+                "the record at offset " + offset + " of " + log + " cannot be copied, because it exceeds 15 MiB even"
+                        + " when compressed",
+                "add --skip-lost to leave its offset empty, or skip the topic with --exclude");
     }
 
     private void report(String reason, String what, String remedy) {

@@ -8,6 +8,10 @@ import io.thalweg.cli.copy.TargetCluster;
 import io.thalweg.cli.copy.TargetGroups;
 import io.thalweg.cli.copy.TargetOptions;
 import io.thalweg.cli.copy.TopicChoice;
+import io.thalweg.cli.mirror.kafka.KafkaAccess;
+import io.thalweg.cli.mirror.kafka.KafkaCluster;
+import io.thalweg.cli.mirror.kafka.KafkaMirror;
+import io.thalweg.cli.mirror.kafka.KafkaOptions;
 import io.thalweg.cli.option.DurationConverter;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Json;
@@ -43,22 +47,24 @@ public final class MirrorCommand implements Callable<Integer> {
 
     @Option(
             names = "--from",
-            required = true,
             paramLabel = "CLUSTER",
             description = "the source cluster: HOST:PORT[,…], or a profile name or file")
-    private String from = "";
+    private @Nullable String from;
+
+    @Mixin
+    private final KafkaOptions kafka = new KafkaOptions();
 
     @Option(
             names = "--to",
             required = true,
             paramLabel = "CLUSTER",
-            description = "the target cluster, in the same format")
+            description = "the target cluster, in the same format as --from")
     private String to = "";
 
     @Option(names = "--until-end", description = "exit after copying the records that the source has now")
     private boolean untilEnd;
 
-    @Option(names = "--with-access", description = "first copy users, tokens, ACLs and quotas")
+    @Option(names = "--with-access", description = "first copy users, tokens, ACLs and quotas; from Kafka, ACLs only")
     private boolean withAccess;
 
     @Option(
@@ -95,7 +101,41 @@ public final class MirrorCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        try (ThalwegClient reader = connect(from);
+        if (kafka.isSource() == (from != null)) {
+            throw new IllegalArgumentException("specify the source with either --from or --from-kafka");
+        }
+        if (from == null) {
+            mirrorKafka();
+        } else {
+            kafka.requireUnused();
+            mirrorThalweg(from);
+        }
+        return 0;
+    }
+
+    private void mirrorKafka() throws InterruptedException {
+        var rules =
+                new KafkaMirror.Rules(topics, options, new LossReport(skipLost, terminal::note), kafka.compression());
+        try (KafkaCluster source = kafka.connect(timeout);
+                ThalwegClient writer = connect(to);
+                var mirror = new KafkaMirror(source, writer, rules, terminal)) {
+            var access = new KafkaAccess(source, writer, terminal::note);
+            if (withAccess) {
+                access.copy(WITHOUT_ACCESS);
+            } else {
+                access.reportOmitted();
+            }
+            if (untilEnd) {
+                KafkaMirror.Outcome outcome = mirror.copyToEnd();
+                print(new Mirror.Outcome(outcome.topics(), outcome.records(), outcome.groups()), 0);
+            } else {
+                mirror.follow(output.json());
+            }
+        }
+    }
+
+    private void mirrorThalweg(String cluster) throws InterruptedException {
+        try (ThalwegClient reader = connect(cluster);
                 ThalwegClient writer = connect(to)) {
             var source = new SourceCluster(reader);
             if (withAccess) {
@@ -115,7 +155,6 @@ public final class MirrorCommand implements Callable<Integer> {
                 mirror.follow();
             }
         }
-        return 0;
     }
 
     /** Variables and the current profile do not count: they cannot mean both clusters. */

@@ -2,6 +2,7 @@ package io.thalweg.cli.mirror;
 
 import io.thalweg.cli.copy.Checkpoint;
 import io.thalweg.cli.copy.CopyFailures;
+import io.thalweg.cli.copy.Losses;
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TargetLog;
 import io.thalweg.cli.copy.TopicShape;
@@ -20,15 +21,6 @@ import java.util.function.LongSupplier;
 final class MirroredLog {
 
     private static final long UNKNOWN = -1;
-
-    /** Hears what the copy lacks; each method may throw to stop the log there. */
-    interface Losses {
-        /** The source has deleted offsets before they were copied. */
-        void lost(LogName log, long from, long to);
-
-        /** The source may have removed tombstones before they were copied; the copy was last current at that time. */
-        void missedTombstones(LogName log, Instant synced);
-    }
 
     /**
      * What all logs of a mirror share.

@@ -24,10 +24,15 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     /** @param secure with the files of {@code local up --secure} */
     public EmbeddedBroker(Path folder, boolean secure) {
+        this(folder, secure, Map.of());
+    }
+
+    /** With further settings. */
+    public EmbeddedBroker(Path folder, boolean secure, Map<String, String> more) {
         var layout = new LocalLayout(folder);
         List<Integer> ports = FreePorts.find(3);
         bootstrap = "127.0.0.1:" + ports.get(0);
-        Map<String, String> settings = new HashMap<>();
+        Map<String, String> settings = new HashMap<>(more);
         settings.put("cluster.id", UUID.randomUUID().toString());
         settings.put("broker.id", "1");
         settings.put("data.dir", layout.dataFolder(1).toString());

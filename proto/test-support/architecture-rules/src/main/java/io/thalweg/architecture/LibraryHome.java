@@ -27,6 +27,8 @@ record LibraryHome(String library, List<String> homes) {
                             "..client.internal.rpc..",
                             "io.thalweg.stream..")),
             new LibraryHome("thalweg.shaded.kafka..", List.of("io.thalweg.broker.kafka..")),
+            new LibraryHome(
+                    "org.apache.kafka..", List.of("io.thalweg.cli.mirror.kafka..", "io.thalweg.benchmark.kafka..")),
             new LibraryHome("com.github.luben..", List.of("io.thalweg.codec.compression..")),
             new LibraryHome("net.jpountz.lz4..", List.of("io.thalweg.codec.compression..")),
             new LibraryHome("org.xerial.snappy..", List.of("io.thalweg.codec.compression..")),

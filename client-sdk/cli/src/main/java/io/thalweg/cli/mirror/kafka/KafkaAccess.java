@@ -1,0 +1,113 @@
+package io.thalweg.cli.mirror.kafka;
+
+import io.thalweg.cli.acl.RuleView;
+import io.thalweg.cli.copy.TargetAccess;
+import io.thalweg.cli.copy.Workers;
+import io.thalweg.cli.terminal.CommandFailure;
+import io.thalweg.cli.terminal.ExitCode;
+import io.thalweg.cli.terminal.Words;
+import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.access.AccessMode;
+import io.thalweg.client.api.access.rule.AccessRule;
+import io.thalweg.client.api.access.rule.Permission;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.apache.kafka.common.acl.AclBinding;
+
+/** Copies Kafka's ACLs into the target. It removes none there. */
+public final class KafkaAccess {
+    private static final int MAX_RULES_PER_CALL = 500;
+
+    private final KafkaCluster source;
+    private final ThalwegClient target;
+    private final Consumer<String> notes;
+
+    public KafkaAccess(KafkaCluster source, ThalwegClient target, Consumer<String> notes) {
+        this.source = source;
+        this.target = target;
+        this.notes = notes;
+    }
+
+    /** Says that Kafka has ACLs, if the mirror's user may know. */
+    public void reportOmitted() {
+        try {
+            if (!source.acls().isEmpty()) {
+                notes.accept("Kafka has ACLs, which are copied only with --with-access");
+            }
+        } catch (CommandFailure e) {
+            notes.accept("ACLs are not copied without --with-access");
+        }
+    }
+
+    /** @param otherwise how to do without */
+    public void copy(String otherwise) {
+        Collection<AclBinding> acls = source.acls();
+        if (acls.isEmpty()) {
+            notes.accept("Kafka has no ACLs to copy");
+            return;
+        }
+        TargetAccess.check(target, AccessMode.ENFORCE, otherwise);
+        copy(new KafkaAcls(acls), target, notes);
+    }
+
+    /** Deny ACLs come first, so that an interrupted copy allows nothing that Kafka denies. */
+    static void copy(KafkaAcls acls, ThalwegClient target, Consumer<String> notes) {
+        acls.notes().forEach(notes);
+        add(target, acls.rules(Permission.DENY), (rule, why) -> {
+            throw new CommandFailure(
+                    ExitCode.REFUSED,
+                    "ACL_NOT_SUPPORTED",
+                    "no allow ACL was copied, because the target rejects " + text(rule) + ": " + why,
+                    "remove that ACL in Kafka, or create the ACLs with `thalweg acl` and omit --with-access");
+        });
+        List<AccessRule> allowed = acls.rules(Permission.ALLOW);
+        add(target, allowed, (rule, why) -> notes.accept("not copied: " + text(rule) + ": " + why));
+
+        Set<AccessRule> copied = new HashSet<>(allowed);
+        SortedSet<String> users = new TreeSet<>();
+        for (AccessRule rule : Workers.await(target.access().listRules())) {
+            if (copied.contains(rule)) {
+                users.add(rule.user());
+            } else if (rule.permission() == Permission.ALLOW) {
+                notes.accept("kept: " + text(rule) + " exists in the target, but not in Kafka");
+            }
+        }
+        users.remove(AccessRule.ANY_USER);
+        Workers.await(target.access().listUsers()).forEach(user -> users.remove(user.name()));
+        if (!users.isEmpty()) {
+            notes.accept("Kafka does not export credentials; create these users unless they log in with a certificate"
+                    + " or a JWT: " + Words.printable(String.join(", ", users)));
+        }
+    }
+
+    private static void add(ThalwegClient target, List<AccessRule> rules, BiConsumer<AccessRule, String> rejected) {
+        for (int from = 0; from < rules.size(); from += MAX_RULES_PER_CALL) {
+            List<AccessRule> part = rules.subList(from, Math.min(rules.size(), from + MAX_RULES_PER_CALL));
+            try {
+                Workers.await(target.access().addRules(part));
+            } catch (ThalwegException e) {
+                if (e.reason() != ErrorReason.INVALID_REQUEST) {
+                    throw e;
+                }
+                if (part.size() == 1) {
+                    rejected.accept(part.get(0), String.valueOf(e.getMessage()));
+                } else {
+                    part.forEach(rule -> add(target, List.of(rule), rejected));
+                }
+            }
+        }
+    }
+
+    private static String text(AccessRule rule) {
+        return Words.printable("the ACL `" + Words.of(rule.permission()) + " " + rule.user() + " "
+                + Words.of(rule.operation()) + " " + RuleView.name(rule.resource()) + "`");
+    }
+}

@@ -1,0 +1,284 @@
+package io.thalweg.cli.mirror.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import io.thalweg.cli.copy.SourceCluster;
+import io.thalweg.cli.copy.TopicShape;
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.RetriableException;
+import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.consumer.CommittedOffset;
+import io.thalweg.client.api.copy.LogName;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.admin.TopicListing;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.SecurityDisabledException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.jspecify.annotations.Nullable;
+
+/** The metadata of the Kafka cluster that a mirror reads. It changes nothing there. Thread-safe. */
+public final class KafkaCluster implements AutoCloseable {
+
+    /**
+     * The offsets of a partition.
+     *
+     * @param stableEnd the first offset of the oldest open transaction, or the end if there is none
+     * @param end the high watermark
+     */
+    record Bounds(long start, long stableEnd, long end) {}
+
+    /** @param shareGroups their names; they have no committed offsets */
+    record Groups(Map<String, Map<TopicPartition, CommittedOffset>> positions, List<String> shareGroups) {}
+
+    private final KafkaProperties properties;
+    private final Admin admin;
+
+    private KafkaCluster(KafkaProperties properties, Admin admin) {
+        this.properties = properties;
+        this.admin = admin;
+    }
+
+    static KafkaCluster connect(KafkaProperties properties) {
+        Admin admin;
+        try {
+            admin = Admin.create(properties.forAdmin());
+        } catch (KafkaException e) {
+            throw KafkaFailures.invalidSettings(e);
+        }
+        var cluster = new KafkaCluster(properties, admin);
+        try {
+            var options = new DescribeClusterOptions().timeoutMs(properties.connectTimeoutMillis());
+            await("connect to a broker", admin.describeCluster(options).nodes());
+            return cluster;
+        } catch (RuntimeException e) {
+            cluster.close();
+            throw e instanceof RetriableException ? KafkaFailures.unreachable(properties.bootstrap()) : e;
+        }
+    }
+
+    Duration timeout() {
+        return properties.requestTimeout();
+    }
+
+    KafkaReader newReader() {
+        return KafkaReader.open(properties);
+    }
+
+    /** Reads a range of offsets with a consumer of its own, and returns the number of committed records. */
+    long countRecords(LogName log, long from, long to) {
+        long count = 0;
+        long position = from;
+        try (KafkaReader reader = newReader()) {
+            reader.start(Map.of(log.partition(), from));
+            long advancedNanos = System.nanoTime();
+            // The reader stops if the range is not in the log; the count is then too low.
+            while (position < to && !reader.isIdle()) {
+                KafkaReader.Chunk chunk = reader.read().chunks().get(log.partition());
+                if (chunk != null) {
+                    count += chunk.records().stream()
+                            .filter(record -> record.offset() < to)
+                            .count();
+                    position = chunk.next();
+                    advancedNanos = System.nanoTime();
+                } else if (System.nanoTime() - advancedNanos > timeout().toNanos()) {
+                    throw ThalwegException.of(ErrorReason.TIMED_OUT, "Kafka does not send the records of " + log);
+                }
+            }
+        }
+        return count;
+    }
+
+    /** The names of the topics that the user may describe, without Kafka's internal ones. */
+    List<String> topicNames() {
+        return await("list the topics", admin.listTopics().listings()).stream()
+                .map(TopicListing::name)
+                .sorted()
+                .toList();
+    }
+
+    /** Those of these topics that exist, without their settings. */
+    Map<String, TopicShape> outlines(Collection<String> names) {
+        Map<String, TopicShape> found = new TreeMap<>();
+        admin.describeTopics(names)
+                .topicNameValues()
+                .forEach((name, response) -> awaitUnless(
+                                UnknownTopicOrPartitionException.class, "describe topic " + name, response)
+                        .ifPresent(topic -> found.put(name, outline(topic))));
+        return found;
+    }
+
+    private static TopicShape outline(TopicDescription topic) {
+        // A partition that is being reassigned has more replicas than it keeps.
+        int replicas = topic.partitions().stream()
+                .mapToInt(partition -> partition.replicas().size())
+                .min()
+                .orElse(1);
+        return new TopicShape(
+                topic.name(),
+                id(topic.name(), topic.topicId()),
+                topic.partitions().size(),
+                replicas,
+                Map.of());
+    }
+
+    /** Topics have no id before Kafka 2.8. */
+    private static UUID id(String name, @Nullable Uuid id) {
+        return id == null || id.equals(Uuid.ZERO_UUID)
+                ? UUID.nameUUIDFromBytes(name.getBytes(UTF_8))
+                : new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits());
+    }
+
+    /** The translated settings of those of these topics that exist. */
+    Map<String, KafkaSettings> settings(Collection<String> names) {
+        Map<String, KafkaSettings> found = new HashMap<>();
+        admin.describeConfigs(names.stream()
+                        .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
+                        .toList())
+                .values()
+                .forEach((topic, response) -> awaitUnless(
+                                UnknownTopicOrPartitionException.class,
+                                "read the settings of topic " + topic.name(),
+                                response)
+                        .ifPresent(config -> found.put(topic.name(), KafkaSettings.of(config.entries()))));
+        return found;
+    }
+
+    /** @param unavailable is told about each partition that is missing from the result */
+    Map<TopicPartition, Bounds> bounds(
+            Collection<TopicPartition> partitions, Consumer<RetriableException> unavailable) {
+        ListOffsetsResult starts = list(partitions, OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
+        ListOffsetsResult ends = list(partitions, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED);
+        ListOffsetsResult stableEnds = list(partitions, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);
+        Map<TopicPartition, Bounds> found = new HashMap<>();
+        for (TopicPartition partition : partitions) {
+            try {
+                long start = offset(starts, partition);
+                long stableEnd = offset(stableEnds, partition);
+                // The three responses are from different moments.
+                long end = Math.max(Math.max(start, stableEnd), offset(ends, partition));
+                found.put(partition, new Bounds(start, Math.max(start, stableEnd), end));
+            } catch (RetriableException e) {
+                unavailable.accept(e);
+            }
+        }
+        return found;
+    }
+
+    private ListOffsetsResult list(Collection<TopicPartition> partitions, OffsetSpec which, IsolationLevel isolation) {
+        return admin.listOffsets(
+                partitions.stream().collect(Collectors.toMap(KafkaReader::kafkaPartition, partition -> which)),
+                // A partition without a leader delays all others for this long.
+                new ListOffsetsOptions(isolation).timeoutMs(properties.connectTimeoutMillis()));
+    }
+
+    private static long offset(ListOffsetsResult offsets, TopicPartition partition) {
+        return await("read the offsets of " + partition, offsets.partitionResult(KafkaReader.kafkaPartition(partition)))
+                .offset();
+    }
+
+    /** @param stable whether to omit each offset that an open transaction is about to replace */
+    Groups groups(boolean stable) {
+        Map<String, ListConsumerGroupOffsetsSpec> wanted = new HashMap<>();
+        List<String> shareGroups = new ArrayList<>();
+        for (GroupListing group : await("list the groups", admin.listGroups().all())) {
+            if (group.type().equals(Optional.of(GroupType.SHARE))) {
+                shareGroups.add(group.groupId());
+            } else if (!group.groupId().startsWith(SourceCluster.CHECKPOINT_GROUPS)) {
+                wanted.put(group.groupId(), new ListConsumerGroupOffsetsSpec());
+            }
+        }
+        Map<String, Map<TopicPartition, CommittedOffset>> positions = new TreeMap<>();
+        if (!wanted.isEmpty()) {
+            var responses =
+                    admin.listConsumerGroupOffsets(wanted, new ListConsumerGroupOffsetsOptions().requireStable(stable));
+            for (String group : wanted.keySet()) {
+                awaitUnless(
+                                GroupIdNotFoundException.class,
+                                "read the offsets of group " + group,
+                                responses.partitionsToOffsetAndMetadata(group))
+                        .ifPresent(offsets -> positions.put(group, positions(offsets)));
+            }
+        }
+        return new Groups(positions, shareGroups);
+    }
+
+    /** Kafka's leader epochs mean nothing in the target. */
+    private static Map<TopicPartition, CommittedOffset> positions(
+            Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata> offsets) {
+        Map<TopicPartition, CommittedOffset> positions = new HashMap<>();
+        offsets.forEach((partition, committed) -> {
+            if (committed != null) {
+                positions.put(
+                        KafkaReader.ownPartition(partition),
+                        new CommittedOffset(committed.offset(), -1, requireNonNullElse(committed.metadata(), "")));
+            }
+        });
+        return positions;
+    }
+
+    /** Empty also if Kafka has no authorizer. */
+    Collection<AclBinding> acls() {
+        return awaitUnless(
+                        SecurityDisabledException.class,
+                        "list the ACLs",
+                        admin.describeAcls(AclBindingFilter.ANY).values())
+                .orElse(List.of());
+    }
+
+    private static <T> T await(String action, KafkaFuture<T> response) {
+        return awaitUnless(Void.class, action, response).orElseThrow();
+    }
+
+    /** Empty if the request failed with an exception of this type. Kafka's client enforces the timeout. */
+    private static <T> Optional<T> awaitUnless(Class<?> tolerated, String action, KafkaFuture<T> response) {
+        try {
+            return Optional.of(response.get());
+        } catch (ExecutionException e) {
+            Throwable cause = requireNonNull(e.getCause());
+            if (tolerated.isInstance(cause)) {
+                return Optional.empty();
+            }
+            throw KafkaFailures.of(action, cause);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw ThalwegException.of(ErrorReason.CLOSED, "interrupted while waiting for Kafka");
+        }
+    }
+
+    @Override
+    public void close() {
+        admin.close(Duration.ZERO);
+    }
+}

@@ -1,0 +1,54 @@
+package io.thalweg.cli.mirror.kafka;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import io.thalweg.client.api.producer.Compression;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of a mirror whose source is Kafka. */
+public final class KafkaOptions {
+
+    @Option(
+            names = "--from-kafka",
+            paramLabel = "HOST:PORT[,…]",
+            description = "instead of --from: the bootstrap servers of a Kafka cluster, whose offsets are kept")
+    private @Nullable String bootstrap;
+
+    @Option(
+            names = "--kafka-config",
+            paramLabel = "FILE",
+            description = "a Kafka client properties file, for TLS and SASL")
+    private @Nullable Path propertiesFile;
+
+    @Option(
+            names = "--compression",
+            paramLabel = "CODEC",
+            description = "codec for records from Kafka, unless the topic sets compression.type:"
+                    + " none, gzip (default), snappy, lz4 or zstd")
+    private @Nullable Compression compression;
+
+    public boolean isSource() {
+        return bootstrap != null;
+    }
+
+    /** Rejects options that would have no effect with another source. */
+    public void requireUnused() {
+        if (propertiesFile != null || compression != null) {
+            throw new IllegalArgumentException("--kafka-config and --compression require --from-kafka");
+        }
+    }
+
+    /** The default is gzip because it is the only codec that every Kafka client can read. */
+    public Compression compression() {
+        return requireNonNullElse(compression, Compression.GZIP);
+    }
+
+    /** @param timeout null for the defaults */
+    public KafkaCluster connect(@Nullable Duration timeout) {
+        return KafkaCluster.connect(KafkaProperties.of(requireNonNull(bootstrap), propertiesFile, timeout));
+    }
+}

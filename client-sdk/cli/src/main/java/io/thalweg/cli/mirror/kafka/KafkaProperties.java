@@ -1,0 +1,111 @@
+package io.thalweg.cli.mirror.kafka;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.apache.kafka.clients.CommonClientConfigs;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of the mirror's Kafka clients: the user's properties file, except for what would make the copy wrong.
+ * The file may be that of any application, so it may name a group, deserializers or an offset reset.
+ */
+final class KafkaProperties {
+    private static final Duration DEFAULT_CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration DEFAULT_REQUEST_TIMEOUT = Duration.ofSeconds(30);
+
+    /** A poll decompresses this many records, whatever their size, and a command has a small heap. */
+    private static final int DEFAULT_POLL_RECORDS = 100;
+
+    private static final int DEFAULT_FETCH_BYTES = 8 << 20;
+    private static final int DEFAULT_PARTITION_FETCH_BYTES = 2 << 20;
+
+    /** The mirror joins no group, loads no application classes, and reads from leaders only. */
+    private static final List<String> IGNORED_PREFIXES = List.of(
+            "group.",
+            "partition.assignment.strategy",
+            "interceptor.classes",
+            "metric.reporters",
+            "key.deserializer",
+            "value.deserializer",
+            "client.rack",
+            "bootstrap.controllers");
+
+    private final Map<String, Object> common = new HashMap<>();
+    private final String bootstrap;
+    private final Duration connectTimeout;
+    private final Duration requestTimeout;
+
+    private KafkaProperties(String bootstrap, Properties given, @Nullable Duration timeout) {
+        this.bootstrap = bootstrap;
+        connectTimeout = requireNonNullElse(timeout, DEFAULT_CONNECT_TIMEOUT);
+        requestTimeout = requireNonNullElse(timeout, DEFAULT_REQUEST_TIMEOUT);
+        common.put(CommonClientConfigs.CLIENT_ID_CONFIG, "thalweg-mirror");
+        given.stringPropertyNames().stream()
+                .filter(name -> IGNORED_PREFIXES.stream().noneMatch(name::startsWith))
+                .forEach(name -> common.put(name, given.getProperty(name)));
+        common.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrap);
+        common.put(CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, millis(requestTimeout));
+        common.put(
+                CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG,
+                Math.min(millis(requestTimeout), millis(DEFAULT_REQUEST_TIMEOUT)));
+        common.put(CommonClientConfigs.ENABLE_METRICS_PUSH_CONFIG, false);
+    }
+
+    static KafkaProperties of(String bootstrap, @Nullable Path file, @Nullable Duration timeout) {
+        var given = new Properties();
+        if (file != null) {
+            try (InputStream in = Files.newInputStream(file)) {
+                given.load(in);
+            } catch (NoSuchFileException e) {
+                throw new IllegalArgumentException("--kafka-config: the file " + file + " does not exist", e);
+            } catch (IOException | IllegalArgumentException e) {
+                throw new IllegalArgumentException("--kafka-config: cannot read " + file + ": " + e.getMessage(), e);
+            }
+        }
+        return new KafkaProperties(bootstrap, given, timeout);
+    }
+
+    private static int millis(Duration duration) {
+        return (int) Math.min(Integer.MAX_VALUE, duration.toMillis());
+    }
+
+    String bootstrap() {
+        return bootstrap;
+    }
+
+    int connectTimeoutMillis() {
+        return millis(connectTimeout);
+    }
+
+    Duration requestTimeout() {
+        return requestTimeout;
+    }
+
+    Map<String, Object> forAdmin() {
+        return new HashMap<>(common);
+    }
+
+    Map<String, Object> forConsumer() {
+        Map<String, Object> settings = new HashMap<>(common);
+        settings.putIfAbsent(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, DEFAULT_POLL_RECORDS);
+        settings.putIfAbsent(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, DEFAULT_FETCH_BYTES);
+        settings.putIfAbsent(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, DEFAULT_PARTITION_FETCH_BYTES);
+        settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
+        settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
+        settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
+        settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
+        settings.put(ConsumerConfig.CHECK_CRCS_CONFIG, true);
+        return settings;
+    }
+}

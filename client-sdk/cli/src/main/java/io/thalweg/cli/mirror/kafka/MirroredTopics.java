@@ -1,0 +1,127 @@
+package io.thalweg.cli.mirror.kafka;
+
+import static java.util.Objects.requireNonNull;
+
+import io.thalweg.cli.copy.TargetCluster;
+import io.thalweg.cli.copy.TopicChoice;
+import io.thalweg.cli.copy.TopicShape;
+import io.thalweg.client.api.TopicPartition;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Keeps the target's topics like Kafka's, and has a {@link KafkaLog} for each of their partitions. For one thread. */
+final class MirroredTopics {
+
+    private final KafkaCluster source;
+    private final TargetCluster target;
+    private final TargetSettings settings;
+    private final TopicChoice choice;
+    private final KafkaLog.Rules rules;
+    private final Consumer<String> notes;
+    private final Map<String, TopicShape> topics = new HashMap<>();
+    private final Map<TopicPartition, KafkaLog> logs = new HashMap<>();
+
+    MirroredTopics(
+            KafkaCluster source,
+            TargetCluster target,
+            TargetSettings settings,
+            TopicChoice choice,
+            KafkaLog.Rules rules,
+            Consumer<String> notes) {
+        this.source = source;
+        this.target = target;
+        this.settings = settings;
+        this.choice = choice;
+        this.rules = rules;
+        this.notes = notes;
+    }
+
+    Map<String, TopicShape> topics() {
+        return Collections.unmodifiableMap(topics);
+    }
+
+    Map<TopicPartition, KafkaLog> logs() {
+        return Collections.unmodifiableMap(logs);
+    }
+
+    /** Fails if a topic that the options name does not exist. */
+    void start() {
+        choice.requireIn(source.topicNames(), "Kafka");
+        refresh(true);
+    }
+
+    /** @param withSettings whether to read the settings of unchanged topics too */
+    void refresh(boolean withSettings) {
+        Map<String, TopicShape> outlines =
+                source.outlines(source.topicNames().stream().filter(choice::has).toList());
+        forgetReplaced(Set.copyOf(topics.keySet()), outlines);
+        List<String> due = outlines.values().stream()
+                .filter(outline -> {
+                    TopicShape known = topics.get(outline.name());
+                    return withSettings || known == null || known.partitions() < outline.partitions();
+                })
+                .map(TopicShape::name)
+                .toList();
+        List<TopicShape> changed = new ArrayList<>();
+        source.settings(due).forEach((name, kafka) -> {
+            TopicShape outline = requireNonNull(outlines.get(name));
+            TopicShape known = topics.get(name);
+            // A broker whose metadata is behind may report fewer partitions than another did.
+            int partitions = Math.max(outline.partitions(), known == null ? 0 : known.partitions());
+            var topic =
+                    new TopicShape(name, outline.id(), partitions, outline.replicas(), settings.choose(name, kafka));
+            if (!topic.equals(known)) {
+                changed.add(topic);
+            }
+        });
+        settings.report();
+        if (!changed.isEmpty()) {
+            target.prepare(changed);
+            changed.forEach(this::adopt);
+        }
+    }
+
+    private void adopt(TopicShape topic) {
+        topics.put(topic.name(), topic);
+        for (int index = 0; index < topic.partitions(); index++) {
+            int number = index;
+            logs.computeIfAbsent(
+                            topic.log(index).partition(),
+                            partition -> new KafkaLog(
+                                    topic, number, requireNonNull(target.logs().get(partition)), rules))
+                    .alter(topic);
+        }
+    }
+
+    /**
+     * Kafka's clients address topics by name. So whatever was read about these partitions belongs to the topics being
+     * copied only if they still have their ids afterwards. This drops the logs of those that do not.
+     */
+    void confirm(Collection<TopicPartition> partitions) {
+        Set<String> names = new HashSet<>();
+        partitions.forEach(partition -> names.add(partition.topic()));
+        if (!names.isEmpty()) {
+            forgetReplaced(names, source.outlines(names));
+        }
+    }
+
+    private void forgetReplaced(Set<String> names, Map<String, TopicShape> outlines) {
+        for (String name : names) {
+            TopicShape known = topics.get(name);
+            TopicShape current = outlines.get(name);
+            if (known != null && (current == null || !current.id().equals(known.id()))) {
+                topics.remove(name);
+                known.logs().forEach(log -> logs.remove(log.partition()));
+                target.forget(known);
+                notes.accept("topic " + name + " was deleted in Kafka; its copy is kept");
+            }
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.thalweg.cli.mirror.kafka;
+
+import io.thalweg.cli.copy.TargetLog;
+import io.thalweg.cli.copy.TargetOptions;
+import io.thalweg.cli.copy.TopicShape;
+import io.thalweg.cli.copy.Workers;
+import io.thalweg.cli.mirror.kafka.KafkaCluster.Bounds;
+import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.admin.Admin;
+import io.thalweg.client.api.admin.trim.PartitionTrim;
+import io.thalweg.client.api.admin.trim.TrimPlan;
+import io.thalweg.client.api.copy.LogName;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Deletes from the copy what Kafka has deleted by retention or {@code DeleteRecords}, so that a consumer which starts
+ * at the beginning reads the same records in both. It does nothing if the options give the copy another retention.
+ */
+final class TrimFollower {
+
+    private final Admin target;
+    private final boolean enabled;
+
+    /** Kafka's log start when each partition was last compared. */
+    private final Map<LogName, Long> followed = new ConcurrentHashMap<>();
+
+    TrimFollower(Admin target, TargetOptions options) {
+        this.target = target;
+        this.enabled =
+                Stream.of("retention.ms", "retention.bytes", "cleanup.policy").noneMatch(options::overrides);
+    }
+
+    void follow(MirroredTopics topics, Map<TopicPartition, Bounds> kafka) {
+        followed.keySet()
+                .retainAll(topics.logs().values().stream().map(KafkaLog::name).collect(Collectors.toSet()));
+        Map<KafkaLog, Long> due = new ConcurrentHashMap<>();
+        kafka.forEach((partition, bounds) -> {
+            KafkaLog log = topics.logs().get(partition);
+            TopicShape topic = topics.topics().get(partition.topic());
+            if (enabled
+                    && log != null
+                    && topic != null
+                    && !"compact".equals(topic.config().get("cleanup.policy"))
+                    && log.remaining(bounds.start()) == 0
+                    && bounds.start() > followed.getOrDefault(log.name(), 0L)) {
+                due.put(log, bounds.start());
+            }
+        });
+        if (!due.isEmpty()) {
+            Workers.each(due.entrySet(), each -> trim(each.getKey(), each.getValue()));
+        }
+    }
+
+    private void trim(KafkaLog log, long start) {
+        TargetLog copy = log.target();
+        // Fails if producers have moved to the target: emptying Kafka afterwards must not affect it.
+        copy.catchUp();
+        LogName name = copy.name();
+        // Also if the log starts there already, because only a trim is certain to survive a failover.
+        var trim = new PartitionTrim(
+                name.partition().partition(), 0, start, copy.checkpoint().targetEnd());
+        Workers.await(target.applyTrim(new TrimPlan(name.partition().topic(), name.topicId(), List.of(trim))));
+        followed.put(log.name(), start);
+    }
+}

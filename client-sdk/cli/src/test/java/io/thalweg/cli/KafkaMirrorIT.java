@@ -1,0 +1,200 @@
+package io.thalweg.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.broker.net.FreePorts;
+import io.thalweg.cli.terminal.Terminal;
+import io.thalweg.client.api.Position;
+import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.consumer.CommittedOffset;
+import io.thalweg.client.api.producer.Compression;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code mirror --from-kafka} with the Kafka port of a secured broker as its source. */
+final class KafkaMirrorIT {
+
+    private static Path directory;
+    private static CopiedCluster source;
+    private static CopiedCluster target;
+    private static String kafkaPort;
+    private static Path login;
+
+    @BeforeAll
+    static void start(@TempDir Path temporary) throws IOException {
+        directory = temporary;
+        kafkaPort = "127.0.0.1:" + FreePorts.find(1).get(0);
+        source = new CopiedCluster(directory.resolve("source"), Map.of("listener.kafka.bind", kafkaPort));
+        target = new CopiedCluster(directory.resolve("target"));
+        String secret = Files.readString(directory.resolve("source/security/admin.secret"));
+        login = login("login", "password=\"" + secret.strip() + "\";");
+    }
+
+    @AfterAll
+    static void stop() {
+        source.close();
+        target.close();
+    }
+
+    @Test
+    void shouldCopyWithEqualOffsetsAndResume() {
+        source.run("topic create orders --partitions 3 --config retention.ms=30d")
+                .ended(0);
+        source.produce("orders", 0, 200, Compression.LZ4);
+        source.run("topic trim orders --partition 0 --before 17 --yes").ended(0);
+        source.commit("billing", "orders", 42);
+        source.run("acl allow billing --topic orders --group billing --consumer")
+                .ended(0);
+        source.run("acl deny intern --topic orders --operation read").ended(0);
+
+        mirror("--topic orders --with-access").ended(0, "\"records\":183", "\"groups\":1", "create these users");
+
+        assertCopied("orders", 3);
+        assertThat(target.committed("billing", "orders")).isEqualTo(new CommittedOffset(42, -1, "note"));
+        assertThat(target.client().access().listRules().join())
+                .isNotEmpty()
+                .isEqualTo(source.client().access().listRules().join());
+        assertThat(target.client().admin().describeTopic("orders").join().config())
+                .isEqualTo(
+                        source.client().admin().describeTopic("orders").join().config());
+
+        source.produce("orders", 200, 20, Compression.NONE);
+        source.run("topic trim orders --partition 1 --before 30 --yes").ended(0);
+        source.run("topic alter orders --partitions 4").ended(0);
+        mirror("--topic orders").ended(0, "\"records\":20", "copied only with --with-access");
+        assertCopied("orders", 4);
+
+        target.produce("orders", 0, 1, Compression.NONE);
+        source.run("topic trim orders --before latest --yes").ended(0);
+        mirror("--topic orders").ended(4, "TARGET_HAS_RECORDS");
+        assertThat(target.records("orders", 0).firstKey()).isEqualTo(17);
+    }
+
+    @Test
+    void shouldStopRatherThanLeaveRecordsOut() {
+        source.run("topic create short --partitions 2").ended(0);
+        source.produce("short", 0, 10, Compression.NONE);
+        mirror("--topic short").ended(0);
+        source.produce("short", 10, 10, Compression.NONE);
+        source.run("topic trim short --partition 0 --before 8 --yes").ended(0);
+
+        mirror("--topic short").ended(1, "RECORDS_EXPIRED", "offsets 5 to 7");
+        mirror("--topic short --skip-lost").ended(0, "offsets 5 to 7");
+        assertCopied("short", 2);
+    }
+
+    @Test
+    void shouldFollowUntilATopicIsRecreated() throws InterruptedException {
+        source.run("topic create live --partitions 2").ended(0);
+        var out = new ByteArrayOutputStream();
+        var err = new ByteArrayOutputStream();
+        var terminal = Terminal.of(InputStream.nullInputStream(), out, new PrintStream(err, true, UTF_8), false, false);
+        var exitCode = new CompletableFuture<Integer>();
+        var mirror =
+                new Thread(() -> exitCode.complete(Main.run(terminal, Map.of(), arguments("--topic live", login))));
+        mirror.start();
+        try {
+            await(() -> out.toString(UTF_8).contains("\"lag\":0") || exitCode.isDone());
+            source.produce("live", 0, 10, Compression.NONE);
+            source.commit("follower", "live", 3);
+            await(() -> target.committed("follower", "live").offset() == 3 || exitCode.isDone());
+            await(() -> target.records("live", 1).size() == 5 || exitCode.isDone());
+            assertCopied("live", 2);
+            NavigableMap<Long, String> copied = target.records("live", 0);
+
+            source.run("topic delete live").ended(0);
+            source.run("topic create live --partitions 2").ended(0);
+            source.produce("live", 100, 40, Compression.NONE);
+            await(exitCode::isDone);
+
+            assertThat(err.toString(UTF_8)).contains("was deleted in Kafka", "TOPIC_EXISTS");
+            assertThat(target.records("live", 0)).isEqualTo(copied);
+        } finally {
+            mirror.interrupt();
+            mirror.join();
+        }
+    }
+
+    @Test
+    void shouldExplainWrongSettingsWithoutRepeatingSecrets() throws IOException {
+        CommandRun.of(arguments("--until-end", login("wrong", "password=\"wrong\";")))
+                .ended(4, "UNAUTHENTICATED", "--kafka-config");
+        CommandRun malformed = CommandRun.of(arguments("--until-end", login("malformed", "password=open sesame;")))
+                .ended(2, "sasl.jaas.config");
+        assertThat(malformed.err()).doesNotContain("sesame");
+        CommandRun.of(arguments("--until-end", directory.resolve("missing"))).ended(2, "does not exist");
+        mirror("--topic mistyped").ended(3, "TOPIC_NOT_FOUND");
+        mirror("--from " + kafkaPort).ended(2, "either --from or --from-kafka");
+        CommandRun.of("mirror", "--to", target.name()).ended(2, "either --from or --from-kafka");
+        CommandRun.of("mirror", "--from", source.name(), "--to", target.name(), "--compression", "lz4")
+                .ended(2, "require --from-kafka");
+    }
+
+    /** The file of an application, with consumer settings that the mirror must not obey. */
+    private static Path login(String name, String password) throws IOException {
+        return Files.writeString(
+                directory.resolve(name), """
+                security.protocol=SASL_SSL
+                ssl.truststore.type=PEM
+                ssl.truststore.location=%s
+                sasl.mechanism=PLAIN
+                sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username="admin" %s
+                group.id=billing
+                enable.auto.commit=true
+                auto.offset.reset=latest
+                value.deserializer=com.example.Missing
+                interceptor.classes=com.example.Missing
+                """.formatted(directory.resolve("source/security/ca.crt"), password));
+    }
+
+    private static CommandRun mirror(String options) {
+        return CommandRun.of(arguments("--until-end " + options, login));
+    }
+
+    private static String[] arguments(String options, Path properties) {
+        return CopiedCluster.arguments(
+                "mirror -o json --timeout 2m " + options,
+                "--from-kafka",
+                kafkaPort,
+                "--kafka-config",
+                properties,
+                "--to",
+                target.name());
+    }
+
+    private static void assertCopied(String topic, int partitions) {
+        for (int index = 0; index < partitions; index++) {
+            assertThat(records(target, topic, index)).isEqualTo(records(source, topic, index));
+            var partition = new TopicPartition(topic, index);
+            for (Position position : List.of(Position.earliest(), Position.latest())) {
+                assertThat(target.locate(partition, position)).isEqualTo(source.locate(partition, position));
+            }
+        }
+    }
+
+    /** Without the append time, which Kafka's protocol does not carry. */
+    private static Map<Long, String> records(CopiedCluster cluster, String topic, int partition) {
+        NavigableMap<Long, String> records = cluster.records(topic, partition);
+        records.replaceAll((offset, text) -> text.substring(0, text.lastIndexOf(' ')));
+        return records;
+    }
+
+    private static void await(BooleanSupplier condition) {
+        Awaitility.await().pollInSameThread().atMost(CopiedCluster.PATIENCE).until(condition::getAsBoolean);
+    }
+}
