@@ -52,7 +52,9 @@ final class EpochOracle {
             long vouched =
                     Math.min(committedPrefix(uid, other), oracle.committed(uid).endBefore(other.epoch + 1));
             Oracle.require(
-                    evidence.damaged() || other.epoch < previousRecovery || vouched <= kept,
+                    evidence.damaged()
+                            || other.epoch < previousRecovery
+                            || vouched <= Math.max(kept, evidence.logStart()),
                     "Z2",
                     () -> "the recovery of " + uid + " keeps the records below " + kept + ", but " + evidence
                             + " has those below " + vouched);

@@ -346,7 +346,12 @@ final class Oracle {
     }
 
     private boolean hasCommitted(SimBroker broker, PartitionUid uid, long end) {
-        if (end == 0) {
+        // A leader can commit twice and move its log start in one turn; the commits are checked one by one.
+        if (end == 0
+                || advances.stream()
+                        .anyMatch(next -> next.replica.broker == broker
+                                && next.replica.uid.equals(uid)
+                                && next.replica.logStart() > end)) {
             return true;
         }
         // The leader of a recovery goes back to its previous log only when it begins to lead.

@@ -141,7 +141,10 @@ final class RecoveryOracle {
 
     /** A replica drops its log for one that begins later. */
     void onReset(SimReplica replica) {
-        onCut(replica, 0);
+        // A replica that has not heard of the recovery follows the retention of the deposed leader.
+        if (!behind(replica)) {
+            onCut(replica, 0);
+        }
         History.Node last = simulation.oracle().history(replica.uid).at(replica.chain());
         boolean copied = last != null && inQuarantine(replica, last);
         simulation.rare().seen(RareEvents.Kind.RESET_AFTER_QUARANTINE, copied);
