@@ -292,6 +292,14 @@ final class OneBrokerIT extends ClusterCommands {
     }
 
     @Nested
+    final class DataFormats implements DataFormatCases {
+        @Override
+        public String bootstrap() {
+            return broker.bootstrap();
+        }
+    }
+
+    @Nested
     final class DeadLetters implements DeadLetterCases {
         @Override
         public String bootstrap() {

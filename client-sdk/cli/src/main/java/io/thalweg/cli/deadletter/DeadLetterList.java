@@ -2,6 +2,8 @@ package io.thalweg.cli.deadletter;
 
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
+import io.thalweg.cli.record.DataFormat;
+import io.thalweg.cli.record.RecordFormats;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Table;
@@ -38,6 +40,12 @@ final class DeadLetterList implements Callable<Integer> {
 
     @Parameters(paramLabel = "TOPIC", description = "the dead-letter topic")
     private String topic = "";
+
+    @Option(
+            names = "--key-format",
+            paramLabel = "FORMAT",
+            description = "format of keys: text (default), int, long, uuid, hex or base64")
+    private DataFormat keyFormat = DataFormat.TEXT;
 
     @Option(names = "--all", description = "include redelivered and discarded dead letters")
     private boolean all;
@@ -80,10 +88,11 @@ final class DeadLetterList implements Callable<Integer> {
         } else if ((all || !resolved) && filter.accepts(letter)) {
             more = json.size() == limit;
             if (!more) {
-                Map<String, @Nullable Object> summary = LetterView.summary(letter);
+                var formats = new RecordFormats(keyFormat, DataFormat.TEXT);
+                Map<String, @Nullable Object> summary = LetterView.summary(letter, formats);
                 summary.put("resolved", resolved);
                 json.add(summary);
-                LetterView.addRow(table, letter, resolved);
+                LetterView.addRow(table, letter, resolved, formats);
             }
         }
     }

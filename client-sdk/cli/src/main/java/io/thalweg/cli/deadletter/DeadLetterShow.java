@@ -2,6 +2,7 @@ package io.thalweg.cli.deadletter;
 
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
+import io.thalweg.cli.record.FormatOptions;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.listener.DeadLetter;
 import java.util.concurrent.Callable;
@@ -19,6 +20,9 @@ final class DeadLetterShow implements Callable<Integer> {
 
     @Mixin
     private final OutputOptions output = new OutputOptions();
+
+    @Mixin
+    private final FormatOptions data = new FormatOptions();
 
     @Parameters(index = "0", paramLabel = "TOPIC", description = "the dead-letter topic")
     private String topic = "";
@@ -39,7 +43,10 @@ final class DeadLetterShow implements Callable<Integer> {
         try (var client = cluster.connect("dead-letter-show");
                 var log = new LetterLog(client, cluster, topic)) {
             DeadLetter letter = log.find(topic, id).orElseThrow(() -> id.notFoundIn(topic, "dead letter"));
-            output.print(terminal, () -> LetterView.whole(letter), () -> LetterView.text(letter));
+            output.print(
+                    terminal,
+                    () -> LetterView.whole(letter, data.formats()),
+                    () -> LetterView.text(letter, data.formats()));
         }
         return 0;
     }

@@ -1,5 +1,7 @@
 package io.thalweg.cli.deadletter;
 
+import io.thalweg.cli.record.DataFormat;
+import io.thalweg.cli.record.RecordFormats;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Table;
 import io.thalweg.client.api.listener.DeadLetter;
@@ -18,7 +20,7 @@ final class LetterView {
 
     private LetterView() {}
 
-    static Map<String, @Nullable Object> summary(DeadLetter letter) {
+    static Map<String, @Nullable Object> summary(DeadLetter letter, RecordFormats formats) {
         Map<String, @Nullable Object> json = Json.object(
                 "id", LetterId.of(letter.stored()).toString(),
                 "failedAt", letter.failedAt().toString(),
@@ -32,16 +34,20 @@ final class LetterView {
                 "message", letter.message(),
                 "cause", letter.cause(),
                 "reference", letter.isReference());
-        return withBytes(json, "key", letter.stored().key());
+        return withBytes(json, "key", letter.stored().key(), formats.key());
     }
 
-    static Map<String, @Nullable Object> whole(DeadLetter letter) {
-        Map<String, @Nullable Object> json =
-                withBytes(summary(letter), "value", letter.stored().value());
+    static Map<String, @Nullable Object> whole(DeadLetter letter, RecordFormats formats) {
+        Map<String, @Nullable Object> json = withBytes(
+                summary(letter, formats),
+                "value",
+                letter.stored().value(),
+                letter.isReference() ? DataFormat.TEXT : formats.value());
         json.put(
                 "headers",
                 letter.headers().asList().stream()
-                        .map(header -> withBytes(Json.object("name", header.name()), "value", header.value()))
+                        .map(header ->
+                                withBytes(Json.object("name", header.name()), "value", header.value(), DataFormat.TEXT))
                         .toList());
         json.put("trace", letter.trace());
         return json;
@@ -51,7 +57,7 @@ final class LetterView {
         return Table.of("ID", "STATE", "FAILED", "GROUP", "FROM", "KEY", "ERROR");
     }
 
-    static void addRow(Table table, DeadLetter letter, boolean resolved) {
+    static void addRow(Table table, DeadLetter letter, boolean resolved, RecordFormats formats) {
         String error = letter.exception().substring(letter.exception().lastIndexOf('.') + 1) + ": " + letter.message();
         table.row(
                 LetterId.of(letter.stored()),
@@ -59,11 +65,11 @@ final class LetterView {
                 letter.failedAt().truncatedTo(ChronoUnit.SECONDS),
                 cell(letter.group()),
                 cell(letter.source() + "@" + letter.sourceOffset()),
-                cell(shown(letter.stored().key())),
+                cell(shown(letter.stored().key(), formats.key())),
                 cell(error));
     }
 
-    static String text(DeadLetter letter) {
+    static String text(DeadLetter letter, RecordFormats formats) {
         StringBuilder text = new StringBuilder();
         text.append("from      " + letter.source() + ", offset " + letter.sourceOffset() + "\n");
         text.append("group     " + letter.group() + "\n");
@@ -75,11 +81,12 @@ final class LetterView {
             text.append("cause     " + letter.cause() + "\n");
         }
         letter.headers()
-                .forEach(header -> text.append("header    " + header.name() + "=" + shown(header.value()) + "\n"));
-        text.append("key       " + shown(letter.stored().key()) + "\n");
+                .forEach(header -> text.append(
+                        "header    " + header.name() + "=" + shown(header.value(), DataFormat.TEXT) + "\n"));
+        text.append("key       " + shown(letter.stored().key(), formats.key()) + "\n");
         String value = letter.isReference()
                 ? "(not stored; read the original record)"
-                : shown(letter.stored().value());
+                : shown(letter.stored().value(), formats.value());
         text.append("value     " + value + "\n");
         return printable(text + "\n" + letter.trace().stripTrailing() + "\n");
     }
@@ -94,20 +101,21 @@ final class LetterView {
         return line.length() <= WIDEST_CELL ? line : line.substring(0, WIDEST_CELL - 3) + "...";
     }
 
-    private static String shown(byte @Nullable [] bytes) {
+    private static String shown(byte @Nullable [] bytes, DataFormat format) {
         if (bytes == null) {
             return "-";
         }
-        String text = new String(bytes, StandardCharsets.UTF_8);
-        return isText(bytes) && !CONTROL.matcher(text).find()
+        String text = format.format(bytes);
+        return format != DataFormat.TEXT
+                        || (isText(bytes) && !CONTROL.matcher(text).find())
                 ? text
                 : "base64:" + Base64.getEncoder().encodeToString(bytes);
     }
 
     private static Map<String, @Nullable Object> withBytes(
-            Map<String, @Nullable Object> json, String name, byte @Nullable [] bytes) {
-        json.put(name, bytes == null ? null : new String(bytes, StandardCharsets.UTF_8));
-        if (bytes != null && !isText(bytes)) {
+            Map<String, @Nullable Object> json, String name, byte @Nullable [] bytes, DataFormat format) {
+        json.put(name, bytes == null ? null : format.format(bytes));
+        if (bytes != null && (format != DataFormat.TEXT || !isText(bytes))) {
             json.put(name + "Base64", Base64.getEncoder().encodeToString(bytes));
         }
         return json;

@@ -4,6 +4,7 @@ import io.thalweg.broker.quarantine.Quarantine;
 import io.thalweg.broker.quarantine.QuarantineFile;
 import io.thalweg.broker.quarantine.QuarantinedRecord;
 import io.thalweg.cli.option.OutputOptions;
+import io.thalweg.cli.record.FormatOptions;
 import io.thalweg.cli.record.RecordPrinter;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
@@ -66,6 +67,9 @@ final class PartitionQuarantine implements Callable<Integer> {
             description = "record format, as for `thalweg consume` (default: %%v%%n)")
     private @Nullable String format;
 
+    @Mixin
+    private final FormatOptions data = new FormatOptions();
+
     PartitionQuarantine(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -75,7 +79,7 @@ final class PartitionQuarantine implements Callable<Integer> {
         if (!Files.isDirectory(folder)) {
             throw noDataFolder("is not a directory");
         }
-        RecordPrinter printer = RecordPrinter.of(output.json(), format);
+        RecordPrinter printer = RecordPrinter.of(output.json(), format, data.formats(), terminal::note);
         Quarantine kept = new Quarantine(folder);
         try {
             List<QuarantineFile> all = kept.all();

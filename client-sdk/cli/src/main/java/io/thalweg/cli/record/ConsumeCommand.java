@@ -15,6 +15,8 @@ import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.consumer.OffsetReset;
 import io.thalweg.client.api.serde.Serdes;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +31,8 @@ import picocli.CommandLine.Parameters;
 /** {@code thalweg consume}. */
 @Command(
         name = "consume",
-        description = "Print the records of a topic. Prints only" + " values unless --format or --output json is set.")
+        description =
+                "Print the records of a topic. Prints only values unless --format, --key-format or --output json is set.")
 final class ConsumeCommand implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -72,14 +75,24 @@ final class ConsumeCommand implements Callable<Integer> {
                     "%%t topic, %%p partition, %%o offset, %%k key, %%v value, %%T time in ms, %%n newline (default: %%v%%n)")
     private @Nullable String format;
 
+    @Mixin
+    private final FormatOptions data = new FormatOptions();
+
+    @Option(
+            names = "--key",
+            paramLabel = "KEY",
+            description = "print only records with this key, written in --key-format")
+    private @Nullable String key;
+
     ConsumeCommand(Terminal terminal) {
         this.terminal = terminal;
     }
 
     @Override
     public Integer call() throws IOException {
-        RecordWriter writer = RecordPrinter.of(output.json(), format).writer();
+        RecordWriter writer = RecordPrinter.of(output.json(), format, data.formats(), terminal::note)::print;
         leaveOutEmptyGroup();
+        Predicate<ConsumerRecord<byte[], byte[]>> hasKey = keyFilter();
         OffsetReset reset = reset();
         if (max != null && max < 0) {
             throw new IllegalArgumentException("--max must not be negative");
@@ -111,7 +124,8 @@ final class ConsumeCommand implements Callable<Integer> {
                 if (group != null && reset == OffsetReset.LATEST) {
                     progress.commitStart(consumer);
                 }
-                Predicate<ConsumerRecord<byte[], byte[]>> prints = start(client, consumer, wanted);
+                Predicate<ConsumerRecord<byte[], byte[]>> prints =
+                        start(client, consumer, wanted).and(hasKey);
                 long limit = max == null ? Long.MAX_VALUE : max;
                 new ConsumeLoop(consumer, writer, terminal, prints, group != null, limit).run(end, watch, interruption);
             }
@@ -125,6 +139,21 @@ final class ConsumeCommand implements Callable<Integer> {
             terminal.err().println("note: --group is empty: reading without a group");
             group = null;
         }
+    }
+
+    private Predicate<ConsumerRecord<byte[], byte[]>> keyFilter() {
+        if (key == null) {
+            return record -> true;
+        }
+        if (group != null) {
+            throw new IllegalArgumentException(
+                    "--key cannot be combined with --group, which would commit the records that are not printed");
+        }
+        DataFormat keys = data.formats().key();
+        byte[] bytes = keys.parse(key.getBytes(StandardCharsets.UTF_8))
+                .orElseThrow(
+                        () -> new IllegalArgumentException("--key is not " + keys.noun() + "; write " + keys.syntax()));
+        return record -> Arrays.equals(record.key(), bytes);
     }
 
     private OffsetReset reset() {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Where {@code produce} reads, and how it makes records of it. */
@@ -52,6 +53,9 @@ final class InputOptions {
     @Option(names = "--file", paramLabel = "FILE", description = "read this file; - for standard input (default)")
     private @Nullable Path file;
 
+    @Mixin
+    private final FormatOptions data = new FormatOptions();
+
     /** What a line is. */
     enum Format {
         LINES,
@@ -64,7 +68,14 @@ final class InputOptions {
             throw new IllegalArgumentException(
                     "--input json cannot be combined with --key-separator, --null-marker or --raw");
         }
+        if (!isKeyed() && data.formats().key() != DataFormat.TEXT) {
+            throw new IllegalArgumentException("--key-format requires --key-separator or --input json");
+        }
         KeyedLine.headers(headers);
+    }
+
+    private boolean isKeyed() {
+        return format == Format.JSON || !keySeparator.isEmpty();
     }
 
     /** @param partition for all records; null for that of the record, or of its key */
@@ -73,8 +84,8 @@ final class InputOptions {
         ProducerRecord<byte[], byte[]> empty =
                 new ProducerRecord<>(topic, each, null, null, KeyedLine.headers(headers), ProducerRecord.NOW);
         return format == Format.JSON
-                ? new JsonLine(empty, partition, partitions)
-                : new KeyedLine(empty, keySeparator, nullMarker);
+                ? new JsonLine(empty, partition, partitions, data.formats())
+                : new KeyedLine(empty, keySeparator, nullMarker, data.formats());
     }
 
     /** The input; the caller closes it. */
@@ -100,10 +111,11 @@ final class InputOptions {
      * @throws WrongLine if a line is no record; then none was sent
      */
     RecordSource source(InputStream in, LineFormat lineFormat) throws IOException, WrongLine {
-        boolean keyed = format == Format.JSON || !keySeparator.isEmpty();
+        DataFormat values = data.formats().value();
+        boolean skipsBlanks = isKeyed() || !values.fits(new byte[0]);
         RecordSource.Blank blank =
-                raw ? RecordSource.Blank.RAW : keyed ? RecordSource.Blank.SKIPPED : RecordSource.Blank.VALUE;
+                raw ? RecordSource.Blank.RAW : skipsBlanks ? RecordSource.Blank.SKIPPED : RecordSource.Blank.VALUE;
         var checked = new CheckedInput(in, raw, text -> new RecordSource(text, lineFormat, blank));
-        return keyed ? checked.lookThrough() : checked.records();
+        return isKeyed() || values != DataFormat.TEXT ? checked.lookThrough() : checked.records();
     }
 }

@@ -27,6 +27,7 @@ final class JsonLine implements LineFormat {
     private final ProducerRecord<byte[], byte[]> empty;
     private final @Nullable Integer partition;
     private final int partitions;
+    private final RecordFormats formats;
     private final TextCheck check = new TextCheck();
 
     /**
@@ -35,10 +36,11 @@ final class JsonLine implements LineFormat {
      *     the line
      * @param partitions how many the topic has
      */
-    JsonLine(ProducerRecord<byte[], byte[]> empty, @Nullable Integer partition, int partitions) {
+    JsonLine(ProducerRecord<byte[], byte[]> empty, @Nullable Integer partition, int partitions, RecordFormats formats) {
         this.empty = empty;
         this.partition = partition;
         this.partitions = partitions;
+        this.formats = formats;
     }
 
     @Override
@@ -51,8 +53,8 @@ final class JsonLine implements LineFormat {
         return new ProducerRecord<>(
                 empty.topic(),
                 partition == null ? partition(json) : partition,
-                bytes(json, "key"),
-                bytes(json, "value"),
+                bytes(json, "key", formats.key()),
+                bytes(json, "value", formats.value()),
                 headers(json.get("headers")),
                 number(json, "timestamp", ProducerRecord.NOW, Long.MAX_VALUE));
     }
@@ -116,7 +118,7 @@ final class JsonLine implements LineFormat {
                 throw new WrongLine(REASON, "has a header that is not {\"name\":\"n\",\"value\":\"v\"}", SHAPE);
             }
             requireKnown(header, Set.of("name", "value", "valueBase64"));
-            byte[] value = bytes(header, "value");
+            byte[] value = bytes(header, "value", DataFormat.TEXT);
             if (value == null) {
                 throw new WrongLine(REASON, "has a header '" + name + "' without a value", SHAPE);
             }
@@ -126,9 +128,11 @@ final class JsonLine implements LineFormat {
     }
 
     /** The bytes of a member: exactly those of its Base64 form, if there is one. */
-    private static byte @Nullable [] bytes(Map<?, ?> json, String name) throws WrongLine {
+    private static byte @Nullable [] bytes(Map<?, ?> json, String name, DataFormat format) throws WrongLine {
         Object exact = json.get(name + "Base64");
-        Object text = json.get(name);
+        Object given = json.get(name);
+        boolean numeric = format == DataFormat.INT || format == DataFormat.LONG;
+        Object text = numeric && given instanceof Number ? given.toString() : given;
         if (exact instanceof String encoded) {
             try {
                 return Base64.getDecoder().decode(encoded);
@@ -139,7 +143,7 @@ final class JsonLine implements LineFormat {
         if (exact != null || text != null && !(text instanceof String)) {
             throw new WrongLine(REASON, "has a " + name + " that is not a string", SHAPE);
         }
-        return text == null ? null : utf8((String) text, name);
+        return text == null ? null : format.parseField(name, utf8((String) text, name));
     }
 
     private static byte[] utf8(String text, String name) throws WrongLine {

@@ -11,13 +11,19 @@ final class KeyedLine implements LineFormat {
     private final ProducerRecord<byte[], byte[]> empty;
     private final byte[] separator;
     private final byte @Nullable [] nullMarker;
+    private final RecordFormats formats;
 
     /**
      * @param empty topic, partition and headers of every record
      * @param separator text between key and value, {@code \t} for a tab; empty for lines without keys
      * @param nullMarker a key or value of this text is none; null for no such text
      */
-    KeyedLine(ProducerRecord<byte[], byte[]> empty, String separator, @Nullable String nullMarker) {
+    KeyedLine(
+            ProducerRecord<byte[], byte[]> empty,
+            String separator,
+            @Nullable String nullMarker,
+            RecordFormats formats) {
+        this.formats = formats;
         this.empty = empty;
         this.separator = separator.replace("\\t", "\t").getBytes(StandardCharsets.UTF_8);
         this.nullMarker = nullMarker == null ? null : nullMarker.getBytes(StandardCharsets.UTF_8);
@@ -37,9 +43,14 @@ final class KeyedLine implements LineFormat {
                 "NO_KEY_SEPARATOR", "has no key separator", "add a key to every line, or omit --key-separator");
     }
 
-    private ProducerRecord<byte[], byte[]> record(byte @Nullable [] key, byte[] value) {
+    private ProducerRecord<byte[], byte[]> record(byte @Nullable [] key, byte[] value) throws WrongLine {
         return new ProducerRecord<>(
-                empty.topic(), empty.partition(), orNull(key), orNull(value), empty.headers(), ProducerRecord.NOW);
+                empty.topic(),
+                empty.partition(),
+                formats.key().parseField("key", orNull(key)),
+                formats.value().parseField("value", orNull(value)),
+                empty.headers(),
+                ProducerRecord.NOW);
     }
 
     private byte @Nullable [] orNull(byte @Nullable [] bytes) {

@@ -12,10 +12,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A record as a JSON object on a line. Bytes that are not UTF-8 text lose nothing: {@code keyBase64} or
- * {@code valueBase64} stands beside the text with its replacement characters.
+ * {@code valueBase64} stands beside the text with its replacement characters. It also stands beside a key or
+ * value in any other format than text, so that a copy does not depend on the reader knowing the format.
  */
 final class RecordJson implements RecordWriter {
     private final TextCheck check = new TextCheck();
+    private final RecordFormats formats;
+
+    RecordJson(RecordFormats formats) {
+        this.formats = formats;
+    }
 
     @Override
     public void write(ConsumerRecord<byte[], byte[]> record, OutputStream out) throws IOException {
@@ -28,25 +34,25 @@ final class RecordJson implements RecordWriter {
                 "partition", record.partition(),
                 "offset", record.offset(),
                 "timestamp", record.timestamp());
-        putBytes(json, "key", record.key());
-        putBytes(json, "value", record.value());
+        putBytes(json, "key", record.key(), formats.key());
+        putBytes(json, "value", record.value(), formats.value());
         json.put("headers", record.headers().asList().stream().map(this::header).toList());
         return Json.text(json);
     }
 
     private Map<String, @Nullable Object> header(Header header) {
         Map<String, @Nullable Object> json = Json.object("name", header.name());
-        putBytes(json, "value", header.value());
+        putBytes(json, "value", header.value(), DataFormat.TEXT);
         return json;
     }
 
-    private void putBytes(Map<String, @Nullable Object> json, String name, byte @Nullable [] bytes) {
+    private void putBytes(Map<String, @Nullable Object> json, String name, byte @Nullable [] bytes, DataFormat format) {
         if (bytes == null) {
             json.put(name, null);
             return;
         }
-        json.put(name, new String(bytes, StandardCharsets.UTF_8));
-        if (!check.isText(bytes)) {
+        json.put(name, format.format(bytes));
+        if (format != DataFormat.TEXT || !check.isText(bytes)) {
             json.put(name + "Base64", Base64.getEncoder().encodeToString(bytes));
         }
     }

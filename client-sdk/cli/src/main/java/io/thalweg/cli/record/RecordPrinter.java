@@ -3,35 +3,55 @@ package io.thalweg.cli.record;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Prints records as {@code thalweg consume} does, wherever they come from. */
 public final class RecordPrinter {
     private static final String VALUES = "%v%n";
+    private static final String KEYS_AND_VALUES = "%k\t%v%n";
 
     private final RecordWriter writer;
+    private final RecordFormats formats;
+    private final Consumer<String> notes;
+    private final Set<String> noted = new HashSet<>();
 
-    private RecordPrinter(RecordWriter writer) {
+    private RecordPrinter(RecordWriter writer, RecordFormats formats, Consumer<String> notes) {
         this.writer = writer;
+        this.formats = formats;
+        this.notes = notes;
     }
 
     /**
-     * Values only, a JSON object per line, or what the template says.
+     * Prints a JSON object per line, or what the template says. The default template has the value, and also the key
+     * if keys have a format.
      *
+     * @param notes receives a note on the first key and the first value that do not fit their format
      * @throws IllegalArgumentException if both are asked for, or the template is wrong
      */
-    public static RecordPrinter of(boolean json, @Nullable String template) {
+    public static RecordPrinter of(
+            boolean json, @Nullable String template, RecordFormats formats, Consumer<String> notes) {
         if (template != null && json) {
             throw new IllegalArgumentException("--format and --output json are mutually exclusive");
         }
-        return new RecordPrinter(json ? new RecordJson() : RecordTemplate.parse(template == null ? VALUES : template));
+        String fallback = formats.key() == DataFormat.TEXT ? VALUES : KEYS_AND_VALUES;
+        RecordWriter writer =
+                json ? new RecordJson(formats) : RecordTemplate.parse(template == null ? fallback : template, formats);
+        return new RecordPrinter(writer, formats, notes);
     }
 
     public void print(ConsumerRecord<byte[], byte[]> record, OutputStream out) throws IOException {
+        noteMismatch(record, "key", formats.key(), record.key());
+        noteMismatch(record, "value", formats.value(), record.value());
         writer.write(record, out);
     }
 
-    RecordWriter writer() {
-        return writer;
+    private void noteMismatch(ConsumerRecord<?, ?> record, String part, DataFormat format, byte @Nullable [] bytes) {
+        if (!format.fits(bytes) && noted.add(part)) {
+            notes.accept("the " + part + " at offset " + record.offset() + " of " + record.topicPartition() + " is not "
+                    + format.noun() + "; such " + part + "s are printed as " + DataFormat.OTHER_BYTES + "BYTES");
+        }
     }
 }

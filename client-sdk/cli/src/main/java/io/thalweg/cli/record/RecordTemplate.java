@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A template such as {@code %k=%v%n}. Key and value are written as the bytes they are, a missing one as nothing;
+ * A template such as {@code %k=%v%n}. Key and value are written in their formats, a missing one as nothing;
  * {@code %%} is a percent sign, {@code \t} a tab and {@code \n} a line end.
  */
 final class RecordTemplate implements RecordWriter {
@@ -33,7 +33,7 @@ final class RecordTemplate implements RecordWriter {
      *
      * @throws IllegalArgumentException when it names an unknown field
      */
-    static RecordTemplate parse(String text) {
+    static RecordTemplate parse(String text, RecordFormats formats) {
         List<RecordWriter> parts = new ArrayList<>();
         var literal = new StringBuilder();
         Matcher token = TOKEN.matcher(text);
@@ -41,7 +41,7 @@ final class RecordTemplate implements RecordWriter {
             String found = token.group();
             if (found.length() == 2 && found.charAt(0) == '%' && LITERALS.get(found) == null) {
                 addLiteral(parts, literal);
-                parts.add(field(found.charAt(1)));
+                parts.add(field(found.charAt(1), formats));
             } else {
                 literal.append(LITERALS.getOrDefault(found, found));
             }
@@ -58,13 +58,13 @@ final class RecordTemplate implements RecordWriter {
         }
     }
 
-    private static RecordWriter field(char letter) {
+    private static RecordWriter field(char letter, RecordFormats formats) {
         return switch (letter) {
             case 't' -> (record, out) -> out.write(record.topic().getBytes(StandardCharsets.UTF_8));
             case 'p' -> (record, out) -> writeNumber(record.partition(), out);
             case 'o' -> (record, out) -> writeNumber(record.offset(), out);
-            case 'k' -> (record, out) -> writeBytes(record.key(), out);
-            case 'v' -> (record, out) -> writeBytes(record.value(), out);
+            case 'k' -> (record, out) -> writeBytes(record.key(), formats.key(), out);
+            case 'v' -> (record, out) -> writeBytes(record.value(), formats.value(), out);
             case 'T' -> (record, out) -> writeNumber(record.timestamp(), out);
             default ->
                 throw new IllegalArgumentException(
@@ -77,9 +77,9 @@ final class RecordTemplate implements RecordWriter {
         out.write(Long.toString(number).getBytes(StandardCharsets.US_ASCII));
     }
 
-    private static void writeBytes(byte @Nullable [] bytes, OutputStream out) throws IOException {
+    private static void writeBytes(byte @Nullable [] bytes, DataFormat format, OutputStream out) throws IOException {
         if (bytes != null) {
-            out.write(bytes);
+            out.write(format.print(bytes));
         }
     }
 

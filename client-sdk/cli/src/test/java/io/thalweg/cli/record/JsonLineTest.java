@@ -21,7 +21,7 @@ final class JsonLineTest {
     private static final byte[] BYTES = {0, (byte) 0xff, '\n', (byte) 0xc3};
 
     private static ProducerRecord<byte[], byte[]> read(String json, @Nullable Integer partition) throws WrongLine {
-        return new JsonLine(EMPTY, partition, 3).record(json.getBytes(StandardCharsets.UTF_8));
+        return new JsonLine(EMPTY, partition, 3, RecordFormats.TEXT).record(json.getBytes(StandardCharsets.UTF_8));
     }
 
     @Test
@@ -34,7 +34,7 @@ final class JsonLineTest {
                         new RecordOrigin(new TopicPartition("orders", 2), 7, 1_000), 41, 1_763L, key, value, headers);
 
                 // when
-                ProducerRecord<byte[], byte[]> record = read(new RecordJson().text(consumed), null);
+                ProducerRecord<byte[], byte[]> record = read(new RecordJson(RecordFormats.TEXT).text(consumed), null);
 
                 // then
                 assertThat(record.topic()).isEqualTo("copy");
@@ -90,7 +90,7 @@ final class JsonLineTest {
 
     @Test
     void shouldAddTheHeadersOfTheCommandLine() throws WrongLine {
-        var line = new JsonLine(EMPTY.headers(KeyedLine.headers(List.of("source=a=b"))), null, 1);
+        var line = new JsonLine(EMPTY.headers(KeyedLine.headers(List.of("source=a=b"))), null, 1, RecordFormats.TEXT);
 
         ProducerRecord<byte[], byte[]> record = line.record(
                 "{\"value\":\"v\",\"headers\":[{\"name\":\"n\",\"value\":\"w\"}]}".getBytes(StandardCharsets.UTF_8));

@@ -68,7 +68,10 @@ final class LineInputTest {
 
     private static KeyedLine keyed(String separator, int partition) {
         return new KeyedLine(
-                ProducerRecord.<byte[], byte[]>of("orders", null).toPartition(partition), separator, "NULL");
+                ProducerRecord.<byte[], byte[]>of("orders", null).toPartition(partition),
+                separator,
+                "NULL",
+                RecordFormats.TEXT);
     }
 
     @Test

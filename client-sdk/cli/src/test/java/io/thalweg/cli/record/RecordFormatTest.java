@@ -44,14 +44,17 @@ final class RecordFormatTest {
                 "50% | 50%"
             })
     void shouldFillInTheTemplate(String template, String expected) throws IOException {
-        String text = written(RecordTemplate.parse(template), record("c-1", "paid".getBytes(StandardCharsets.UTF_8)));
+        String text = written(
+                RecordTemplate.parse(template, RecordFormats.TEXT),
+                record("c-1", "paid".getBytes(StandardCharsets.UTF_8)));
 
         assertThat(text.replace('\n', '#').replace('\t', '~')).isEqualTo(expected);
     }
 
     @Test
     void shouldWriteNothingForAMissingKeyOrValue() throws IOException {
-        assertThat(written(RecordTemplate.parse("[%k|%v]"), record(null, null))).isEqualTo("[|]");
+        assertThat(written(RecordTemplate.parse("[%k|%v]", RecordFormats.TEXT), record(null, null)))
+                .isEqualTo("[|]");
     }
 
     @Test
@@ -61,7 +64,7 @@ final class RecordFormatTest {
         var out = new ByteArrayOutputStream();
 
         // when
-        RecordTemplate.parse("%v").write(record(null, value), out);
+        RecordTemplate.parse("%v", RecordFormats.TEXT).write(record(null, value), out);
 
         // then
         assertThat(out.toByteArray()).isEqualTo(value);
@@ -69,14 +72,15 @@ final class RecordFormatTest {
 
     @Test
     void shouldNameAnUnknownField() {
-        assertThatThrownBy(() -> RecordTemplate.parse("%x"))
+        assertThatThrownBy(() -> RecordTemplate.parse("%x", RecordFormats.TEXT))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("unknown field %x");
     }
 
     @Test
     void shouldWriteARecordAsJsonOnALine() throws IOException {
-        String json = written(new RecordJson(), record("c-1", "paid \"now\"".getBytes(StandardCharsets.UTF_8)));
+        String json = written(
+                new RecordJson(RecordFormats.TEXT), record("c-1", "paid \"now\"".getBytes(StandardCharsets.UTF_8)));
 
         assertThat(json)
                 .isEqualTo("{\"topic\":\"orders\",\"partition\":2,\"offset\":41,\"timestamp\":1763800000000,"
@@ -86,7 +90,7 @@ final class RecordFormatTest {
 
     @Test
     void shouldKeepBytesThatAreNoTextInJson() {
-        String json = new RecordJson().text(record(null, new byte[] {(byte) 0xff}));
+        String json = new RecordJson(RecordFormats.TEXT).text(record(null, new byte[] {(byte) 0xff}));
 
         assertThat(json).contains("\"key\":null", "\"valueBase64\":\"/w==\"").doesNotContain("keyBase64");
     }

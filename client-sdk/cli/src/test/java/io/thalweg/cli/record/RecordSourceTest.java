@@ -29,7 +29,7 @@ final class RecordSourceTest {
 
     private List<String> read(InputStream in, String separator, RecordSource.Blank blank)
             throws IOException, WrongLine {
-        LineFormat format = new KeyedLine(EMPTY, separator, null);
+        LineFormat format = new KeyedLine(EMPTY, separator, null, RecordFormats.TEXT);
         var checked =
                 new CheckedInput(in, blank == RecordSource.Blank.RAW, text -> new RecordSource(text, format, blank));
         RecordSource source = separator.isEmpty() ? checked.records() : checked.lookThrough();
@@ -115,7 +115,8 @@ final class RecordSourceTest {
         var checked = new CheckedInput(
                 quiet,
                 false,
-                text -> new RecordSource(text, new KeyedLine(EMPTY, "=", null), RecordSource.Blank.VALUE));
+                text -> new RecordSource(
+                        text, new KeyedLine(EMPTY, "=", null, RecordFormats.TEXT), RecordSource.Blank.VALUE));
         RecordSource source = checked.lookThrough();
 
         assertThat(source.next()).isNotNull();

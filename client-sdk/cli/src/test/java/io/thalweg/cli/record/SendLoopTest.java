@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 final class SendLoopTest {
-    private static final LineFormat VALUES = new KeyedLine(ProducerRecord.<byte[], byte[]>of("orders", null), "", null);
+    private static final LineFormat VALUES =
+            new KeyedLine(ProducerRecord.<byte[], byte[]>of("orders", null), "", null, RecordFormats.TEXT);
 
     /** Refuses every record. */
     private record Refusing(ErrorReason reason) implements Producer<byte[], byte[]> {
