@@ -22,9 +22,12 @@ import io.thalweg.broker.rpc.RequestListener;
 import io.thalweg.broker.rpc.statistics.BrokerReports;
 import io.thalweg.broker.rpc.statistics.LagCensus;
 import io.thalweg.broker.rpc.statistics.LocalReports;
+import io.thalweg.broker.rpc.statistics.LocalTopicUsage;
 import io.thalweg.broker.rpc.statistics.PeerStatisticsEndpoint;
 import io.thalweg.broker.rpc.statistics.RemoteReports;
 import io.thalweg.broker.rpc.statistics.StatisticsEndpoint;
+import io.thalweg.broker.rpc.statistics.TopicCounters;
+import io.thalweg.broker.rpc.statistics.TopicUsageCensus;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.group.GroupAccess;
 import io.thalweg.broker.runtime.link.DiskSpace;
@@ -93,17 +96,30 @@ final class NodeStatistics {
                 () -> monitoring.showsNames(view.image().access().mode()));
         var topics = new TopicTraffic(
                 id -> Optional.ofNullable(view.image().topic(id)).map(Topic::name), limit);
-        this.requests = new RequestMeterListener(new RequestMeters(metrics), topics);
+        var counters = new TopicCounters(id -> view.image().topic(id) != null);
+        this.requests = new RequestMeterListener(new RequestMeters(metrics), topics, counters);
 
         // A thread and connections of their own: large answers must not hold up the session or a proposal.
         Executor gatherer = threads.pool("statistics", 1);
         VoterChannels channels = new VoterChannels(sources.dialler()::builder, gatherer);
         assembly.add("statistics channels", channels, channels::close);
+        var usage = new LocalTopicUsage(
+                view,
+                id -> LocalTopicUsage.Stored.in(sources.partitions(), id),
+                counters,
+                clock.nanos(),
+                startedAtMillis);
         var own = new LocalReports(
-                self, view, sources.groups(), sources.partitions(), this::statistics, threads.pool("reports", 1));
+                self,
+                view,
+                sources.groups(),
+                sources.partitions(),
+                this::statistics,
+                usage,
+                threads.pool("reports", 1));
         this.reports = broker -> broker.id().equals(self) ? own : new RemoteReports(broker, channels);
         LagCensus census = new LagCensus(view, reports, gatherer);
-        this.forClients = new StatisticsEndpoint(view, reports, census);
+        this.forClients = new StatisticsEndpoint(view, reports, census, new TopicUsageCensus(view, reports, gatherer));
         this.forPeers = new PeerStatisticsEndpoint(own);
 
         if (!monitoring.deprecated()) {

@@ -12,6 +12,7 @@ import io.thalweg.proto.v1.BrokerStatistics;
 import io.thalweg.proto.v1.DescribeLagRequest;
 import io.thalweg.proto.v1.DescribeLagResponse;
 import io.thalweg.proto.v1.DescribeStatisticsRequest;
+import io.thalweg.proto.v1.DescribeTopicUsageRequest;
 import io.thalweg.proto.v1.FindCoordinatorRequest;
 import io.thalweg.proto.v1.GroupLag;
 import io.thalweg.proto.v1.GroupServiceGrpc;
@@ -163,6 +164,23 @@ final class MonitoringIT {
         assertThatThrownBy(() ->
                         statistics(1).describeLag(ALL.toBuilder().addGroups("").build()))
                 .hasMessageContaining("INVALID_ARGUMENT");
+    }
+
+    @Test
+    void shouldReportTheSameTopicUsageAtEveryBroker() {
+        running.forEach(id -> soon(() -> assertThat(statistics(id)
+                        .describeTopicUsage(DescribeTopicUsageRequest.getDefaultInstance())
+                        .getTopicsList())
+                .filteredOn(usage -> usage.getTopic().equals("orders"))
+                .singleElement()
+                .satisfies(usage -> {
+                    assertThat(usage.getCountedPartitions()).isEqualTo(3);
+                    assertThat(List.of(usage.getRecords(), usage.getRecordsIn(), usage.getRecordsOut()))
+                            .containsExactly(9L, 9L, 4L);
+                    assertThat(usage.getSizeBytes())
+                            .isGreaterThanOrEqualTo(usage.getBytesIn())
+                            .isPositive();
+                })));
     }
 
     @Test

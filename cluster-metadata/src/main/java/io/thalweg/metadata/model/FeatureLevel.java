@@ -43,6 +43,9 @@ public final class FeatureLevel {
     /** SCRAM salts of fewer than 16 bytes. */
     public static final int SHORT_SALTS = 3;
 
+    /** Brokers ask each other for the sizes and traffic of topics. */
+    public static final int TOPIC_USAGE = 3;
+
     /** The highest level that this software supports. A new cluster starts at it. */
     public static final int SUPPORTED = 3;
 

@@ -37,6 +37,7 @@ final class MethodTable {
         add(Need.RIGHTS_IN_HANDLER, GROUP, "FindCoordinator", "Membership", "CommitOffsets", "FetchOffsets");
         add(Need.RIGHTS_IN_HANDLER, GROUP, "ListGroups", "DescribeGroup", "ResetOffsets", "DeleteGroup");
         add(Need.RIGHTS_IN_HANDLER, "thalweg.v1.StatisticsService", "DescribeStatistics", "DescribeLag");
+        add(Need.RIGHTS_IN_HANDLER, "thalweg.v1.StatisticsService", "DescribeTopicUsage");
 
         add(Need.RIGHTS_OF_REQUEST, ADMIN, "CreateTopic", "AlterTopic", "DeleteTopic", "DescribeTopic");
         add(Need.RIGHTS_OF_REQUEST, ADMIN, "DescribePartitions", "DescribeReplicas", "DescribeCluster");

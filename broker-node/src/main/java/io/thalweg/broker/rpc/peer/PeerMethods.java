@@ -25,6 +25,7 @@ public final class PeerMethods {
                     PeerStatisticsServiceGrpc.getReportStatisticsMethod(),
                     PeerStatisticsServiceGrpc.getReportGroupsMethod(),
                     PeerStatisticsServiceGrpc.getCountRecordsMethod(),
+                    PeerStatisticsServiceGrpc.getReportTopicUsageMethod(),
                     AdminServiceGrpc.getDescribePartitionsMethod(),
                     AdminServiceGrpc.getReportReplicasMethod())
             .map(MethodDescriptor::getFullMethodName)

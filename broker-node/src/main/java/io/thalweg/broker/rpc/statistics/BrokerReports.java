@@ -5,6 +5,8 @@ import io.thalweg.proto.v1.CountRecordsRequest;
 import io.thalweg.proto.v1.CountRecordsResponse;
 import io.thalweg.proto.v1.DescribeLagRequest;
 import io.thalweg.proto.v1.DescribeStatisticsRequest;
+import io.thalweg.proto.v1.DescribeTopicUsageRequest;
+import io.thalweg.proto.v1.DescribeTopicUsageResponse;
 import io.thalweg.proto.v1.ReportGroupsResponse;
 import java.util.concurrent.CompletableFuture;
 
@@ -19,4 +21,6 @@ public interface BrokerReports {
     CompletableFuture<ReportGroupsResponse> groups(DescribeLagRequest request);
 
     CompletableFuture<CountRecordsResponse> count(CountRecordsRequest request);
+
+    CompletableFuture<DescribeTopicUsageResponse> topicUsage(DescribeTopicUsageRequest request);
 }

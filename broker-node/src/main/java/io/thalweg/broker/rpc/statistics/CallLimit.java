@@ -19,7 +19,7 @@ final class CallLimit {
     <T> CompletableFuture<T> run(Supplier<CompletableFuture<T>> call) {
         if (!free.tryAcquire()) {
             return CompletableFuture.failedFuture(new RejectedException(Failure.of(
-                    ErrorReason.ERROR_REASON_OVERLOADED, "Too many concurrent lag requests; try again later.")));
+                    ErrorReason.ERROR_REASON_OVERLOADED, "Too many concurrent statistics requests; try again later.")));
         }
         // A copy, since a caller that times its future out would otherwise skip the release.
         return CompletableFuture.completedFuture(call)

@@ -20,6 +20,8 @@ import io.thalweg.proto.v1.CountRecordsRequest;
 import io.thalweg.proto.v1.CountRecordsResponse;
 import io.thalweg.proto.v1.DescribeLagRequest;
 import io.thalweg.proto.v1.DescribeStatisticsRequest;
+import io.thalweg.proto.v1.DescribeTopicUsageRequest;
+import io.thalweg.proto.v1.DescribeTopicUsageResponse;
 import io.thalweg.proto.v1.GroupOffsets;
 import io.thalweg.proto.v1.ReportGroupsResponse;
 import java.util.ArrayList;
@@ -48,22 +50,25 @@ public final class LocalReports implements BrokerReports {
     private final GroupAccess coordinators;
     private final PartitionAccess partitions;
     private final Function<DescribeStatisticsRequest, BrokerStatistics> statistics;
+    private final LocalTopicUsage usage;
     private final Executor worker;
     private final CallLimit limit = new CallLimit(MOST_CALLS);
 
-    /** @param worker may wait for the disk */
+    /** @param worker a single thread, which may wait for the disk */
     public LocalReports(
             BrokerId self,
             ImageView view,
             GroupAccess coordinators,
             PartitionAccess partitions,
             Function<DescribeStatisticsRequest, BrokerStatistics> statistics,
+            LocalTopicUsage usage,
             Executor worker) {
         this.self = self;
         this.view = view;
         this.coordinators = coordinators;
         this.partitions = partitions;
         this.statistics = statistics;
+        this.usage = usage;
         this.worker = worker;
     }
 
@@ -168,6 +173,11 @@ public final class LocalReports implements BrokerReports {
                 .addHighWatermarks(found.value().highWatermark())
                 .addRecordsEnds(found.value().recordsEnd());
         return true;
+    }
+
+    @Override
+    public CompletableFuture<DescribeTopicUsageResponse> topicUsage(DescribeTopicUsageRequest request) {
+        return bounded(() -> CompletableFuture.supplyAsync(() -> usage.report(request), worker));
     }
 
     private <T> CompletableFuture<T> bounded(Supplier<CompletableFuture<T>> call) {

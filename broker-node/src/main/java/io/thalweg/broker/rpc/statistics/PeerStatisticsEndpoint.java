@@ -7,6 +7,8 @@ import io.thalweg.proto.v1.CountRecordsRequest;
 import io.thalweg.proto.v1.CountRecordsResponse;
 import io.thalweg.proto.v1.DescribeLagRequest;
 import io.thalweg.proto.v1.DescribeStatisticsRequest;
+import io.thalweg.proto.v1.DescribeTopicUsageRequest;
+import io.thalweg.proto.v1.DescribeTopicUsageResponse;
 import io.thalweg.proto.v1.PeerStatisticsServiceGrpc;
 import io.thalweg.proto.v1.ReportGroupsResponse;
 
@@ -32,5 +34,10 @@ public final class PeerStatisticsEndpoint extends PeerStatisticsServiceGrpc.Peer
     @Override
     public void countRecords(CountRecordsRequest request, StreamObserver<CountRecordsResponse> peer) {
         Replies.send(own.count(request), peer);
+    }
+
+    @Override
+    public void reportTopicUsage(DescribeTopicUsageRequest request, StreamObserver<DescribeTopicUsageResponse> peer) {
+        Replies.send(own.topicUsage(request), peer);
     }
 }

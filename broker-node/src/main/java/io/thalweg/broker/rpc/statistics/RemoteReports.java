@@ -8,6 +8,8 @@ import io.thalweg.proto.v1.CountRecordsRequest;
 import io.thalweg.proto.v1.CountRecordsResponse;
 import io.thalweg.proto.v1.DescribeLagRequest;
 import io.thalweg.proto.v1.DescribeStatisticsRequest;
+import io.thalweg.proto.v1.DescribeTopicUsageRequest;
+import io.thalweg.proto.v1.DescribeTopicUsageResponse;
 import io.thalweg.proto.v1.PeerStatisticsServiceGrpc;
 import io.thalweg.proto.v1.ReportGroupsResponse;
 import java.io.IOException;
@@ -34,6 +36,11 @@ public record RemoteReports(Broker broker, Transport transport) implements Broke
     @Override
     public CompletableFuture<CountRecordsResponse> count(CountRecordsRequest request) {
         return call(PeerStatisticsServiceGrpc.getCountRecordsMethod(), request);
+    }
+
+    @Override
+    public CompletableFuture<DescribeTopicUsageResponse> topicUsage(DescribeTopicUsageRequest request) {
+        return call(PeerStatisticsServiceGrpc.getReportTopicUsageMethod(), request);
     }
 
     private <Q, A> CompletableFuture<A> call(MethodDescriptor<Q, A> method, Q request) {

@@ -17,6 +17,8 @@ import io.thalweg.proto.v1.DescribeLagRequest;
 import io.thalweg.proto.v1.DescribeLagResponse;
 import io.thalweg.proto.v1.DescribeStatisticsRequest;
 import io.thalweg.proto.v1.DescribeStatisticsResponse;
+import io.thalweg.proto.v1.DescribeTopicUsageRequest;
+import io.thalweg.proto.v1.DescribeTopicUsageResponse;
 import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.StatisticsServiceGrpc;
 import java.util.ArrayList;
@@ -24,6 +26,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The statistics service of the client port. Thread-safe. */
 public final class StatisticsEndpoint extends StatisticsServiceGrpc.StatisticsServiceImplBase {
@@ -31,15 +34,22 @@ public final class StatisticsEndpoint extends StatisticsServiceGrpc.StatisticsSe
     /** Each holds a page of every coordinator in memory. */
     private static final int MOST_LAG_CALLS = 8;
 
+    /** Each holds a row per topic from every broker in memory. */
+    private static final int MAX_USAGE_CALLS = 8;
+
     private final ImageView view;
     private final Function<Broker, BrokerReports> reports;
     private final LagCensus census;
+    private final TopicUsageCensus usage;
+    private final CallLimit usageLimit = new CallLimit(MAX_USAGE_CALLS);
     private final CallLimit limit = new CallLimit(MOST_LAG_CALLS);
 
-    public StatisticsEndpoint(ImageView view, Function<Broker, BrokerReports> reports, LagCensus census) {
+    public StatisticsEndpoint(
+            ImageView view, Function<Broker, BrokerReports> reports, LagCensus census, TopicUsageCensus usage) {
         this.view = view;
         this.reports = reports;
         this.census = census;
+        this.usage = usage;
     }
 
     @Override
@@ -92,5 +102,21 @@ public final class StatisticsEndpoint extends StatisticsServiceGrpc.StatisticsSe
         var scope = new LagCensus.Scope(
                 broker -> true, caller.visible(ResourceType.GROUP), caller.visible(ResourceType.TOPIC));
         Replies.send(limit.run(() -> census.page(request, scope)), client);
+    }
+
+    @Override
+    public void describeTopicUsage(
+            DescribeTopicUsageRequest request, StreamObserver<DescribeTopicUsageResponse> client) {
+        Caller caller = Caller.current();
+        try {
+            if (!request.getTopic().isEmpty()) {
+                caller.require(Right.topic(Operation.DESCRIBE, request.getTopic()));
+            }
+        } catch (RejectedException e) {
+            client.onError(StatusMapper.exception(e.failure()));
+            return;
+        }
+        Predicate<String> visible = caller.visible(ResourceType.TOPIC);
+        Replies.send(usageLimit.run(() -> usage.describe(request, visible)), client);
     }
 }

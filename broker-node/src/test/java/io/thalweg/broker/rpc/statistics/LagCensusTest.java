@@ -14,6 +14,8 @@ import io.thalweg.proto.v1.CountRecordsResponse;
 import io.thalweg.proto.v1.DescribeLagRequest;
 import io.thalweg.proto.v1.DescribeLagResponse;
 import io.thalweg.proto.v1.DescribeStatisticsRequest;
+import io.thalweg.proto.v1.DescribeTopicUsageRequest;
+import io.thalweg.proto.v1.DescribeTopicUsageResponse;
 import io.thalweg.proto.v1.GroupLag;
 import io.thalweg.proto.v1.GroupOffsets;
 import io.thalweg.proto.v1.ReportGroupsResponse;
@@ -147,6 +149,11 @@ final class LagCensusTest {
 
         @Override
         public CompletableFuture<BrokerStatistics> statistics(DescribeStatisticsRequest request) {
+            throw new AssertionError("not needed for lag");
+        }
+
+        @Override
+        public CompletableFuture<DescribeTopicUsageResponse> topicUsage(DescribeTopicUsageRequest request) {
             throw new AssertionError("not needed for lag");
         }
 

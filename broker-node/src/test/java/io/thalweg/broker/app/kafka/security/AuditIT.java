@@ -61,7 +61,7 @@ final class AuditIT {
             GetMetadata WatchMetadata Produce ProduceStream InitProducer Fetch FetchStream ListOffsets
             FindCoordinator Membership FetchOffsets ListGroups DescribeGroup DescribeStatistics DescribeLag
             DescribeTopic DescribeCluster DescribePartitions DescribeVoters DescribeReplicas ReportReplicas
-            PlanRebalance ListReassignments DescribeFeatures
+            PlanRebalance ListReassignments DescribeFeatures DescribeTopicUsage
             Login WhoAmI ListUsers ListTokens ListRules TestAccess ListQuotas DescribeAccess""";
 
     /**

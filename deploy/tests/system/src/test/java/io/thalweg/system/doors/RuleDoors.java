@@ -63,6 +63,7 @@ abstract class RuleDoors {
             "TrimPartition topic: $ offset: -1",
             "DescribeTopic name: $",
             "DescribeLag topic: $",
+            "DescribeTopicUsage topic: $",
             "Membership join {group: 'shop.members' topics: $}");
 
     private static final List<String> BY_ID = List.of(
