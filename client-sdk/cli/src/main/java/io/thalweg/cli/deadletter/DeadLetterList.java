@@ -36,7 +36,7 @@ final class DeadLetterList implements Callable<Integer> {
     private final OutputOptions output = new OutputOptions();
 
     @Mixin
-    private final LetterFilter filter = new LetterFilter();
+    private final FilterOptions options = new FilterOptions();
 
     @Parameters(paramLabel = "TOPIC", description = "the dead-letter topic")
     private String topic = "";
@@ -63,13 +63,12 @@ final class DeadLetterList implements Callable<Integer> {
             throw new CommandFailure(ExitCode.USAGE, "USAGE", "--limit is " + limit, "specify 1 or more");
         }
         try (var client = cluster.connect("dead-letter-list");
-                var log = new LetterLog(client, cluster, topic)) {
-            log.resolved()
-                    .forEach((partition, resolved) ->
-                            log.read(partition, all ? 0 : resolved.firstWaiting(), records -> {
-                                records.forEach(record -> add(record, resolved.contains(record)));
-                                return !more;
-                            }));
+                var reader = ConsumerReader.forRanges(client, cluster.requestTimeout());
+                var log = new LetterLog(client, reader, topic)) {
+            log.scan(new LetterId(0, 0), all, (record, resolved) -> {
+                add(record, resolved);
+                return !more;
+            });
         }
         output.print(terminal, () -> json, table::text);
         if (more) {
@@ -85,7 +84,7 @@ final class DeadLetterList implements Callable<Integer> {
         DeadLetter letter = DeadLetter.read(record).orElse(null);
         if (letter == null) {
             foreign++;
-        } else if ((all || !resolved) && filter.accepts(letter)) {
+        } else if ((all || !resolved) && options.filter().accepts(letter)) {
             more = json.size() == limit;
             if (!more) {
                 var formats = new RecordFormats(keyFormat, DataFormat.TEXT);

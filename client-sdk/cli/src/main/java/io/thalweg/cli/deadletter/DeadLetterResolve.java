@@ -1,39 +1,19 @@
 package io.thalweg.cli.deadletter;
 
-import io.thalweg.cli.deadletter.RedeliveryCheck.Allowed;
-import io.thalweg.cli.deadletter.RedeliveryCheck.Rejected;
-import io.thalweg.cli.deadletter.RedeliveryCheck.Verdict;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
-import io.thalweg.cli.terminal.CommandFailure;
-import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Terminal;
-import io.thalweg.client.api.ErrorReason;
-import io.thalweg.client.api.ThalwegException;
-import io.thalweg.client.api.consumer.ConsumerRecord;
-import io.thalweg.client.api.listener.DeadLetter;
-import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.serde.Serdes;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * {@code thalweg dead-letter redeliver} and {@code discard}. A first pass makes the plan and changes nothing. The
- * second marks letters as resolved only after their records are acknowledged, so a run that breaks loses none.
- */
+/** {@code thalweg dead-letter redeliver} and {@code discard}. */
 abstract class DeadLetterResolve implements Callable<Integer> {
     private final Terminal terminal;
     private final boolean sends;
@@ -45,7 +25,7 @@ abstract class DeadLetterResolve implements Callable<Integer> {
     private final OutputOptions output = new OutputOptions();
 
     @Mixin
-    private final LetterFilter filter = new LetterFilter();
+    private final FilterOptions options = new FilterOptions();
 
     @Parameters(index = "0", paramLabel = "TOPIC", description = "the dead-letter topic")
     private String topic = "";
@@ -92,9 +72,6 @@ abstract class DeadLetterResolve implements Callable<Integer> {
         }
     }
 
-    /** What a run works with. */
-    private record Run(LetterLog log, RedeliveryCheck check, Producer<byte[], byte[]> producer) {}
-
     private DeadLetterResolve(Terminal terminal, boolean sends) {
         this.terminal = terminal;
         this.sends = sends;
@@ -109,124 +86,26 @@ abstract class DeadLetterResolve implements Callable<Integer> {
     @Override
     public Integer call() {
         try (var client = cluster.connect("dead-letter");
-                var log = new LetterLog(client, cluster, topic);
-                var check = new RedeliveryCheck(client, cluster, destination());
+                var letters = ConsumerReader.forRanges(client, cluster.requestTimeout());
+                var originals = ConsumerReader.forSingleRecords(client, cluster.requestTimeout());
+                var log = new LetterLog(client, letters, topic);
                 var producer = client.producer(Serdes.bytes(), Serdes.bytes())
                         .deliveryTimeout(cluster.deliveryTimeout())
                         .build()) {
-            Run run = new Run(log, check, producer);
-            ResolveReport plan = plan(run);
-            ResolveReport report = yes && plan.letters() > 0 ? apply(run) : plan;
+            var resolver = new LetterResolver(
+                    log,
+                    new LetterSelection(ids, options.filter(), destination(), log.ends()),
+                    sends
+                            ? new LetterResolver.Sender(new RedeliveryCheck(client, originals, destination()), producer)
+                            : null);
+            ResolveReport plan = resolver.plan();
+            ResolveReport report = yes && plan.letters() > 0 ? resolver.apply() : plan;
             print(report);
             if (yes) {
                 report.requireNoRejection();
             }
         }
         return 0;
-    }
-
-    private Optional<DeadLetter> chosen(ConsumerRecord<byte[], byte[]> record, ResolvedLetters resolved) {
-        boolean named = ids.isEmpty() || ids.contains(LetterId.of(record));
-        if (!named || resolved.contains(record)) {
-            return Optional.empty();
-        }
-        String to = destination();
-        return DeadLetter.read(record)
-                .filter(filter::accepts)
-                .filter(letter -> to == null || to.equals(letter.source().topic()));
-    }
-
-    private ResolveReport plan(Run run) {
-        ResolveReport plan = new ResolveReport();
-        Set<LetterId> missing = new HashSet<>(ids);
-        run.log()
-                .resolved()
-                .forEach((partition, resolved) -> run.log().read(partition, resolved.firstWaiting(), records -> {
-                    for (ConsumerRecord<byte[], byte[]> record : records) {
-                        Optional<DeadLetter> letter = chosen(record, resolved);
-                        letter.ifPresent(found -> missing.remove(LetterId.of(record)));
-                        resolved.pass(record, letter.isPresent() && addToPlan(run, letter.get(), plan));
-                    }
-                    if (!resolved.fits()) {
-                        throw new CommandFailure(
-                                ExitCode.REFUSED,
-                                "TOO_MANY_GAPS",
-                                "too many gaps between resolved and pending dead letters in " + partition + " to store",
-                                "resolve the oldest dead letters first, or remove the filter");
-                    }
-                    return true;
-                }));
-        if (!missing.isEmpty()) {
-            throw missing.iterator().next().notFoundIn(topic, "waiting dead letter");
-        }
-        return plan;
-    }
-
-    /** Returns whether the letter would be resolved. */
-    private boolean addToPlan(Run run, DeadLetter letter, ResolveReport plan) {
-        if (sends && run.check().of(letter) instanceof Rejected why) {
-            plan.reject(letter, why);
-            return false;
-        }
-        plan.resolve(letter);
-        return true;
-    }
-
-    private ResolveReport apply(Run run) {
-        ResolveReport report = new ResolveReport();
-        run.log().resolved().forEach((partition, resolved) -> {
-            run.log().store(partition, resolved.commit()); // Who may not mark letters learns it before any is sent.
-            run.log().read(partition, resolved.firstWaiting(), records -> {
-                Optional<ThalwegException> failure = resolve(run, records, resolved, report);
-                run.log().store(partition, resolved.commit());
-                if (failure.isPresent()) {
-                    throw failure.get();
-                }
-                return true;
-            });
-        });
-        return report;
-    }
-
-    /** Resolves the chosen letters among the records. Returns the first failure that later letters would share. */
-    private Optional<ThalwegException> resolve(
-            Run run, List<ConsumerRecord<byte[], byte[]>> records, ResolvedLetters resolved, ResolveReport report) {
-        Map<DeadLetter, CompletableFuture<?>> outcomes = new LinkedHashMap<>();
-        for (DeadLetter letter : records.stream()
-                .flatMap(record -> chosen(record, resolved).stream())
-                .toList()) {
-            Verdict verdict = sends ? run.check().of(letter) : null;
-            if (verdict instanceof Rejected why) {
-                report.reject(letter, why);
-            } else {
-                outcomes.put(
-                        letter,
-                        verdict instanceof Allowed allowed
-                                ? run.producer().send(allowed.record())
-                                : CompletableFuture.allOf());
-            }
-        }
-        Set<Long> done = new HashSet<>();
-        List<ThalwegException> failures = new ArrayList<>();
-        outcomes.forEach((letter, outcome) -> {
-            try {
-                outcome.join();
-                done.add(letter.stored().offset());
-                report.resolve(letter);
-            } catch (CompletionException e) {
-                ThalwegException failure = ThalwegException.from(e);
-                if (failure.reason() == ErrorReason.RECORD_TOO_LARGE) {
-                    report.reject(
-                            letter,
-                            new Rejected(
-                                    failure.reason().name(), String.valueOf(failure.getMessage()), failure.remedy()));
-                } else {
-                    failures.add(failure);
-                }
-            }
-        });
-        records.forEach(record -> resolved.pass(record, done.contains(record.offset())));
-        return failures.stream().findFirst();
     }
 
     private void print(ResolveReport report) {

@@ -41,8 +41,9 @@ final class DeadLetterShow implements Callable<Integer> {
     @Override
     public Integer call() {
         try (var client = cluster.connect("dead-letter-show");
-                var log = new LetterLog(client, cluster, topic)) {
-            DeadLetter letter = log.find(topic, id).orElseThrow(() -> id.notFoundIn(topic, "dead letter"));
+                var reader = ConsumerReader.forRanges(client, cluster.requestTimeout());
+                var log = new LetterLog(client, reader, topic)) {
+            DeadLetter letter = log.find(id).orElseThrow(() -> id.notFoundIn(topic, "dead letter"));
             output.print(
                     terminal,
                     () -> LetterView.whole(letter, data.formats()),

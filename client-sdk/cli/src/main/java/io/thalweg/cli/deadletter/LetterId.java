@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine;
 
 /** Where a dead letter lies in its topic; written {@code PARTITION:OFFSET}. */
-record LetterId(int partition, long offset) {
+public record LetterId(int partition, long offset) {
     static LetterId of(ConsumerRecord<?, ?> record) {
         return new LetterId(record.partition(), record.offset());
     }

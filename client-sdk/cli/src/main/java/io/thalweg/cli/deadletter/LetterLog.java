@@ -1,9 +1,6 @@
 package io.thalweg.cli.deadletter;
 
-import io.thalweg.cli.option.ClusterOptions;
-import io.thalweg.cli.terminal.Amount;
 import io.thalweg.client.ThalwegClient;
-import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.Position;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
@@ -13,12 +10,13 @@ import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.listener.DeadLetter;
 import io.thalweg.client.api.serde.Serdes;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -27,26 +25,65 @@ import java.util.stream.IntStream;
  * A dead-letter topic up to where it ended when this was opened, so that a record that fails again is not met again.
  * Which letters are resolved is the position of the group that has the topic's name and {@code .resolved}.
  */
-final class LetterLog implements AutoCloseable {
-    private static final Duration POLL = Duration.ofMillis(100);
-
+public final class LetterLog implements AutoCloseable {
+    private final String topic;
     private final Map<TopicPartition, ListedOffset> extents;
-    private final Consumer<byte[], byte[]> reader;
+    private final PartitionReader reader;
     private final Consumer<byte[], byte[]> positions;
-    private final Duration patience;
 
-    LetterLog(ThalwegClient client, ClusterOptions cluster, String topic) {
-        int partitions =
-                cluster.await(client.admin().describeTopic(topic)).partitions().size();
+    /** Receives the records of a {@link #scan}. */
+    @FunctionalInterface
+    public interface Visitor {
+        /** Returns whether the scan continues. The record need not be a dead letter. */
+        boolean visit(ConsumerRecord<byte[], byte[]> record, boolean resolved);
+    }
+
+    public LetterLog(ThalwegClient client, PartitionReader reader, String topic) {
+        int partitions = await(client.admin().describeTopic(topic)).partitions().size();
         Map<TopicPartition, Position> starts = IntStream.range(0, partitions)
                 .boxed()
                 .collect(Collectors.toMap(index -> new TopicPartition(topic, index), index -> Position.earliest()));
-        extents = new TreeMap<>(cluster.await(client.admin().listOffsets(starts)));
-        reader = client.consumer(Serdes.bytes(), Serdes.bytes()).build();
+        this.topic = topic;
+        this.reader = reader;
+        extents = new TreeMap<>(await(client.admin().listOffsets(starts)));
         positions = client.consumer(Serdes.bytes(), Serdes.bytes())
                 .group(topic + ".resolved")
                 .build();
-        patience = cluster.requestTimeout();
+    }
+
+    /** Waits for a call of the client, which ends at its request timeout. */
+    static <T> T await(CompletableFuture<T> response) {
+        try {
+            return response.join();
+        } catch (CompletionException e) {
+            throw ThalwegException.from(e);
+        }
+    }
+
+    String topic() {
+        return topic;
+    }
+
+    /** Returns the end offset of each partition, in order. */
+    public List<Long> ends() {
+        return extents.values().stream().map(ListedOffset::highWatermark).toList();
+    }
+
+    /** Visits the records from this ID on, in order. Unless {@code all}, it skips each resolved prefix. */
+    public void scan(LetterId from, boolean all, Visitor visitor) {
+        for (Map.Entry<TopicPartition, ResolvedLetters> entry : resolved().entrySet()) {
+            int partition = entry.getKey().partition();
+            ResolvedLetters resolved = entry.getValue();
+            long first = Math.max(all ? 0 : resolved.firstWaiting(), partition == from.partition() ? from.offset() : 0);
+            if (partition >= from.partition()
+                    && !read(
+                            entry.getKey(),
+                            first,
+                            records -> records.stream()
+                                    .allMatch(record -> visitor.visit(record, resolved.contains(record))))) {
+                return;
+            }
+        }
     }
 
     /** What is resolved in each partition, in their order. */
@@ -63,34 +100,28 @@ final class LetterLog implements AutoCloseable {
         positions.commit(Map.of(partition, resolved));
     }
 
-    /** Hands over the records from this offset on, some at a time, as long as the visitor answers true. */
-    void read(TopicPartition partition, long from, Predicate<List<ConsumerRecord<byte[], byte[]>>> visitor) {
+    /** Passes the records from this offset on to the visitor, in chunks. Returns false as soon as the visitor does. */
+    boolean read(TopicPartition partition, long from, Predicate<List<ConsumerRecord<byte[], byte[]>>> visitor) {
         ListedOffset extent = extents.get(partition);
         if (extent == null) {
-            return;
+            return true;
         }
-        reader.assign(List.of(partition));
-        reader.seek(partition, Math.max(from, extent.logStart()));
         long end = extent.highWatermark();
-        long heard = System.nanoTime();
-        while (from < end && reader.position(partition) < end) {
-            List<ConsumerRecord<byte[], byte[]>> records = reader.poll(POLL).records(partition).stream()
+        long next = Math.max(from, extent.logStart());
+        while (next < end) {
+            PartitionReader.Chunk chunk = reader.read(partition, next);
+            List<ConsumerRecord<byte[], byte[]>> records = chunk.records().stream()
                     .filter(record -> record.offset() < end)
                     .toList();
-            if (!records.isEmpty()) {
-                if (!visitor.test(records)) {
-                    return;
-                }
-                heard = System.nanoTime();
-            } else if (Duration.ofNanos(System.nanoTime() - heard).compareTo(patience) > 0) {
-                throw ThalwegException.of(
-                        ErrorReason.TIMED_OUT,
-                        "no records received from " + partition + " for " + Amount.duration(patience));
+            if (!records.isEmpty() && !visitor.test(records)) {
+                return false;
             }
+            next = chunk.nextOffset();
         }
+        return true;
     }
 
-    Optional<DeadLetter> find(String topic, LetterId id) {
+    Optional<DeadLetter> find(LetterId id) {
         List<ConsumerRecord<byte[], byte[]>> first = new ArrayList<>();
         read(new TopicPartition(topic, id.partition()), id.offset(), records -> {
             first.add(records.get(0));
@@ -104,7 +135,6 @@ final class LetterLog implements AutoCloseable {
 
     @Override
     public void close() {
-        reader.close();
         positions.close();
     }
 }

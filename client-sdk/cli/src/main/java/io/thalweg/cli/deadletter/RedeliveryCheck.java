@@ -1,6 +1,5 @@
 package io.thalweg.cli.deadletter;
 
-import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
@@ -23,9 +22,8 @@ import org.jspecify.annotations.Nullable;
  *       named.
  * </ul>
  */
-final class RedeliveryCheck implements AutoCloseable {
+public final class RedeliveryCheck {
     private final ThalwegClient client;
-    private final ClusterOptions cluster;
     private final @Nullable String namedTopic;
     private final SourceRecords originals;
     private final Map<String, Optional<TopicDescription>> topics = new HashMap<>();
@@ -36,13 +34,13 @@ final class RedeliveryCheck implements AutoCloseable {
     record Allowed(ProducerRecord<byte[], byte[]> record) implements Verdict {}
 
     /** The reason is a stable code for scripts. */
-    record Rejected(String reason, String message, String remedy) implements Verdict {}
+    public record Rejected(String reason, String message, String remedy) implements Verdict {}
 
-    RedeliveryCheck(ThalwegClient client, ClusterOptions cluster, @Nullable String namedTopic) {
+    /** @param reader reads the original records */
+    public RedeliveryCheck(ThalwegClient client, PartitionReader reader, @Nullable String namedTopic) {
         this.client = client;
-        this.cluster = cluster;
         this.namedTopic = namedTopic;
-        this.originals = new SourceRecords(client, cluster);
+        this.originals = new SourceRecords(client, reader);
     }
 
     Verdict of(DeadLetter letter) {
@@ -105,7 +103,7 @@ final class RedeliveryCheck implements AutoCloseable {
 
     private Optional<TopicDescription> describe(String topic) {
         try {
-            return Optional.of(cluster.await(client.admin().describeTopic(topic)));
+            return Optional.of(LetterLog.await(client.admin().describeTopic(topic)));
         } catch (IllegalArgumentException invalidName) {
             return Optional.empty();
         } catch (ThalwegException e) {
@@ -114,10 +112,5 @@ final class RedeliveryCheck implements AutoCloseable {
                 default -> throw e;
             };
         }
-    }
-
-    @Override
-    public void close() {
-        originals.close();
     }
 }

@@ -7,20 +7,22 @@ import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Table;
 import io.thalweg.client.api.listener.DeadLetter;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The letters that one pass of {@code redeliver} or {@code discard} resolves, and those that it leaves waiting. */
-final class ResolveReport {
+public final class ResolveReport {
     private static final int MAX_LISTED_REJECTIONS = 100;
 
     private final Map<Source, Long> resolved = new LinkedHashMap<>();
     private final Map<LetterId, Rejected> rejections = new LinkedHashMap<>();
     private long rejected;
 
-    private record Source(String topic, String group) {}
+    /** The topic and the group in which records failed. */
+    public record Source(String topic, String group) {}
 
     void resolve(DeadLetter letter) {
         resolved.merge(new Source(letter.source().topic(), letter.group()), 1L, Long::sum);
@@ -32,7 +34,21 @@ final class ResolveReport {
         }
     }
 
-    long letters() {
+    /** Returns the number of resolved letters of each source. */
+    public Map<Source, Long> sources() {
+        return Collections.unmodifiableMap(resolved);
+    }
+
+    /** Returns the first rejections; {@link #rejected} counts all. */
+    public Map<LetterId, Rejected> rejections() {
+        return Collections.unmodifiableMap(rejections);
+    }
+
+    public long rejected() {
+        return rejected;
+    }
+
+    public long letters() {
         return resolved.values().stream().mapToLong(Long::longValue).sum();
     }
 

@@ -1,40 +1,29 @@
 package io.thalweg.cli.deadletter;
 
-import io.thalweg.cli.option.ClusterOptions;
-import io.thalweg.cli.terminal.Amount;
 import io.thalweg.client.ThalwegClient;
-import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.Position;
-import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.ListedOffset;
-import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerRecord;
-import io.thalweg.client.api.serde.Serdes;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads single records by offset. It keeps the last poll of each partition, since letters often name neighbors. */
-final class SourceRecords implements AutoCloseable {
-    private static final Duration POLL = Duration.ofMillis(100);
-    private static final int PREFETCH_BYTES = 256 << 10;
-    private static final int MAX_CACHED_PARTITIONS = 16;
+/** Reads single records by offset. It keeps the last chunk of each partition, since letters often name neighbors. */
+final class SourceRecords {
+    private static final int MAX_CACHED_BYTES = 4 << 20;
 
     private final ThalwegClient client;
-    private final ClusterOptions cluster;
-    private final Consumer<byte[], byte[]> reader;
+    private final PartitionReader reader;
     private final Map<TopicPartition, ListedOffset> extents = new HashMap<>();
-    private final Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> lastPolls = new HashMap<>();
+    private final Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> lastChunks = new HashMap<>();
+    /** Read since the cache was last cleared. */
+    private long readBytes;
 
-    SourceRecords(ThalwegClient client, ClusterOptions cluster) {
+    SourceRecords(ThalwegClient client, PartitionReader reader) {
         this.client = client;
-        this.cluster = cluster;
-        reader = client.consumer(Serdes.bytes(), Serdes.bytes())
-                .bufferMemory(PREFETCH_BYTES)
-                .build();
+        this.reader = reader;
     }
 
     /** The record at the offset; empty if it was deleted or never existed. */
@@ -43,7 +32,7 @@ final class SourceRecords implements AutoCloseable {
     }
 
     private Optional<ConsumerRecord<byte[], byte[]>> cached(TopicPartition partition, long offset) {
-        return lastPolls.getOrDefault(partition, List.of()).stream()
+        return lastChunks.getOrDefault(partition, List.of()).stream()
                 .filter(record -> record.offset() == offset)
                 .findFirst();
     }
@@ -51,30 +40,19 @@ final class SourceRecords implements AutoCloseable {
     private Optional<ConsumerRecord<byte[], byte[]>> read(TopicPartition partition, long offset) {
         ListedOffset extent = extents.computeIfAbsent(
                 partition,
-                unknown -> cluster.await(client.admin().listOffsets(Map.of(partition, Position.earliest())))
+                unknown -> LetterLog.await(client.admin().listOffsets(Map.of(partition, Position.earliest())))
                         .get(partition));
         if (offset < extent.logStart() || offset >= extent.highWatermark()) {
             return Optional.empty();
         }
-        if (lastPolls.size() >= MAX_CACHED_PARTITIONS) {
-            lastPolls.clear();
+        if (readBytes >= MAX_CACHED_BYTES) {
+            lastChunks.clear();
+            readBytes = 0;
         }
-        reader.assign(List.of(partition));
-        reader.seek(partition, offset);
-        long began = System.nanoTime();
-        while (reader.position(partition) <= offset) {
-            if (Duration.ofNanos(System.nanoTime() - began).compareTo(cluster.requestTimeout()) > 0) {
-                throw ThalwegException.of(
-                        ErrorReason.TIMED_OUT,
-                        "no records received from " + partition + " for " + Amount.duration(cluster.requestTimeout()));
-            }
-            lastPolls.put(partition, reader.poll(POLL).records(partition));
-        }
+        List<ConsumerRecord<byte[], byte[]>> records =
+                reader.read(partition, offset).records();
+        readBytes += records.stream().mapToLong(PartitionReader::heapBytes).sum();
+        lastChunks.put(partition, records);
         return cached(partition, offset);
-    }
-
-    @Override
-    public void close() {
-        reader.close();
     }
 }
