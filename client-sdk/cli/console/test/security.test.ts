@@ -64,7 +64,16 @@ test("the admin makes a user with rules, and logs out for good", async () => {
   }
   await user.submit("Remove ACL: allow ana read topic:salaries", {}, "Remove");
   await user.sees("ACL removed");
+  await user.submit("Set quota", { User: "*", "Produce per second": "0" });
+  await user.sees("must be greater than 0");
+  await user.fill({ "Produce per second": "5MiB" });
+  await user.press("Set quota");
+  await user.seesIn("Quotas", "* (default)5 MiB/sno limit");
+  await user.submit("Change quota of *", { "Consume per second": "1GiB" }, "Change");
+  await user.seesIn("Quotas", "5 MiB/s1 GiB/s");
   await user.findsAccessible();
+  await user.submit("Change quota of *", { "Produce per second": "", "Consume per second": "" }, "Change");
+  await user.sees("No quotas yet");
   const key = await sessionKey();
   assert.equal(await refusal(key), undefined);
   await user.press("Log out");
@@ -88,6 +97,38 @@ test("a user sees and does what the rules allow, and no more", async () => {
   await user.sees("thalweg acl test ana read topic:listed");
 
   assert.equal(await refusal(await sessionKey()), "FORBIDDEN");
+});
+
+test("usage and dead letters are subject to the user's ACLs", async () => {
+  const { key } = await cluster.call("ConsoleService/LogIn", { user: ANA.User, secret: ANA.Password });
+  const { topics } = await cluster.call("StatisticsService/DescribeTopicUsage", {}, key);
+
+  assert.deepEqual(
+    topics.map(({ topic, records, recordsIn }) => [topic, records, recordsIn].join()),
+    ["listed,1,1", "orders,1,1"],
+  );
+  await assert.rejects(cluster.call("StatisticsService/DescribeTopicUsage", { topic: "salaries" }, key), /FORBIDDEN/);
+  await assert.rejects(cluster.call("ConsoleService/ListDeadLetters", { topic: "listed", limit: 1 }, key), /FORBIDDEN/);
+  const discard = { topic: "orders", discard: true, ends: ["9"] };
+  await assert.rejects(cluster.call("ConsoleService/ResolveLetters", discard, key), /FORBIDDEN/);
+  await assert.rejects(cluster.call("ConsoleService/IssueToken", { user: "other" }, key), /FORBIDDEN/);
+  await assert.rejects(cluster.call("ConsoleService/SetLimits", { user: ANA.User }, key), /FORBIDDEN/);
+});
+
+test("a user creates a token, sees it once, and revokes it", async () => {
+  await user.follow("Access");
+  await user.submit("Create token", { Description: "laptop" });
+  const secret = await user.region("New token").innerText();
+  await user.findsAccessible();
+  await user.press("Done");
+  await user.seesIn("Tokens", "laptop");
+  assert.ok(!(await user.page.content()).includes(secret));
+  const { key } = await cluster.call("ConsoleService/LogIn", { secret });
+  await assert.rejects(cluster.call("ConsoleService/IssueToken", { user: ANA.User }, key), /FORBIDDEN/);
+  await user.submit(`Revoke token ${secret.split("_")[1]}`, {}, "Revoke");
+
+  await user.sees("No tokens yet");
+  await assert.rejects(cluster.call("ConsoleService/LogIn", { secret }, ""), /UNAUTHENTICATED/);
 });
 
 test("the settings of brokers need a right of their own", async () => {

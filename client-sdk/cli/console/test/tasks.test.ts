@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, afterEach, before, test } from "node:test";
+import { dailyUse } from "./daily-use";
 import { AVRO_BASE64, AVRO_SCHEMA } from "./support/avro";
 import { Cluster, jsonLines } from "./support/cluster";
 import { soon } from "./support/soon";
@@ -109,7 +110,7 @@ test("records come newest first, and go on without a gap", async () => {
   await user.open("topics/orders?partition=2");
   await user.press("Show more");
   await user.sees("100 records so far");
-  await user.sees(/offsets in [1-9][\d.]* [KM]iB/);
+  await user.sees(/30,000 records in [1-9][\d.]* [KM]iB/);
 
   assert.deepEqual(
     await user.column("Records", 4),
@@ -189,11 +190,15 @@ test("Protobuf and Avro are read by the schemas that one gives", async () => {
   await user.press("Protobuf");
   await user.seesIn("Key", '"1": 150');
   await user.press("Close");
-  await user.submit("Schemas", { "Schema of values": AVRO_SCHEMA, "Schema of keys": "message Key {" }, "Save");
+  await user.submit(
+    "Schemas",
+    { "Schema of values": AVRO_SCHEMA, "Schema of keys": "message Key {" },
+    "Save in this browser",
+  );
   await user.sees("ends too early");
   await user.findsAccessible();
   await user.fill({ "Schema of keys": "message Key { int32 shop = 1; }" });
-  await user.press("Save");
+  await user.press("Save in this browser");
   await user.seesIn("Records", '{"shop":150}');
 
   await user.page.reload();
@@ -235,7 +240,7 @@ test("a topic is created, written to, altered, emptied and deleted, each after i
   await user.seesIn("Records", "grüße");
 
   await user.follow("Settings");
-  await user.submit("Alter topic", { Partitions: "3", "retention.ms": "1h" }, "Show plan");
+  await user.submit("Alter topic", { Partitions: "3", "Retention time": "1h" }, "Show plan");
   await user.seesIn("Plan", /retention.ms7 d1 h/);
   await soon(async () => assert.equal((await stored())?.partitions, 2));
   await user.press("Alter topic");
@@ -255,6 +260,8 @@ test("a topic is created, written to, altered, emptied and deleted, each after i
   await user.sees("Topic bills deleted");
   await soon(async () => assert.equal(await stored(), undefined));
 });
+
+dailyUse(cluster, () => user);
 
 test("a group shows its lag, and is reset as its plan says", async () => {
   const group = "a/b?<i>c";

@@ -1,6 +1,8 @@
-// Pictures of every page of a small shop under load: light, dark and 360 pixels wide, in ../target/console/pictures.
+// Pictures of every page of a small shop under load: light and dark at 1440 pixels, and 390 pixels wide, in
+// ../target/console/pictures.
 import { setTimeout } from "node:timers/promises";
 import { Cluster, jsonLines } from "../test/support/cluster";
+import { letterOf } from "../test/support/letters";
 import { Visitor } from "../test/support/visitor";
 
 const TOPICS = {
@@ -34,6 +36,25 @@ function order() {
   };
 }
 
+async function fillShop() {
+  await cluster.call("ConsoleService/IssueToken", { user: "checkout", lifetime: "90d", description: "web shop" });
+  await cluster.call("ConsoleService/SetLimits", { user: "checkout", produce: "5MiB", connections: "100" });
+  const payments = Array.from({ length: 20_000 }, (_, id) => ({ key: 7_000_000 + id, value: order().value }));
+  await cluster.run("produce payments --input json --key-format long", jsonLines(payments));
+  const letters = [];
+  for (const city of CITIES) {
+    const { key, value } = order();
+    const place = await cluster.call("ConsoleService/ProduceRecord", {
+      topic: "orders",
+      key: btoa(key),
+      value: Buffer.from(value).toString("base64"),
+    });
+    const original = { topic: "orders", partition: place.partition, offset: Number(place.offset), key, value };
+    letters.push(letterOf(original, `no carrier accepts parcels for ${city}`));
+  }
+  await cluster.run("produce orders.dead-letters --input json", jsonLines(letters));
+}
+
 async function openShop() {
   await cluster.logIn();
   for (const [name, partitions] of Object.entries(TOPICS))
@@ -42,6 +63,7 @@ async function openShop() {
   await cluster.placeGroup("fraud-check", "payments", 6);
   await cluster.call("ConsoleService/CreateUser", { user: "checkout" });
   await cluster.run("acl allow checkout --topic orders --producer");
+  await fillShop();
   cluster.background("consume orders --group billing");
   const producer = cluster.background("produce orders --input json");
   return setInterval(
@@ -50,27 +72,56 @@ async function openShop() {
   );
 }
 
-async function tour(user: Visitor) {
-  const picture = async (name: string, seconds = 2) => {
+const camera =
+  (user: Visitor) =>
+  async (name: string, seconds = 2) => {
     await setTimeout(1000 * seconds);
     for (const [look, scheme, width] of [
-      ["narrow", "light", 360],
-      ["dark", "dark", 1280],
-      ["light", "light", 1280],
+      ["narrow", "light", 390],
+      ["dark", "dark", 1440],
+      ["light", "light", 1440],
     ] as const) {
       await user.looksWith(scheme, width);
       await user.page.screenshot({
         path: `../target/console/pictures/${name}-${look}.png`,
-        fullPage: name === "overview",
+        fullPage: name === "overview" || name === "access",
       });
     }
   };
+
+async function tourOfForms(user: Visitor) {
+  const picture = camera(user);
+  await user.open("topics");
+  await picture("topics", 7);
+  await user.press("Create topic");
+  await picture("create-topic", 0);
+  await user.press("Close");
+  await user.open("dead-letters/orders.dead-letters");
+  await picture("letters");
+  await user.region("Dead letters").getByRole("button").first().click();
+  await picture("letter");
+  await user.press("Close");
+  await user.submit("Redeliver all", {}, "Show plan");
+  await picture("redeliver");
+  await user.press("Close");
+  await user.open("access");
+  await user.submit("Create token", { User: "checkout", Description: "batch job" });
+  await picture("token", 1);
+  await user.press("Done");
+  await user.press("Set quota");
+  await picture("quota", 0);
+  await user.press("Close");
+}
+
+async function tour(user: Visitor) {
+  const picture = camera(user);
   await user.open("");
   await picture("login");
   await user.logIn({ Token: cluster.adminSecret() });
   await user.sees("Healthy");
   for (const path of [
-    "topics",
+    "topics/payments",
+    "dead-letters",
     "groups",
     "access",
     "brokers/1",
@@ -89,6 +140,8 @@ async function tour(user: Visitor) {
   await user.press("Close");
   await user.press("Produce record");
   await picture("produce", 0);
+  await user.press("Close");
+  await tourOfForms(user);
   await user.open("groups/billing");
   await picture("group", 15);
   await user.submit("Reset offsets", {}, "Show plan");

@@ -6,6 +6,7 @@ import { Visitor } from "../test/support/visitor";
 const PAGES = [
   ["", "Health", "ealthy"],
   ["topics", "Topics", "topic-0"],
+  ["topics", "Topics", " B"],
   ["groups", "Groups", "group-0"],
   ["groups/group-7", "Partitions", "topic-7"],
   ["topics/topic-0", "Records", "a record"],
@@ -44,7 +45,7 @@ async function measure(user: Visitor) {
   for (const [path, region, text] of PAGES) {
     for (let round = 0; round < 3; round++) {
       await user.load(path);
-      console.log(`#/${path}: ${await shownAt(user, region, text)} ms (${await slowestCalls(user)})`);
+      console.log(`#/${path}, "${text}": ${await shownAt(user, region, text)} ms (${await slowestCalls(user)})`);
     }
   }
   await user.open("groups");

@@ -1,12 +1,15 @@
-// Users and rules, for super users.
+// Users, ACLs, tokens and quotas. A user who is not a super user sees only their own tokens.
 import { allPages, call } from "../core/api";
 import { word } from "../core/format";
 import { usePoll } from "../core/poll";
+import { useSession } from "../core/session";
 import type { AccessRule, Operation, Permission, ResourceType, UserInfo } from "../protos";
 import { Change } from "../ui/change";
 import { Choice, Field, type Values } from "../ui/fields";
 import { Badge, Card, Empty, Heading, Loaded, Name } from "../ui/parts";
 import { type Column, Table } from "../ui/table";
+import { Quotas } from "./quotas";
+import { Tokens } from "./tokens";
 
 const OPERATIONS: Operation[] = [
   "OPERATION_READ",
@@ -51,7 +54,7 @@ const USERS: Column<UserInfo>[] = [
 const RULES: Column<AccessRule>[] = [
   { title: "User", kind: "name", value: (rule) => rule.user },
   {
-    title: "Right",
+    title: "Permission",
     value: (rule) => rule.operation,
     cell: (rule) => (
       <Badge tone={rule.permission === "PERMISSION_ALLOW" ? "good" : "bad"}>
@@ -64,6 +67,18 @@ const RULES: Column<AccessRule>[] = [
 ];
 
 export function AccessPage() {
+  const { superUser } = useSession();
+  return (
+    <>
+      <Heading title="Access" about={superUser ? "Users, ACLs, tokens and quotas" : "Your API tokens"} />
+      {superUser && <UsersAndRules />}
+      <Tokens />
+      {superUser && <Quotas />}
+    </>
+  );
+}
+
+function UsersAndRules() {
   const lists = usePoll(
     (signal) =>
       Promise.all([
@@ -73,36 +88,33 @@ export function AccessPage() {
     10_000,
   );
   return (
-    <>
-      <Heading title="Access" about="Users and ACLs" />
-      <Loaded from={lists}>
-        {([users, rules]) => (
-          <>
-            <Card title="Users" actions={<CreateUser />}>
-              <Table
-                label="Users"
-                rows={users}
-                columns={USERS}
-                name={(user) => user.name}
-                filter
-                pageSize={10}
-                empty={<Empty title="No users yet">Create one for each person and each application.</Empty>}
-              />
-            </Card>
-            <Card title="ACLs" actions={<AddRule />}>
-              <Table
-                label="ACLs"
-                rows={rules}
-                columns={RULES}
-                name={said}
-                filter
-                empty={<Empty title="No ACLs yet">Add one to let a user read or write.</Empty>}
-              />
-            </Card>
-          </>
-        )}
-      </Loaded>
-    </>
+    <Loaded from={lists}>
+      {([users, rules]) => (
+        <>
+          <Card title="Users" actions={<CreateUser />}>
+            <Table
+              label="Users"
+              rows={users}
+              columns={USERS}
+              name={(user) => user.name}
+              filter
+              pageSize={10}
+              empty={<Empty title="No users yet">Create one for each person and each application.</Empty>}
+            />
+          </Card>
+          <Card title="ACLs" actions={<AddRule />}>
+            <Table
+              label="ACLs"
+              rows={rules}
+              columns={RULES}
+              name={said}
+              filter
+              empty={<Empty title="No ACLs yet">Add one to let a user read or write.</Empty>}
+            />
+          </Card>
+        </>
+      )}
+    </Loaded>
   );
 }
 

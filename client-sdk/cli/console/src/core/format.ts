@@ -58,3 +58,29 @@ export function setting(name: string, value: string): string {
   if (name.endsWith(".ms")) return duration(value);
   return name.endsWith(".bytes") ? size(value) : value;
 }
+
+/** The number in the largest unit that divides it, as one would type it; unchanged if none does. */
+function exactly(value: string, units: [name: string, size: number][]): string {
+  const number = Number(value);
+  const unit = Number.isSafeInteger(number) && number > 0 && units.find(([, size]) => number % size === 0);
+  return unit ? `${number / unit[1]}${unit[0]}` : value;
+}
+
+export const exactSize = (bytes: string) =>
+  exactly(bytes, [
+    ["GiB", 2 ** 30],
+    ["MiB", 2 ** 20],
+    ["KiB", 2 ** 10],
+  ]);
+
+/** The value of a topic's setting for an input field: `7d` for 604800000. */
+export function withUnit(name: string, value: string): string {
+  if (name.endsWith(".bytes")) return exactSize(value);
+  if (!name.endsWith(".ms")) return value;
+  return exactly(value, [
+    ["d", 864e5],
+    ["h", 36e5],
+    ["m", 6e4],
+    ["s", 1e3],
+  ]);
+}

@@ -1,20 +1,19 @@
 // What is in my topic?
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { Failure } from "../core/api";
-import { count, fieldTime, plural, size } from "../core/format";
+import { count, plural } from "../core/format";
 import { go, link, type Query } from "../core/route";
+import { isDeadLetter } from "../dead-letters/letter";
 import type { FoundRecord } from "../protos";
 import type { Topic } from "../topics/topic";
-import { Dialog } from "../ui/dialog";
-import { Field, SearchField, Segments, valuesOf } from "../ui/fields";
-import { Empty, Loading, Note, Problem, Time } from "../ui/parts";
-import { type Column, Table } from "../ui/table";
+import { Empty, Loading, Note, Problem } from "../ui/parts";
 import { completed, jsonLine, save } from "./export";
-import { Preview } from "./payload";
+import { CONDITIONS, Filters } from "./filters";
+import { RecordTable } from "./list";
 import { PRODUCED } from "./produce";
-import { permanentLink, RecordView } from "./record";
-import { Schemas, schemaOf } from "./schemas";
+import { Schemas } from "./schemas";
 import { type Found, following, NOTHING, type Source, searching } from "./source";
+import { useDecoding } from "./topic-decoding";
 
 const PAGE = 50;
 
@@ -24,6 +23,7 @@ interface Props {
 }
 
 export function RecordBrowser({ topic, query }: Props) {
+  const { id, failure } = useDecoding();
   const [round, setRound] = useState(0);
   const again = () => setRound((last) => last + 1);
   useEffect(() => {
@@ -34,80 +34,9 @@ export function RecordBrowser({ topic, query }: Props) {
   return (
     <div class="card">
       <Filters query={query} search={search} />
-      <Results key={link([round], query)} topic={topic} query={query} again={again} />
+      {failure && <Note text={`shared schemas are not available: ${failure.message}; ${failure.remedy}`} />}
+      <Results key={link([round], query) + id} topic={topic} query={query} />
     </div>
-  );
-}
-
-function Filters({ query, search }: { query: Query; search: (query: Query) => void }) {
-  const [form, setForm] = useState<HTMLFormElement | null>(null);
-  const live = query.order === "Live";
-  // The fields follow the address, as when one goes back.
-  useEffect(() => form?.reset(), [link([], query)]);
-  const send = (order = query.order) => {
-    if (!form?.reportValidity()) return;
-    const values = valuesOf(form);
-    const millis = (name: string) => values(name) && String(new Date(values(name)).getTime());
-    search({
-      order,
-      text: values("text"),
-      key: values("key"),
-      partition: values("partition"),
-      offset: values("offset"),
-      since: millis("since"),
-      until: millis("until"),
-    });
-  };
-  return (
-    <form
-      ref={setForm}
-      onSubmit={(event) => {
-        event.preventDefault();
-        send();
-      }}
-    >
-      <div class="toolbar">
-        <SearchField label="Text in key, value or headers" name="text" defaultValue={query.text ?? ""} />
-        <Segments label="Order" options={["Newest", "Oldest", "Live"]} value={query.order ?? "Newest"} choose={send} />
-        <button type="submit">Search</button>
-      </div>
-      <div class="filters">
-        <Field label="Exact key" name="key" placeholder="any" defaultValue={query.key ?? ""} />
-        <Field
-          label="Partition"
-          name="partition"
-          type="number"
-          min={0}
-          placeholder="all"
-          defaultValue={query.partition ?? ""}
-        />
-        <Field
-          label="From offset"
-          name="offset"
-          type="number"
-          min={0}
-          placeholder="any"
-          disabled={live}
-          defaultValue={query.offset ?? ""}
-        />
-        <Field
-          label="Created since"
-          name="since"
-          type="datetime-local"
-          step={1}
-          disabled={live}
-          defaultValue={query.since ? fieldTime(query.since) : ""}
-        />
-        <Field
-          label="Created before"
-          name="until"
-          type="datetime-local"
-          step={1}
-          disabled={live}
-          defaultValue={query.until ? fieldTime(query.until) : ""}
-        />
-      </div>
-    </form>
   );
 }
 
@@ -147,10 +76,11 @@ function status(found: Found, phase: Phase, live: boolean): string {
   return `${phase === "running" ? "Searching" : "Stopped"} at ${Math.floor(100 * found.progress)} %: ${records} among ${count(found.scanned)}`;
 }
 
-function Results({ topic, query, again }: Props & { again: () => void }) {
+function Results({ topic, query }: Props) {
+  const { decoding } = useDecoding();
   const live = query.order === "Live";
   const { found, phase, failure, setPhase, setFailure, more } = useSource(
-    useMemo(() => (live ? following : searching)(topic, query), []),
+    useMemo(() => (live ? following : searching)(topic, query, decoding), []),
   );
   const running = phase === "running";
   return (
@@ -165,13 +95,19 @@ function Results({ topic, query, again }: Props & { again: () => void }) {
             {running ? "Stop" : "Continue"}
           </button>
         )}
-        <Schemas topic={topic.name} changed={again} />
+        <Schemas topic={topic.name} />
         <Download topic={topic} records={found.records} fail={setFailure} />
       </div>
       {failure && <Problem failure={failure} />}
       {found.notes.map((note) => (
         <Note key={note} text={note} />
       ))}
+      {found.records.some(isDeadLetter) && (
+        <p class="note plain">
+          This topic holds dead letters:{" "}
+          <a href={link(["dead-letters", topic.name])}>see their causes and redeliver them</a>.
+        </p>
+      )}
       <RecordTable topic={topic} records={found.records} />
       {found.records.length === 0 && phase !== "stopped" && <NoRecords query={query} running={running} />}
       {!live && found.more && found.records.length >= PAGE && (
@@ -185,70 +121,15 @@ function Results({ topic, query, again }: Props & { again: () => void }) {
   );
 }
 
-function NoRecords({ query: { order, ...filters }, running }: { query: Query; running: boolean }) {
-  if (order === "Live") return <Empty title="Waiting for records">They appear here as they are committed.</Empty>;
+function NoRecords({ query, running }: { query: Query; running: boolean }) {
+  if (query.order === "Live") return <Empty title="Waiting for records">They appear here as they are committed.</Empty>;
   if (running) return <Loading />;
-  return Object.keys(filters).length ? (
+  return CONDITIONS.some((name) => query[name]) ? (
     <Empty title="No record matches">Try with fewer conditions.</Empty>
   ) : (
     <Empty title="No records">
       Produce one here, or many with <code>thalweg produce</code>.
     </Empty>
-  );
-}
-
-function RecordTable({ topic, records }: { topic: Topic; records: FoundRecord[] }) {
-  const [opened, setOpened] = useState<FoundRecord>();
-  const open = (event: MouseEvent, record: FoundRecord) => {
-    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
-    event.preventDefault();
-    setOpened(record);
-  };
-  const columns: Column<FoundRecord>[] = [
-    { title: "Created", cell: (record) => <Time millis={record.createMillis} /> },
-    { title: "Partition", kind: "number", cell: (record) => record.partition },
-    {
-      title: "Offset",
-      kind: "number",
-      cell: (record) => (
-        <a href={permanentLink(topic, record)} onClick={(event) => open(event, record)}>
-          {record.offset}
-        </a>
-      ),
-    },
-    {
-      title: "Key",
-      cell: (record) => <Preview base64={record.key} size={record.keySize} schema={schemaOf(topic.name, "key")} />,
-    },
-    {
-      title: "Value",
-      cell: (record) => (
-        <Preview base64={record.value} size={record.valueSize} schema={schemaOf(topic.name, "value")} />
-      ),
-    },
-    { title: "Size", kind: "number minor", cell: (record) => size(record.keySize + record.valueSize) },
-  ];
-  return (
-    <>
-      <div class="records">
-        <Table
-          label="Records"
-          rows={records}
-          columns={columns}
-          name={(record) => `${record.partition}/${record.offset}`}
-          pageSize={records.length}
-        />
-      </div>
-      {opened && (
-        <Dialog
-          title={`Partition ${opened.partition}, offset ${opened.offset}`}
-          kind="drawer"
-          close={() => setOpened(undefined)}
-        >
-          <RecordView topic={topic} read={(signal) => completed(topic, opened, signal)} />
-        </Dialog>
-      )}
-    </>
   );
 }
 

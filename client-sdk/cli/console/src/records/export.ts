@@ -3,8 +3,8 @@ import { Failure } from "../core/api";
 import type { FoundRecord } from "../protos";
 import type { Topic } from "../topics/topic";
 import { fromBase64, utf8 } from "./bytes";
+import { scan } from "./scan";
 import { range, Search } from "./search";
-import { scan } from "./source";
 
 /** Whether only a beginning of its key, value or headers is here. */
 export const isCut = (record: FoundRecord) =>

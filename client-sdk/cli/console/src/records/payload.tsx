@@ -3,59 +3,46 @@ import { useMemo, useState } from "preact/hooks";
 import { size } from "../core/format";
 import { isSingleObject } from "../decode/avro";
 import { protobufByNumbers } from "../decode/protobuf";
-import type { Decode } from "../decode/reader";
 import { Segments } from "../ui/fields";
 import { Note } from "../ui/parts";
-import { fromBase64, hex, hexDump, jsonTokens, readable, type Token } from "./bytes";
+import { fromBase64, hexDump, jsonTokens, readable, type Token } from "./bytes";
+import { decoded, type Reading, type Schema, textOf } from "./decoding";
 import { copy } from "./export";
-import { type Schema, whyOf } from "./schemas";
+import { FORMATS, type Format, fits, guessFormat } from "./formats";
 
 const PREVIEW_CHARACTERS = 320;
 const SHOWN_BYTES = 1 << 20;
 const MOST_COLOURED = 10_000;
 
-function decoded(decode: Decode, bytes: Uint8Array, wholeSize: number): { json?: string; why?: string } {
-  try {
-    return { json: decode(bytes, bytes.length < wholeSize) };
-  } catch (thrown) {
-    return { why: whyOf(thrown) };
-  }
-}
-
 export function Preview({
   base64,
   most = PREVIEW_CHARACTERS,
   size = 0,
-  schema,
+  reading,
 }: {
   base64?: string;
   most?: number;
   size?: number;
-  schema?: Schema;
+  reading?: Reading;
 }) {
-  const json = useMemo(
-    () => base64 && schema && decoded(schema.decode, fromBase64(base64), size).json,
-    [base64, schema],
-  );
+  const { text, label } = useMemo(() => textOf(fromBase64(base64 ?? ""), size, reading), [base64, reading]);
   if (!base64) return <i class="faint">{base64 === undefined ? "none" : "empty"}</i>;
-  const bytes = fromBase64(base64.slice(0, most));
   return (
     <bdi class="mono">
-      {json?.slice(0, most) ?? readable(bytes, base64.length > most) ?? (
+      {label && (
         <>
-          <span class="chip">hex</span> {hex(bytes)}
+          <span class="chip">{label}</span>{" "}
         </>
       )}
+      {text.slice(0, most)}
     </bdi>
   );
 }
 
-export function Payload({ name, base64, schema }: { name: string; base64?: string; schema?: Schema }) {
-  const { bytes, cut, views, usual, format, json, note } = useMemo(
-    () => viewsOf(base64 ?? "", schema),
-    [base64, schema],
-  );
-  const [view, setView] = useState(usual);
+export function Payload({ name, base64, reading }: { name: string; base64?: string; reading: Reading }) {
+  const { cut, views, usual, copied, note } = useMemo(() => viewsOf(base64 ?? "", reading), [base64, reading]);
+  const [chosen, setView] = useState("");
+  const view = chosen in views ? chosen : usual;
   const content = useMemo(() => views[view]?.(), [views, view]);
   if (!base64)
     return (
@@ -69,10 +56,7 @@ export function Payload({ name, base64, schema }: { name: string; base64?: strin
       <div class="actions">
         <h3>{name}</h3>
         <Segments label={`${name} as`} options={Object.keys(views)} value={view} choose={setView} />
-        <Copy
-          label={`Copy ${name.toLowerCase()}`}
-          text={() => (view === format && json) || (view === "Hex" ? hex(bytes) : new TextDecoder().decode(bytes))}
-        />
+        <Copy label={`Copy ${name.toLowerCase()}`} text={() => copied(view)} />
       </div>
       <section class={`payload ${view.toLowerCase()}`} aria-label={name} tabIndex={0}>
         <pre>{content}</pre>
@@ -97,7 +81,9 @@ function noteOn(bytes: Uint8Array, schema?: Schema, why?: string) {
   return isSingleObject(bytes) && "this is Avro: give its schema under Schemas, above the list of records";
 }
 
-function viewsOf(base64: string, schema?: Schema) {
+const titleOf = ({ name }: Format) => name.replace(/^./, (first) => first.toUpperCase());
+
+function viewsOf(base64: string, { format: chosen, schema }: Reading) {
   const bytes = fromBase64(base64);
   const shown = bytes.subarray(0, SHOWN_BYTES);
   const cut = shown.length < bytes.length;
@@ -105,15 +91,24 @@ function viewsOf(base64: string, schema?: Schema) {
   const tokens = text ? jsonTokens(text) : null;
   const { format, decode } = schema ?? { format: "Protobuf", decode: protobufByNumbers };
   const { json, why } = schema || text === null ? decoded(decode, shown, bytes.length) : {};
+  const binary = [FORMATS.int, FORMATS.long, FORMATS.uuid, FORMATS.base64].filter(
+    (each) => fits(each, bytes) && (text === null || each === chosen),
+  );
   const views: Record<string, () => preact.ComponentChildren> = {
     ...(json && { [format]: () => coloured(jsonTokens(json)) ?? json }),
     ...(tokens && { JSON: () => coloured(tokens) }),
     Text: () => text ?? new TextDecoder().decode(shown),
     Hex: () => hexDump(shown),
+    ...Object.fromEntries(binary.map((each) => [titleOf(each), () => each.print(shown)])),
   };
+  const preferred = chosen ?? (schema && json ? undefined : guessFormat(bytes));
   // Without a schema, Protobuf is a guess.
-  const usual = (schema && json && format) || (tokens && "JSON") || (text === null ? "Hex" : "Text");
-  return { bytes, cut, views, usual, format, json, note: noteOn(bytes, schema, why) };
+  const otherwise = (schema && json && format) || (tokens && "JSON") || (text === null ? "Hex" : "Text");
+  const usual = preferred && titleOf(preferred) in views ? titleOf(preferred) : otherwise;
+  const copied = (view: string) =>
+    (view === format && json) ||
+    ([FORMATS.hex, ...binary].find((each) => titleOf(each) === view) ?? FORMATS.text).print(bytes);
+  return { cut, views, usual, copied, note: noteOn(bytes, schema, why) };
 }
 
 export function Copy({ label, text }: { label: string; text: () => string }) {

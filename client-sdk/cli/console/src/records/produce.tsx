@@ -2,15 +2,16 @@ import { call, Failure } from "../core/api";
 import { link } from "../core/route";
 import { Change } from "../ui/change";
 import { Choice, Field, Lines, type Values } from "../ui/fields";
-import { encoded, fromHex, toBase64 } from "./bytes";
+import { encoded, toBase64 } from "./bytes";
+import { FORMAT_NAMES, FORMATS, formatOf } from "./formats";
+import { useDecoding } from "./topic-decoding";
 
 export const PRODUCED = "thalweg-produced";
 
 function bytesOf(values: Values, name: string): string {
-  if (values(`${name}-as`) !== "hex") return encoded(values(name));
-  const bytes = fromHex(values(name));
-  if (!bytes)
-    throw new Failure("USAGE", `the ${name} is not hexadecimal`, "write two digits for each byte, as in `00 ff 1a`");
+  const format = formatOf(values(`${name}-as`)) ?? FORMATS.text;
+  const bytes = format.parse(values(name));
+  if (!bytes) throw new Failure("USAGE", `the ${name} is not in the format ${format.name}`, `write ${format.syntax}`);
   return toBase64(bytes);
 }
 
@@ -22,11 +23,12 @@ function header(line: string) {
 }
 
 export function ProduceRecord({ topic }: { topic: string }) {
+  const { settings } = useDecoding();
   const apply = async (values: Values) => {
     const { partition, offset } = await call("ConsoleService/ProduceRecord", {
       topic,
       partition: values("partition") ? Number(values("partition")) : undefined,
-      key: bytesOf(values, "key") || undefined,
+      key: values("key") ? bytesOf(values, "key") : undefined,
       value: values("value-as") === "none" ? undefined : bytesOf(values, "value"),
       headers: values("headers")
         .split("\n")
@@ -46,11 +48,16 @@ export function ProduceRecord({ topic }: { topic: string }) {
   return (
     <Change label="Produce record" kind="primary" apply={apply}>
       <Field label="Key" name="key" placeholder="none" />
-      <Field label="Partition" name="partition" type="number" min={0} placeholder="by the key" />
+      <Choice label="Key format" name="key-as" options={FORMAT_NAMES} initial={settings["key-format"]} />
       <Lines label="Value" name="value" rows={6} />
+      <Choice
+        label="Value format"
+        name="value-as"
+        options={{ ...FORMAT_NAMES, none: "absent (null)" }}
+        initial={settings["value-format"]}
+      />
+      <Field label="Partition" name="partition" type="number" min={0} placeholder="by the key" />
       <Lines label="Headers" name="headers" rows={2} placeholder="name=value, one on each line" />
-      <Choice label="The key is" name="key-as" options={{ text: "text", hex: "hex" }} />
-      <Choice label="The value is" name="value-as" options={{ text: "text", hex: "hex", none: "absent (null)" }} />
     </Change>
   );
 }

@@ -3,13 +3,13 @@ import { Failure } from "../core/api";
 import { exactTime, plural, size } from "../core/format";
 import { usePoll } from "../core/poll";
 import { link } from "../core/route";
-import type { FoundRecord } from "../protos";
+import type { FoundRecord, NamedBytes } from "../protos";
 import { describeTopic, type Topic } from "../topics/topic";
 import { Card, Loaded, Note, Time } from "../ui/parts";
 import { fromBase64, hex } from "./bytes";
 import { isCut, jsonLine, readRecord, save } from "./export";
 import { Copy, Payload, Preview } from "./payload";
-import { schemaOf } from "./schemas";
+import { useDecoding } from "./topic-decoding";
 
 const idOf = (topic: Topic) => hex(fromBase64(topic.topicId)).replaceAll(" ", "");
 
@@ -95,19 +95,28 @@ function Details({ topic, record }: { topic: Topic; record: FoundRecord }) {
       {isCut(record) && (
         <Note text="the key or the headers are too large to show in full; `thalweg consume` reads them" />
       )}
-      <Payload name="Key" base64={record.key} schema={schemaOf(topic.name, "key")} />
-      <Payload name="Value" base64={record.value} schema={schemaOf(topic.name, "value")} />
+      <Content record={record} headers={record.headers} />
+    </>
+  );
+}
+
+export function Content({ record, headers }: { record: FoundRecord; headers: NamedBytes[] }) {
+  const { decoding } = useDecoding();
+  return (
+    <>
+      <Payload name="Key" base64={record.key} reading={decoding.key} />
+      <Payload name="Value" base64={record.value} reading={decoding.value} />
       <div>
         <h3>Headers</h3>
-        {record.headers.length === 0 ? (
+        {headers.length === 0 ? (
           <Preview />
         ) : (
           <dl class="headers">
-            {record.headers.map(({ name, value }, index) => (
+            {headers.map(({ name, value }, index) => (
               <div key={index}>
                 <dt>{name}</dt>
                 <dd>
-                  <Preview base64={value} most={value.length} />
+                  <Preview base64={value} most={Number.POSITIVE_INFINITY} />
                 </dd>
               </div>
             ))}

@@ -1,113 +1,104 @@
-// The schemas of a topic's keys and values. The browser keeps them and decodes; no broker sees them.
+// The dialog in which a user gives the schemas of a topic's keys and values.
 import { useState } from "preact/hooks";
 import { Failure } from "../core/api";
-import { avroDecoder } from "../decode/avro";
-import { protobufDecoder } from "../decode/protobuf";
-import type { Decode } from "../decode/reader";
-import { Dialog } from "../ui/dialog";
-import { Field, Lines, type Values, valuesOf } from "../ui/fields";
+import { refresh } from "../core/poll";
+import { useSession } from "../core/session";
+import { announce, Dialog } from "../ui/dialog";
+import { Field, Lines, valuesOf } from "../ui/fields";
 import { Problem } from "../ui/parts";
+import { PARTS, parseSchema, SETTING_NAMES, type Settings, whyOf } from "./decoding";
+import { SCHEMA_TOPIC, share } from "./shared-schemas";
+import { useDecoding } from "./topic-decoding";
 
-export interface Schema {
-  format: "Avro" | "Protobuf";
-  decode: Decode;
-}
-
-const PARTS = ["value", "key"] as const;
-type Part = (typeof PARTS)[number];
-
-const itemOf = (topic: string, field: string) => `thalweg.schema/${topic}/${field}`;
-const stored =
-  (topic: string): Values =>
-  (field) =>
-    localStorage.getItem(itemOf(topic, field)) ?? "";
-const parsed = new Map<string, Schema | undefined>();
-
-export const whyOf = (thrown: unknown) => (thrown instanceof Error ? thrown.message : String(thrown));
-
-function parse(part: Part, values: Values): Schema | undefined {
-  const text = values(part).trim();
-  if (!text) return undefined;
-  return /^[{["]/.test(text)
-    ? { format: "Avro", decode: avroDecoder(text) }
-    : { format: "Protobuf", decode: protobufDecoder(text, values(`${part}-message`).trim()) };
-}
-
-export function schemaOf(topic: string, part: Part): Schema | undefined {
-  const item = itemOf(topic, part);
-  try {
-    if (!parsed.has(item)) parsed.set(item, parse(part, stored(topic)));
-  } catch {
-    // Another build took it. The dialog tells what is wrong.
-    parsed.set(item, undefined);
-  }
-  return parsed.get(item);
-}
-
-function store(topic: string, values: Values) {
-  for (const part of PARTS) parse(part, values);
-  parsed.clear();
-  for (const field of PARTS.flatMap((part) => [part, `${part}-message`])) {
-    if (values(field)) localStorage.setItem(itemOf(topic, field), values(field));
-    else localStorage.removeItem(itemOf(topic, field));
-  }
-}
-
-export function Schemas({ topic, changed }: { topic: string; changed: () => void }) {
+export function Schemas({ topic }: { topic: string }) {
   const [open, setOpen] = useState(false);
-  const [failure, setFailure] = useState<Failure>();
-  const close = () => {
-    setOpen(false);
-    setFailure(undefined);
-  };
-  const save = (event: Event & { currentTarget: HTMLFormElement }) => {
-    event.preventDefault();
-    try {
-      store(topic, valuesOf(event.currentTarget));
-      close();
-      changed();
-    } catch (thrown) {
-      setFailure(new Failure("USAGE", whyOf(thrown), "paste the full text of .proto or .avsc files"));
-    }
-  };
   return (
     <>
       <button type="button" onClick={() => setOpen(true)}>
         Schemas
       </button>
       {open && (
-        <Dialog title="Protobuf and Avro schemas" close={close}>
-          <form onSubmit={save}>
-            <div class="body">
-              <SchemaFields values={stored(topic)} />
-              {failure && <Problem failure={failure} />}
-            </div>
-            <div class="foot">
-              <button type="submit" class="primary">
-                Save
-              </button>
-            </div>
-          </form>
+        <Dialog title="Protobuf and Avro schemas" close={() => setOpen(false)}>
+          <SchemaForm topic={topic} close={() => setOpen(false)} />
         </Dialog>
       )}
     </>
   );
 }
 
-const SchemaFields = ({ values }: { values: Values }) => (
+function checked(form: HTMLFormElement): Settings {
+  const values = valuesOf(form);
+  const schemas = Object.fromEntries(
+    PARTS.flatMap((part) => [part, `${part}-message`]).map((name) => [name, values(name)]),
+  );
+  try {
+    for (const part of PARTS) parseSchema(part, schemas);
+  } catch (thrown) {
+    throw new Failure("USAGE", whyOf(thrown), "paste the full text of .proto or .avsc files");
+  }
+  return schemas;
+}
+
+function SchemaForm({ topic, close }: { topic: string; close: () => void }) {
+  const { settings, keep } = useDecoding();
+  const { readOnly } = useSession();
+  const [failure, setFailure] = useState<Failure>();
+  const [busy, setBusy] = useState(false);
+  const save = async (form: HTMLFormElement, forAll: boolean) => {
+    setBusy(true);
+    try {
+      const schemas = checked(form);
+      if (forAll) {
+        await share(
+          topic,
+          Object.fromEntries(Object.entries({ ...settings, ...schemas }).filter(([, value]) => value)),
+        );
+        announce(`The schemas and formats of ${topic} are shared`);
+        refresh();
+      }
+      keep(forAll ? Object.fromEntries(SETTING_NAMES.map((name) => [name, ""])) : schemas);
+      close();
+    } catch (thrown) {
+      setFailure(Failure.of(thrown));
+    }
+    setBusy(false);
+  };
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (!busy) void save(event.currentTarget, event.submitter?.getAttribute("name") === "share");
+      }}
+    >
+      <div class="body">
+        <SchemaFields settings={settings} />
+        {failure && <Problem failure={failure} />}
+      </div>
+      <div class="foot">
+        <button type="submit">Save in this browser</button>
+        <button type="submit" name="share" class="primary" aria-busy={busy} disabled={!!readOnly} title={readOnly}>
+          Share with all users
+        </button>
+      </div>
+    </form>
+  );
+}
+
+const SchemaFields = ({ settings }: { settings: Settings }) => (
   <div class="fields">
     <p class="faint">
-      Paste .proto or .avsc files, one after the other: imports and older versions too. This browser keeps them.
+      Paste .proto or .avsc files, one after the other, including imports and older versions. Sharing stores them, and
+      the chosen key and value formats, in the topic <code>{SCHEMA_TOPIC}</code>.
     </p>
-    <Lines label="Schema of values" name="value" rows={8} defaultValue={values("value")} />
-    <Lines label="Schema of keys" name="key" rows={2} defaultValue={values("key")} />
+    <Lines label="Schema of values" name="value" rows={8} defaultValue={settings.value} />
+    <Lines label="Schema of keys" name="key" rows={2} defaultValue={settings.key} />
     {PARTS.map((part) => (
       <Field
         key={part}
         label={`Protobuf message of ${part}s`}
         name={`${part}-message`}
         placeholder="the first"
-        defaultValue={values(`${part}-message`)}
+        defaultValue={settings[`${part}-message`]}
       />
     ))}
   </div>

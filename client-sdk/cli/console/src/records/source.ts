@@ -1,11 +1,15 @@
 // Where the list of records gets them from: a search that ends, or the end of the log as it grows.
-import { call, Failure, type Request } from "../core/api";
+import { Failure } from "../core/api";
 import { plural } from "../core/format";
 import { pause } from "../core/poll";
 import type { Query } from "../core/route";
 import type { FoundRecord } from "../protos";
 import { describeTopic, type Topic } from "../topics/topic";
-import { encoded } from "./bytes";
+import { type Decoding, type Reading, whyOf } from "./decoding";
+import { completed } from "./export";
+import { keysFor } from "./formats";
+import { fieldMatch, isDecoded, type Match, textMatch } from "./match";
+import { scan } from "./scan";
 import { range, type Scan, Search } from "./search";
 
 export interface Found {
@@ -21,37 +25,54 @@ export type Source = (wanted: number, signal: AbortSignal, show: (found: Found) 
 
 export const NOTHING: Found = { records: [], scanned: 0, progress: 0, more: true, notes: [] };
 const LIVE_RECORDS = 100;
+const BULK_RECORDS = 2000;
 
-/** Waits its turn while other searches keep the broker busy. */
-export async function scan(topic: Topic, request: Request<"ConsoleService/ScanRecords">, signal: AbortSignal) {
-  for (;;) {
-    try {
-      return await call(
-        "ConsoleService/ScanRecords",
-        { topic: topic.name, topicId: topic.topicId, ...request },
-        signal,
-      );
-    } catch (thrown) {
-      if (Failure.of(thrown).reason !== "BUSY") throw thrown;
-      await pause(1000, signal);
-    }
+function keysOf({ key }: Query, { format }: Reading): string[] {
+  if (!key) return [];
+  const keys = keysFor(key, format);
+  if (keys.length) return keys;
+  throw new Failure("USAGE", `the key is not in the format ${format?.name}`, `write ${format?.syntax}`);
+}
+
+function matchesOf({ text, field }: Query, decoding: Decoding): Match[] {
+  try {
+    return [
+      ...(field ? [fieldMatch(field, decoding.value)] : []),
+      ...(text && isDecoded(decoding) ? [textMatch(text, decoding)] : []),
+    ];
+  } catch (thrown) {
+    throw new Failure(
+      "USAGE",
+      whyOf(thrown),
+      "write `customer.city=Lisbon` for the whole field, or `customer.city~lis` for a part",
+    );
   }
 }
 
-const scanning =
-  (topic: Topic, query: Query): Scan =>
-  (step, signal) =>
-    scan(
-      topic,
-      {
-        ...step,
-        text: query.text,
-        key: query.key && encoded(query.key),
-        sinceMillis: query.since,
-        untilMillis: query.until,
-      },
-      signal,
-    );
+/** The broker evaluates what it can see in the stored bytes. For the rest, it sends the records to the browser. */
+function scanning(topic: Topic, query: Query, decoding: Decoding): Scan {
+  const conditions = {
+    text: isDecoded(decoding) ? "" : query.text,
+    keys: keysOf(query, decoding.key),
+    sinceMillis: query.since,
+    untilMillis: query.until,
+  };
+  const matches = matchesOf(query, decoding);
+  if (matches.length === 0) return (step, signal) => scan(topic, { ...step, ...conditions }, signal);
+  return async (step, signal) => {
+    const limit = Math.max(step.limit, Math.ceil(BULK_RECORDS / step.ranges.length));
+    const response = await scan(topic, { ...step, ...conditions, limit, bulk: true }, signal);
+    for (const scanned of response.ranges) {
+      const found = [];
+      for (const record of scanned.records) {
+        const whole = await completed(topic, record, signal);
+        if (matches.every((match) => match(whole))) found.push(record);
+      }
+      scanned.records = found;
+    }
+    return response;
+  };
+}
 
 async function logsOf(name: string, query: Query, signal: AbortSignal) {
   let { partitions } = await describeTopic(name, signal);
@@ -78,7 +99,7 @@ async function logsOf(name: string, query: Query, signal: AbortSignal) {
 }
 
 /** Searches what was committed when it began. */
-export function searching(topic: Topic, query: Query): Source {
+export function searching(topic: Topic, query: Query, decoding: Decoding): Source {
   const newestFirst = query.order !== "Oldest";
   const lowest = query.offset && !newestFirst ? Number(query.offset) : 0;
   const highest = query.offset && newestFirst ? Number(query.offset) : Number.POSITIVE_INFINITY;
@@ -89,7 +110,7 @@ export function searching(topic: Topic, query: Query): Source {
       const ranges = logs.map(({ partition, start, end }) =>
         range(partition, Math.max(start, lowest), Math.min(end, highest + 1)),
       );
-      begun = { search: new Search(ranges, newestFirst, scanning(topic, query)), notes };
+      begun = { search: new Search(ranges, newestFirst, scanning(topic, query, decoding)), notes };
     }
     const { search, notes } = begun;
     do {
@@ -105,7 +126,7 @@ export function searching(topic: Topic, query: Query): Source {
 }
 
 /** Each second, the newest records since the last look. */
-export function following(topic: Topic, { text, key, partition }: Query): Source {
+export function following(topic: Topic, { text, key, field, partition }: Query, decoding: Decoding): Source {
   const seen = new Map<number, number>();
   let found = NOTHING;
   let skipped: string[] = [];
@@ -115,7 +136,7 @@ export function following(topic: Topic, { text, key, partition }: Query): Source
     const ranges = logs.map((log) =>
       range(log.partition, seen.get(log.partition) ?? (first ? log.end : log.start), log.end),
     );
-    const search = new Search(ranges, true, scanning(topic, { text, key }));
+    const search = new Search(ranges, true, scanning(topic, { text, key, field }, decoding));
     while (await search.step(LIVE_RECORDS, signal));
     for (const log of logs) seen.set(log.partition, Math.max(log.end, seen.get(log.partition) ?? 0));
     if (search.notes().length) skipped = search.notes();

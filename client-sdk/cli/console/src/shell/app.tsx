@@ -5,6 +5,8 @@ import { call, Failure, setSessionKey } from "../core/api";
 import { usePoll } from "../core/poll";
 import { link, type Route, useRoute } from "../core/route";
 import { Session, useSession } from "../core/session";
+import { DeadLettersPage } from "../dead-letters/page";
+import { DeadLetterTopics } from "../dead-letters/topics";
 import { GroupsPage } from "../groups/list";
 import { GroupPage } from "../groups/page";
 import { OverviewPage } from "../overview/page";
@@ -69,6 +71,8 @@ function Page({ path: [section, name, ...rest], query }: Route) {
       return name ? <TopicPage name={name} path={rest} query={query} /> : <TopicsPage />;
     case "groups":
       return name ? <GroupPage name={name} /> : <GroupsPage />;
+    case "dead-letters":
+      return name ? <DeadLettersPage topic={name} query={query} /> : <DeadLetterTopics />;
     case "access":
       return <AccessPage />;
     default:
@@ -106,7 +110,8 @@ function Sidebar({ section, skip }: { section: string; skip: () => void }) {
         {entry("", "pulse", "Overview")}
         {entry("topics", "topics", "Topics")}
         {entry("groups", "groups", "Groups")}
-        {session.superUser && entry("access", "lock", "Access")}
+        {entry("dead-letters", "letter", "Dead letters")}
+        {session.user && entry("access", "lock", "Access")}
         {!session.user && session.loginPossible && entry("login", "lock", "Log in")}
       </nav>
       <div class="who">

@@ -6,21 +6,11 @@ import { useSession } from "../core/session";
 import { Change, type Plan } from "../ui/change";
 import { Field, type Values } from "../ui/fields";
 import { Table } from "../ui/table";
+import { initialValue, SettingFields } from "./form";
 import type { Partition, Topic } from "./topic";
 
 const entered = (names: string[], values: Values) =>
   Object.fromEntries(names.filter(values).map((name) => [name, values(name)]));
-
-function SettingFields({ config = {} }: { config?: Record<string, string> }) {
-  return (
-    <>
-      {Object.entries(useSession().topicDefaults).map(([name, usual]) => (
-        <Field key={name} label={name} name={name} defaultValue={config[name]} placeholder={setting(name, usual)} />
-      ))}
-      <p class="faint">An empty field means the default. Durations and sizes take units: 12h, 7d, 10GB.</p>
-    </>
-  );
-}
 
 export function CreateTopic() {
   const names = Object.keys(useSession().topicDefaults);
@@ -75,7 +65,7 @@ export function AlterTopic({ topic }: { topic: Topic }) {
   const names = Object.keys(topicDefaults);
   const plan = async (values: Values): Promise<Plan> => {
     // Only what was edited is sent: partitions and settings need different rights.
-    const edited = names.filter((name) => values(name) !== (topic.config[name] ?? ""));
+    const edited = names.filter((name) => values(name) !== initialValue(name, topic.config));
     const partitions = Number(values("partitions"));
     const wanted = {
       name: topic.name,

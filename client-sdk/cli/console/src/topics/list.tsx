@@ -1,23 +1,38 @@
 import { call } from "../core/api";
-import { count, plural, setting, sum } from "../core/format";
+import { compact, count, plural, setting, size, sum } from "../core/format";
 import { usePoll } from "../core/poll";
 import { link } from "../core/route";
 import { useSession } from "../core/session";
 import type { TopicRow } from "../protos";
-import { Badge, Empty, Heading, Loaded, Name } from "../ui/parts";
+import { Badge, Empty, Heading, Loaded, Name, Note } from "../ui/parts";
 import { type Column, Table } from "../ui/table";
 import { CreateTopic } from "./changes";
+import { recordsText, sizeText, useUsage, type WithUsage, withUsage } from "./usage";
 
-export function TopicsPage() {
-  const { topicDefaults } = useSession();
-  const list = usePoll(async (signal) => (await call("ConsoleService/ListTopics", {}, signal)).topics, 5000);
+const traffic = (title: string, direction: "In" | "Out"): Column<WithUsage> => ({
+  title,
+  kind: "number minor rate",
+  value: ({ usage }) => usage?.rates?.[`records${direction}`] ?? -1,
+  cell: ({ usage }) => {
+    const [records, bytes] = [usage?.rates?.[`records${direction}`], usage?.rates?.[`bytes${direction}`]];
+    if (!records || !bytes) return <span class="faint">{records === undefined ? "–" : 0}</span>;
+    return (
+      <>
+        {compact(records)}
+        <small>{size(bytes)}/s</small>
+      </>
+    );
+  },
+});
+
+function columnsOf(topicDefaults: Record<string, string>): Column<WithUsage>[] {
   const shown = (name: string) => (row: TopicRow) => setting(name, row.config[name] ?? topicDefaults[name] ?? "");
   const retention = (row: TopicRow) => {
     const policy = row.config["cleanup.policy"];
     if (policy === "compact") return "compacted";
     return `${shown("retention.ms")(row)}${policy ? ", compacted" : ""}`;
   };
-  const columns: Column<TopicRow>[] = [
+  return [
     {
       title: "Topic",
       kind: "name",
@@ -29,11 +44,22 @@ export function TopicsPage() {
       ),
     },
     { title: "State", value: (row) => -row.offline - row.underReplicated, cell: state },
-    { title: "Partitions", kind: "number", value: (row) => row.partitions, cell: (row) => count(row.partitions) },
+    { title: "Size", kind: "number", value: (row) => row.usage?.bytes ?? -1, cell: sizeText },
+    { title: "Records", kind: "number", value: (row) => row.usage?.records ?? -1, cell: recordsText },
+    traffic("In/s", "In"),
+    traffic("Out/s", "Out"),
+    { title: "Partitions", kind: "number minor", value: (row) => row.partitions, cell: (row) => count(row.partitions) },
     { title: "Replicas", kind: "number minor", value: (row) => row.replicas },
     { title: "Retention", kind: "number minor", cell: retention },
     { title: "Durability", kind: "number minor", cell: shown("durability") },
   ];
+}
+
+export function TopicsPage() {
+  const columns = columnsOf(useSession().topicDefaults);
+  const list = usePoll(async (signal) => (await call("ConsoleService/ListTopics", {}, signal)).topics, 5000);
+  const { data, failure } = useUsage();
+  const sample = failure ? undefined : data;
   return (
     <>
       <Heading
@@ -43,7 +69,7 @@ export function TopicsPage() {
           `${plural(list.data.length, "topic")} · ${plural(
             sum(list.data, (row) => row.partitions),
             "partition",
-          )}`
+          )}${sample ? ` · ${size(sum([...sample.topics.values()], (usage) => usage.bytes))} before replication` : ""}`
         }
       >
         <CreateTopic />
@@ -53,7 +79,7 @@ export function TopicsPage() {
           {(rows) => (
             <Table
               label="Topics"
-              rows={rows}
+              rows={withUsage(rows, sample)}
               columns={columns}
               name={(row) => row.name}
               filter
@@ -65,6 +91,7 @@ export function TopicsPage() {
             />
           )}
         </Loaded>
+        {failure && !list.failure && <Note text={`sizes and traffic are not available: ${failure.message}`} />}
       </div>
     </>
   );

@@ -7,10 +7,12 @@ import { Readers } from "../groups/list";
 import { RecordBrowser } from "../records/browser";
 import { ProduceRecord } from "../records/produce";
 import { LinkedRecord } from "../records/record";
+import { WithDecoding } from "../records/topic-decoding";
 import { Badge, Bar, Card, Heading, Loaded } from "../ui/parts";
 import { type Column, Table } from "../ui/table";
 import { AlterTopic, DeleteTopic, EmptyTopic, MovePartition } from "./changes";
 import { describeTopic, type Partition, type Topic } from "./topic";
+import { precision, useUsage } from "./usage";
 
 const TABS = { records: "Records", partitions: "Partitions", groups: "Groups", settings: "Settings" };
 
@@ -22,6 +24,13 @@ const sizeOf = (all: Partition[]) => `${all.every((each) => each.sizeBytes) ? ""
 export function TopicPage({ name, path: [tab = "records", partition, offset], query }: Route & { name: string }) {
   const described = usePoll((signal) => describeTopic(name, signal), 5000);
   const all = described.data?.partitions;
+  const counted = useUsage(name);
+  // Control records and compaction take offsets too, so offsets stand in only if no broker counts the records.
+  const amount = (partitions: Partition[]) => {
+    const usage = counted.data?.topics.get(name);
+    if (counted.failure) return `${plural(sum(partitions, kept), "offset")} in `;
+    return usage ? `${precision(usage, partitions.length)}${plural(usage.records, "record")} in ` : "";
+  };
   const content = (topic: Topic) => {
     if (tab === "partitions") return <Partitions topic={topic} />;
     if (tab === "groups") return <Readers topic={name} />;
@@ -39,13 +48,13 @@ export function TopicPage({ name, path: [tab = "records", partition, offset], qu
     );
   };
   return (
-    <>
+    <WithDecoding topic={name} query={query}>
       <Heading
         title={name}
         above={["Topics", "#/topics"]}
         about={
           all &&
-          `${plural(all.length, "partition")} · ${plural(all[0]?.replicas.length ?? 0, "replica")} · ${plural(sum(all, kept), "offset")} in ${sizeOf(all)}`
+          `${plural(all.length, "partition")} · ${plural(all[0]?.replicas.length ?? 0, "replica")} · ${amount(all)}${sizeOf(all)}`
         }
       >
         <ProduceRecord topic={name} />
@@ -58,7 +67,7 @@ export function TopicPage({ name, path: [tab = "records", partition, offset], qu
         ))}
       </nav>
       <Loaded from={described}>{content}</Loaded>
-    </>
+    </WithDecoding>
   );
 }
 
@@ -132,7 +141,10 @@ function Settings({ topic }: { topic: Topic }) {
     { title: "Raw value", kind: "mono minor", cell: ([, value]) => value },
     {
       title: "Origin",
-      cell: ([name]) => (name in topic.config ? <b>this topic</b> : <span class="faint">default</span>),
+      cell: ([name]) => {
+        if (!(name in topicDefaults)) return <span class="faint">stored for Kafka tools, no effect</span>;
+        return name in topic.config ? <b>this topic</b> : <span class="faint">default</span>;
+      },
     },
   ];
   return (

@@ -11,12 +11,31 @@ export function valuesOf(form: HTMLFormElement): Values {
   return (name) => String(data.get(name) ?? "");
 }
 
-export function Field({ label, hint, ...input }: InputProps & { hint?: string }) {
+export function Field({
+  label,
+  hint,
+  suggestions,
+  ...input
+}: InputProps & { hint?: string; suggestions?: Record<string, string> }) {
   const id = useId();
   return (
     <div class="field">
       <label for={id}>{label}</label>
-      <input id={id} aria-describedby={hint && `${id}-hint`} autocomplete="off" spellcheck={false} {...input} />
+      <input
+        id={id}
+        aria-describedby={hint && `${id}-hint`}
+        list={suggestions && `${id}-list`}
+        autocomplete="off"
+        spellcheck={false}
+        {...input}
+      />
+      {suggestions && (
+        <datalist id={`${id}-list`}>
+          {Object.entries(suggestions).map(([value, text]) => (
+            <option key={value} value={value} label={text} />
+          ))}
+        </datalist>
+      )}
       {hint && <small id={`${id}-hint`}>{hint}</small>}
     </div>
   );
@@ -35,19 +54,28 @@ export function Lines({ label, ...area }: JSX.IntrinsicElements["textarea"] & { 
 export function Choice({
   label,
   options,
+  initial,
+  hint,
   ...select
-}: JSX.IntrinsicElements["select"] & { label: string; options: Record<string, string> }) {
+}: JSX.IntrinsicElements["select"] & {
+  label: string;
+  options: Record<string, string>;
+  initial?: string;
+  hint?: string;
+}) {
   const id = useId();
   return (
     <div class="field">
       <label for={id}>{label}</label>
-      <select id={id} {...select}>
+      <select id={id} aria-describedby={hint && `${id}-hint`} {...select}>
         {Object.entries(options).map(([value, text]) => (
-          <option key={value} value={value}>
+          // Preact's types lack this property, which a reset of the form also restores.
+          <option key={value} value={value} {...{ defaultSelected: value === initial }}>
             {text}
           </option>
         ))}
       </select>
+      {hint && <small id={`${id}-hint`}>{hint}</small>}
     </div>
   );
 }

@@ -113,8 +113,8 @@ export class Cluster {
   }
 
   /** Sets the scene sooner than a command would. */
-  async call<M extends keyof Calls>(method: M, request: Request<M> = {}): Promise<Response<M>> {
-    const headers = { "content-type": "application/json", ...(this.key && { authorization: `Bearer ${this.key}` }) };
+  async call<M extends keyof Calls>(method: M, request: Request<M> = {}, key = this.key): Promise<Response<M>> {
+    const headers = { "content-type": "application/json", ...(key && { authorization: `Bearer ${key}` }) };
     const answer = await fetch(`${this.url()}console/api/${method}`, {
       method: "POST",
       headers,

@@ -18,6 +18,7 @@ final class ConsoleTraining {
             "AdminService/DescribeVoters",
             "AdminService/ListReassignments",
             "StatisticsService/DescribeStatistics",
+            "StatisticsService/DescribeTopicUsage",
             "StatisticsService/DescribeLag");
 
     private ConsoleTraining() {}

@@ -4,6 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.thalweg.cli.terminal.Json;
+import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.Headers;
+import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.consumer.ConsumerRecord;
+import io.thalweg.client.api.consumer.RecordOrigin;
+import io.thalweg.client.api.listener.DeadLetter;
+import io.thalweg.client.api.producer.ProducerRecord;
+import io.thalweg.client.api.serde.Serdes;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -20,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -40,7 +49,7 @@ final class ConsoleIT {
     private static final String OTHER_CALLS = """
             DescribeSession LogIn LogOut CheckHealth ListTopics ScanRecords PlanReset ProduceRecord DescribeCluster
             DescribeVoters DescribeTopic ListReassignments DescribeStatistics DescribeLag DescribeGroup ListUsers
-            ListRules""";
+            ListRules ListTokens ListQuotas DescribeTopicUsage ListDeadLetters PlanLetters""";
 
     /**
      * Call, request and the expected audit line. Nobody is logged in, so changes of access are denied;
@@ -53,12 +62,16 @@ final class ConsoleIT {
             AdminService/DrainBroker        | {"brokerId":1}                     | DrainBroker broker:1 done
             AdminService/ReassignPartition  | {"topic":"log","replicas":[1]}     | ReassignPartition topic:log done
             AdminService/CancelReassignment | {"topic":"log"}                    | CancelReassignment topic:log done
+            ConsoleService/ResolveLetters   | {"topic":"log.dead","ends":[9]}    | CommitOffsets group:$GROUP done
             ConsoleService/EmptyTopic       | {"name":"log","topicId":"$ID"}     | TrimPartition topic:log done
             ConsoleService/ApplyReset       | {"group":"g","moves":[$MOVE]}      | ResetOffsets group:g done
             GroupService/DeleteGroup        | {"group":"g"}                      | DeleteGroup group:g done
             ConsoleService/CreateUser       | {"user":"a"}                       | CreateUser login-failed
             ConsoleService/SetPassword      | {"user":"a","secret":"a long one"} | AlterUser login-failed
             AccessService/DeleteUser        | {"name":"a"}                       | DeleteUser login-failed
+            ConsoleService/IssueToken       | {"user":"a"}                       | CreateToken login-failed
+            AccessService/RevokeToken       | {"tokenId":"0123456789abcdef"}     | RevokeToken login-failed
+            ConsoleService/SetLimits        | {"user":"a","produce":"1MiB"}      | SetQuota login-failed
             AccessService/AddRules          | {}                                 | AddRules login-failed
             AccessService/RemoveRules       | {}                                 | RemoveRules login-failed""";
 
@@ -154,14 +167,81 @@ final class ConsoleIT {
                         .join())
                 .get("topicId")
                 .asString();
-        json(post("ConsoleService/ProduceRecord", Map.of("topic", "log")).join());
+        json(post("AdminService/CreateTopic", Map.of("name", "log.dead", "partitions", 1))
+                .join());
+        failJob("log", "job", 0);
 
         for (String[] row : changes) {
             String request = row[1].replace("$ID", id).replace("$MOVE", "{\"topic\":\"log\"}");
             String response = postText(row[0], request).join().body();
 
             await().atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() -> assertThat(auditLines()).as(response).contains(row[2]));
+                    .untilAsserted(() -> assertThat(auditLines())
+                            .as(response)
+                            .contains(row[2].replace("$GROUP", "log.dead.resolved")));
+        }
+    }
+
+    @Test
+    void shouldPageThroughDeadLettersAndRedeliverOnlyThoseOfThePlan() {
+        json(post("AdminService/CreateTopic", Map.of("name", "jobs", "partitions", 1))
+                .join());
+        json(post("AdminService/CreateTopic", Map.of("name", "jobs.dead", "partitions", 2))
+                .join());
+        IntStream.range(0, 3).forEach(job -> failJob("jobs", "job " + job, job % 2));
+        JsonNode first = letters(Map.of("topic", "jobs.dead", "limit", 2));
+        JsonNode second = letters(Map.of(
+                "topic",
+                "jobs.dead",
+                "limit",
+                2,
+                "from",
+                Map.of(
+                        "partition",
+                        first.at("/next/partition").asInt(),
+                        "offset",
+                        first.at("/next/offset").asString())));
+        assertThat(Stream.of(first, second).flatMap(page -> page.findValuesAsString("message").stream()))
+                .startsWith("job 0", "job 2");
+        JsonNode plan = json(
+                post("ConsoleService/PlanLetters", Map.of("topic", "jobs.dead")).join());
+        failJob("jobs", "late", 0);
+        Object order = Map.of(
+                "topic",
+                "jobs.dead",
+                "ends",
+                plan.get("ends").valueStream().map(JsonNode::asString).toList());
+
+        JsonNode applied = json(post("ConsoleService/ResolveLetters", order).join());
+        JsonNode repeated = json(post("ConsoleService/ResolveLetters", order).join());
+
+        assertThat(applied).isEqualTo(plan);
+        assertThat(repeated.get("sources")).isEmpty();
+        assertThat(CommandRun.of("consume", "jobs", "--until-end", "--bootstrap", bootstrap)
+                        .lines())
+                .containsExactly("job 0", "job 1", "job 2", "late", "job 0", "job 2", "job 1");
+        assertThat(CommandRun.of("dead-letter", "list", "jobs.dead", "-o", "json", "--bootstrap", bootstrap)
+                        .json()
+                        .findValuesAsString("message"))
+                .containsExactly("late");
+    }
+
+    private JsonNode letters(Object query) {
+        return json(post("ConsoleService/ListDeadLetters", query).join());
+    }
+
+    /** Stores a record in the topic, and its dead letter in a partition of {@code TOPIC.dead}. */
+    private void failJob(String topic, String job, int partition) {
+        try (ThalwegClient client = ThalwegClient.connect(bootstrap);
+                var producer = client.producer(Serdes.bytes(), Serdes.bytes()).build()) {
+            byte[] value = job.getBytes(StandardCharsets.UTF_8);
+            long offset =
+                    producer.sendAndWait(ProducerRecord.of(topic, value, value)).offset();
+            var origin = new RecordOrigin(new TopicPartition(topic, 0), 1, 0);
+            var failed = new ConsumerRecord<>(origin, offset, 0, value, value, Headers.empty());
+            producer.sendAndWait(
+                    DeadLetter.write(topic + ".dead", failed, "workers", DeadLetter.HANDLER, 1, new IOException(job))
+                            .toPartition(partition));
         }
     }
 

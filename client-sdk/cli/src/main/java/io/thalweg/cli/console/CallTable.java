@@ -6,11 +6,15 @@ import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.internal.rpc.WireCalls;
+import io.thalweg.proto.console.LetterOrder;
+import io.thalweg.proto.console.LetterQuery;
 import io.thalweg.proto.console.NewRecord;
 import io.thalweg.proto.console.Nothing;
+import io.thalweg.proto.console.QuotaText;
 import io.thalweg.proto.console.ResetPlan;
 import io.thalweg.proto.console.ResetRequest;
 import io.thalweg.proto.console.ScanRequest;
+import io.thalweg.proto.console.TokenOrder;
 import io.thalweg.proto.console.TopicToEmpty;
 import io.thalweg.proto.console.UserCredential;
 import io.thalweg.proto.v1.AccessChangeResponse;
@@ -36,18 +40,25 @@ import io.thalweg.proto.v1.DescribeStatisticsRequest;
 import io.thalweg.proto.v1.DescribeStatisticsResponse;
 import io.thalweg.proto.v1.DescribeTopicRequest;
 import io.thalweg.proto.v1.DescribeTopicResponse;
+import io.thalweg.proto.v1.DescribeTopicUsageRequest;
+import io.thalweg.proto.v1.DescribeTopicUsageResponse;
 import io.thalweg.proto.v1.DescribeVotersRequest;
 import io.thalweg.proto.v1.DescribeVotersResponse;
 import io.thalweg.proto.v1.DrainBrokerRequest;
 import io.thalweg.proto.v1.DrainBrokerResponse;
+import io.thalweg.proto.v1.ListQuotasRequest;
+import io.thalweg.proto.v1.ListQuotasResponse;
 import io.thalweg.proto.v1.ListReassignmentsRequest;
 import io.thalweg.proto.v1.ListReassignmentsResponse;
 import io.thalweg.proto.v1.ListRulesRequest;
 import io.thalweg.proto.v1.ListRulesResponse;
+import io.thalweg.proto.v1.ListTokensRequest;
+import io.thalweg.proto.v1.ListTokensResponse;
 import io.thalweg.proto.v1.ListUsersRequest;
 import io.thalweg.proto.v1.ListUsersResponse;
 import io.thalweg.proto.v1.ReassignPartitionRequest;
 import io.thalweg.proto.v1.ReassignPartitionResponse;
+import io.thalweg.proto.v1.RevokeTokenRequest;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -64,6 +75,9 @@ final class CallTable {
     /** For calls that unpack batches or ask every partition: one at a time in a small heap, two at most. */
     private final Bulkhead large =
             new Bulkhead(Runtime.getRuntime().maxMemory() < 2 * HEAP_PER_LARGE_CALL ? 1 : 2, Duration.ofSeconds(2));
+
+    /** Two users who redeliver the same letters at the same time would send them twice. */
+    private final Bulkhead resolving = new Bulkhead(1, Duration.ofSeconds(2));
 
     /**
      * @param changes true also for the plan of a change
@@ -86,10 +100,8 @@ final class CallTable {
                 question(name, DescribeStatisticsRequest.getDefaultInstance(), DescribeStatisticsResponse.parser());
             case "StatisticsService/DescribeLag" ->
                 question(name, DescribeLagRequest.getDefaultInstance(), DescribeLagResponse.parser());
-            case "AccessService/ListUsers" ->
-                question(name, ListUsersRequest.getDefaultInstance(), ListUsersResponse.parser());
-            case "AccessService/ListRules" ->
-                question(name, ListRulesRequest.getDefaultInstance(), ListRulesResponse.parser());
+            case "StatisticsService/DescribeTopicUsage" ->
+                question(name, DescribeTopicUsageRequest.getDefaultInstance(), DescribeTopicUsageResponse.parser());
             case "GroupService/DescribeGroup" ->
                 new Call(
                         false,
@@ -110,6 +122,53 @@ final class CallTable {
                         false,
                         ScanRequest.getDefaultInstance(),
                         (client, asked) -> large.run(() -> ClientWork.scan(client, (ScanRequest) asked)));
+            default -> findAccessCall(name);
+        };
+    }
+
+    private Call findAccessCall(String name) {
+        return switch (name) {
+            case "AccessService/ListUsers" ->
+                question(name, ListUsersRequest.getDefaultInstance(), ListUsersResponse.parser());
+            case "AccessService/ListRules" ->
+                question(name, ListRulesRequest.getDefaultInstance(), ListRulesResponse.parser());
+            case "AccessService/ListTokens" ->
+                question(name, ListTokensRequest.getDefaultInstance(), ListTokensResponse.parser());
+            case "AccessService/ListQuotas" ->
+                question(name, ListQuotasRequest.getDefaultInstance(), ListQuotasResponse.parser());
+            case "AccessService/RevokeToken" ->
+                change(name, RevokeTokenRequest.getDefaultInstance(), AccessChangeResponse.parser());
+            case "ConsoleService/IssueToken" ->
+                own(
+                        true,
+                        TokenOrder.getDefaultInstance(),
+                        (client, asked) -> ClientWork.issueToken(client, (TokenOrder) asked));
+            case "ConsoleService/SetLimits" ->
+                done(
+                        QuotaText.getDefaultInstance(),
+                        (client, asked) -> ClientWork.setLimits(client, (QuotaText) asked));
+            default -> findDeadLetterCall(name);
+        };
+    }
+
+    private Call findDeadLetterCall(String name) {
+        return switch (name) {
+            case "ConsoleService/ListDeadLetters" ->
+                own(
+                        false,
+                        LetterQuery.getDefaultInstance(),
+                        (client, asked) -> large.run(() -> DeadLetterWork.list(client, (LetterQuery) asked)));
+            case "ConsoleService/PlanLetters" ->
+                own(
+                        true,
+                        LetterOrder.getDefaultInstance(),
+                        (client, asked) -> large.run(() -> DeadLetterWork.resolve(client, (LetterOrder) asked, false)));
+            case "ConsoleService/ResolveLetters" ->
+                own(
+                        true,
+                        LetterOrder.getDefaultInstance(),
+                        (client, asked) -> resolving.run(
+                                () -> large.run(() -> DeadLetterWork.resolve(client, (LetterOrder) asked, true))));
             default -> findChange(name);
         };
     }

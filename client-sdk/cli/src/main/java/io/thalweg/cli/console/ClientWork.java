@@ -1,9 +1,12 @@
 package io.thalweg.cli.console;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.thalweg.cli.broker.HealthCheck;
 import io.thalweg.cli.console.scan.ScanStep;
+import io.thalweg.cli.option.LifetimeConverter;
 import io.thalweg.cli.option.PositionConverter;
+import io.thalweg.cli.quota.Limits;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.Header;
@@ -11,7 +14,10 @@ import io.thalweg.client.api.Headers;
 import io.thalweg.client.api.Position;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.access.CreatedToken;
+import io.thalweg.client.api.access.NewToken;
 import io.thalweg.client.api.access.NewUser;
+import io.thalweg.client.api.access.Quota;
 import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.admin.group.GroupDescription;
 import io.thalweg.client.api.admin.group.OffsetPlan;
@@ -22,14 +28,17 @@ import io.thalweg.client.api.producer.RecordMetadata;
 import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.client.internal.rpc.WireCalls;
 import io.thalweg.proto.console.HealthSentences;
+import io.thalweg.proto.console.IssuedToken;
 import io.thalweg.proto.console.NewRecord;
 import io.thalweg.proto.console.Nothing;
 import io.thalweg.proto.console.OffsetMove;
+import io.thalweg.proto.console.QuotaText;
 import io.thalweg.proto.console.RecordPlace;
 import io.thalweg.proto.console.ResetPlan;
 import io.thalweg.proto.console.ResetRequest;
 import io.thalweg.proto.console.ScanRequest;
 import io.thalweg.proto.console.ScanResponse;
+import io.thalweg.proto.console.TokenOrder;
 import io.thalweg.proto.console.TopicRow;
 import io.thalweg.proto.console.TopicRows;
 import io.thalweg.proto.console.TopicToEmpty;
@@ -38,13 +47,15 @@ import io.thalweg.proto.v1.MetadataRequest;
 import io.thalweg.proto.v1.MetadataUpdate;
 import io.thalweg.proto.v1.PartitionInfo;
 import io.thalweg.proto.v1.TopicInfo;
-import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine.TypeConversionException;
@@ -131,10 +142,7 @@ final class ClientWork {
         TrimPlan plan = client.admin()
                 .planTrim(topic(given.getName()), Position.latest())
                 .join();
-        ByteBuffer id = ByteBuffer.allocate(2 * Long.BYTES)
-                .putLong(plan.topicId().getMostSignificantBits())
-                .putLong(plan.topicId().getLeastSignificantBits());
-        if (!given.getTopicId().asReadOnlyByteBuffer().equals(id.flip())) {
+        if (!given.getTopicId().equals(bytesOf(plan.topicId()))) {
             throw ThalwegException.of(
                     ErrorReason.TOPIC_NOT_FOUND,
                     "topic " + plan.topic() + " was deleted and recreated in the meantime");
@@ -151,7 +159,7 @@ final class ClientWork {
             requireFewPartitions(client, group);
         }
         OffsetPlan plan = client.admin()
-                .planReset(request.getGroup(), topics, position(request.getPosition()))
+                .planReset(request.getGroup(), topics, convert(new PositionConverter()::convert, request.getPosition()))
                 .join();
         ResetPlan.Builder shown = ResetPlan.newBuilder()
                 .setGroup(plan.group())
@@ -204,16 +212,41 @@ final class ClientWork {
         return client.access().setPassword(given.getUser(), given.getSecret());
     }
 
-    private static Position position(String text) {
+    static IssuedToken issueToken(ThalwegClient client, TokenOrder order) {
+        Duration lifetime =
+                order.getLifetime().isEmpty() ? null : convert(new LifetimeConverter()::convert, order.getLifetime());
+        CreatedToken created = client.access()
+                .createToken(NewToken.of(order.getUser()).lifetime(lifetime).description(order.getDescription()))
+                .join();
+        return IssuedToken.newBuilder()
+                .setTokenId(created.id())
+                .setToken(created.token())
+                .build();
+    }
+
+    static CompletableFuture<Boolean> setLimits(ThalwegClient client, QuotaText given) {
+        return client.access()
+                .setQuota(Quota.of(given.getUser())
+                        .produceBytesPerSecond(given.getProduce().isEmpty() ? 0 : Limits.rate(given.getProduce()))
+                        .fetchBytesPerSecond(given.getConsume().isEmpty() ? 0 : Limits.rate(given.getConsume()))
+                        .connections(
+                                given.getConnections().isEmpty() ? 0 : Limits.connections(given.getConnections())));
+    }
+
+    static ByteString bytesOf(UUID topicId) {
+        return ByteString.copyFrom(Serdes.uuids().serialize("", topicId));
+    }
+
+    private static <T> T convert(Function<String, T> converter, String text) {
         try {
-            return new PositionConverter().convert(text);
+            return converter.apply(text);
         } catch (TypeConversionException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
     }
 
     /** A client keeps the names that it was asked about. */
-    private static String topic(String name) {
+    static String topic(String name) {
         if (name.length() > LONGEST_NAME) {
             throw ThalwegException.of(ErrorReason.INVALID_NAME, "the topic name is too long");
         }

@@ -38,7 +38,7 @@ record LeaderLog(Admin admin, String topic, ByteString topicId) implements Topic
                 .offset();
     }
 
-    private static <T> T await(CompletableFuture<T> answer) {
+    static <T> T await(CompletableFuture<T> answer) {
         try {
             return answer.join();
         } catch (CompletionException e) {

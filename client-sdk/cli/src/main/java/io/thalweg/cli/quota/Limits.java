@@ -6,13 +6,13 @@ import io.thalweg.cli.option.ByteRates;
  * Reads the limits of a quota. To the cluster 0 is no limit; a person who types 0 means the opposite, so it is
  * refused.
  */
-final class Limits {
+public final class Limits {
     private static final String NONE = "none";
 
     private Limits() {}
 
     /** Bytes per second from {@code 5MiB}, {@code 1.5MB/s} or {@code 1000}; 0 for {@code none}. */
-    static long rate(String text) {
+    public static long rate(String text) {
         if (text.equals(NONE)) {
             return 0;
         }
@@ -20,7 +20,7 @@ final class Limits {
     }
 
     /** A number; 0 for {@code none}. */
-    static int connections(String text) {
+    public static int connections(String text) {
         if (text.equals(NONE)) {
             return 0;
         }

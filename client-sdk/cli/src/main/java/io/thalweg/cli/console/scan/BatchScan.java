@@ -21,6 +21,8 @@ import java.util.UUID;
 final class BatchScan {
     static final int MOST_UNPACKED_BYTES = 16 << 20;
     private static final int PREVIEW_BYTES = 2 << 10;
+    private static final int BULK_BYTES = 64 << 10;
+    private static final int STEP_BYTES = 1 << 20;
     private static final int PIECE_BYTES = 512 << 10;
     private static final int MOST_HEADERS = 1_000;
     /** What a header costs in an answer beside its name and value. */
@@ -30,6 +32,8 @@ final class BatchScan {
     private final RecordFilter filter;
     private final UUID topicId;
     private final int partBytes;
+    /** What the response can still take. The last record may exceed it. */
+    private long bytesLeft = STEP_BYTES;
 
     BatchScan(ScanRequest request, RecordFilter filter) {
         if (request.getTopicId().size() != 2 * Long.BYTES || request.getValueFrom() < 0) {
@@ -39,10 +43,17 @@ final class BatchScan {
         this.request = request;
         this.filter = filter;
         this.topicId = new UUID(id.getLong(), id.getLong());
-        this.partBytes = request.hasValueFrom() ? PIECE_BYTES : PREVIEW_BYTES;
+        this.partBytes = request.hasValueFrom() ? PIECE_BYTES : request.getBulk() ? BULK_BYTES : PREVIEW_BYTES;
     }
 
-    /** The first {@code most} records between the offsets that the filter takes, in the order of the search. */
+    boolean isFull() {
+        return bytesLeft <= 0;
+    }
+
+    /**
+     * The first {@code most} records between the offsets that the filter takes, in the order of the search; fewer if
+     * the response {@linkplain #isFull fills up}.
+     */
     List<FoundRecord> find(FetchedBatch batch, TopicPartition partition, long from, long toExclusive, int most)
             throws IOException {
         RecordCursor cursor =
@@ -52,17 +63,20 @@ final class BatchScan {
         long first = backwards && filter.takesAll() ? Math.max(from, toExclusive - most) : from;
         Deque<FoundRecord> found = new ArrayDeque<>();
         for (long offset = batch.baseOffset();
-                offset < toExclusive && (backwards || found.size() < most) && cursor.next();
+                offset < toExclusive && (backwards || (found.size() < most && !isFull())) && cursor.next();
                 offset++) {
             if (offset >= first && filter.takes(cursor)) {
-                if (found.size() == most) {
-                    found.removeFirst();
-                }
                 found.add(shown(cursor)
                         .setPartition(partition.partition())
                         .setOffset(offset)
                         .setAppendMillis(batch.appendTime())
                         .build());
+                bytesLeft -= found.getLast().getSerializedSize();
+                // Backwards, the last records of the batch come first, and displace earlier ones.
+                while (found.size() > most
+                        || (backwards && bytesLeft + found.getFirst().getSerializedSize() <= 0)) {
+                    bytesLeft += found.removeFirst().getSerializedSize();
+                }
             }
         }
         List<FoundRecord> ordered = new ArrayList<>(found);

@@ -27,7 +27,8 @@ import java.util.function.LongSupplier;
 public final class ScanStep {
     private static final long STEP_NANOS = 250_000_000;
     private static final int FETCH_BYTES = 1 << 20;
-    private static final int MOST_RECORDS = 250;
+    private static final int MAX_RECORDS = 250;
+    private static final int MAX_BULK_RECORDS = 2_000;
     private static final int MOST_RANGES = 256;
     private static final int FIRST_SPAN_OF_SEARCH = 1_000;
     private static final int LONGEST_SPAN = 1 << 20;
@@ -51,7 +52,11 @@ public final class ScanStep {
         this.begunNanos = nanos.getAsLong();
         this.filter = new RecordFilter(request);
         this.batches = new BatchScan(request, filter);
-        this.room = request.hasValueFrom() ? 1 : MOST_RECORDS;
+        this.room = request.hasValueFrom() ? 1 : maxRecords();
+    }
+
+    private int maxRecords() {
+        return request.getBulk() ? MAX_BULK_RECORDS : MAX_RECORDS;
     }
 
     public ScanResponse run() {
@@ -66,7 +71,7 @@ public final class ScanStep {
     }
 
     private boolean isOver() {
-        return room <= 0 || nanos.getAsLong() - begunNanos > STEP_NANOS;
+        return room <= 0 || batches.isFull() || nanos.getAsLong() - begunNanos > STEP_NANOS;
     }
 
     private void scan(ScannedRange.Builder result) {
@@ -87,7 +92,7 @@ public final class ScanStep {
     }
 
     private void begin(OffsetRange.Builder range) {
-        range.setSpan(filter.takesAll() ? Math.min(request.getLimit(), MOST_RECORDS) + 1 : FIRST_SPAN_OF_SEARCH);
+        range.setSpan(filter.takesAll() ? Math.min(request.getLimit(), maxRecords()) + 1 : FIRST_SPAN_OF_SEARCH);
         if (request.hasSinceMillis()) {
             range.setFrom(Math.max(range.getFrom(), offsetAt(range, request.getSinceMillis())));
         }
@@ -179,8 +184,8 @@ public final class ScanStep {
         try {
             if (!batch.isControl()) {
                 List<FoundRecord> found = batches.find(batch, partition, from, to, most);
-                if (found.size() == most) {
-                    long last = found.get(most - 1).getOffset();
+                if (found.size() == most || batches.isFull()) {
+                    long last = found.get(found.size() - 1).getOffset();
                     from = request.getNewestFirst() ? last : from;
                     to = request.getNewestFirst() ? to : last + 1;
                 }

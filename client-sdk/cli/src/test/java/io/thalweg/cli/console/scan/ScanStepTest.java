@@ -34,6 +34,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,6 +112,33 @@ final class ScanStepTest {
                 .isBetween(1 << 10, 1 << 20);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldReturnEachWholeValueOnceInBoundedBulkSteps(boolean newestFirst) {
+        log.append(
+                Codec.ZSTD, Collections.nCopies(100, record("x".repeat(60_000))).toArray(RawRecord[]::new));
+        log.append(Codec.ZSTD, Collections.nCopies(5_000, record("small")).toArray(RawRecord[]::new));
+        request.setBulk(true).setLimit(Integer.MAX_VALUE);
+
+        List<FoundRecord> found = search(newestFirst);
+
+        assertThat(found).allMatch(record -> record.getValue().size() == record.getValueSize());
+        assertThat(found.stream().map(FoundRecord::getOffset).toList())
+                .isEqualTo(LongStream.range(0, 5_100)
+                        .mapToObj(offset -> newestFirst ? 5_099 - offset : offset)
+                        .toList());
+    }
+
+    @Test
+    void shouldFindAnyOfSeveralKeys() {
+        for (String key : List.of("a", "ab", "b", "c")) {
+            log.append(Codec.NONE, new RawRecord(key.getBytes(UTF_8), null, Headers.empty(), 0), record("a"));
+        }
+        request.addKeys(ByteString.copyFromUtf8("a")).addKeys(ByteString.copyFromUtf8("b"));
+
+        assertThat(search(false)).map(FoundRecord::getOffset).containsExactly(0L, 4L);
+    }
+
     @Test
     void shouldEndAStepWhenItsTimeIsOver() {
         log.append(Codec.NONE, record("one"));
@@ -153,6 +181,7 @@ final class ScanStepTest {
             request.setNewestFirst(newestFirst).clearRanges().addRanges(rest);
             ScannedRange step =
                     new ScanStep(request.build(), log, () -> 0).run().getRanges(0);
+            assertThat(step.getSerializedSize()).isLessThan(1_200_000);
             found.addAll(step.getRecordsList());
             skipped.addAll(step.getSkippedList());
             rest = step.getRest();

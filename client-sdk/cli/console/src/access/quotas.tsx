@@ -1,0 +1,94 @@
+import { allPages, call } from "../core/api";
+import { count, exactSize, size } from "../core/format";
+import { usePoll } from "../core/poll";
+import type { UserQuota } from "../protos";
+import { Change } from "../ui/change";
+import { Field, type Values } from "../ui/fields";
+import { Card, Empty, Loaded } from "../ui/parts";
+import { type Column, Table } from "../ui/table";
+
+const NO_LIMIT = <span class="faint">no limit</span>;
+
+const rate = (title: string, of: "produceBytesPerSecond" | "fetchBytesPerSecond"): Column<UserQuota> => ({
+  title,
+  kind: "number",
+  value: (quota) => Number(quota[of]) || Number.MAX_VALUE,
+  cell: (quota) => (quota[of] === "0" ? NO_LIMIT : `${size(quota[of])}/s`),
+});
+
+const COLUMNS: Column<UserQuota>[] = [
+  { title: "User", kind: "name", value: ({ user }) => (user === "*" ? "* (default)" : user) },
+  rate("Produce", "produceBytesPerSecond"),
+  rate("Consume", "fetchBytesPerSecond"),
+  {
+    title: "Connections",
+    kind: "number minor",
+    cell: ({ connections }) => (connections ? count(connections) : NO_LIMIT),
+  },
+  { title: "Changes", kind: "controls", cell: (quota) => <SetQuota quota={quota} /> },
+];
+
+export function Quotas() {
+  const quotas = usePoll(
+    (signal) =>
+      allPages((page) => call("AccessService/ListQuotas", { page }, signal).then((got) => [got.quotas, got.nextPage])),
+    10_000,
+  );
+  return (
+    <Card title="Quotas" actions={<SetQuota />}>
+      <Loaded from={quotas}>
+        {(rows) => (
+          <Table
+            label="Quotas"
+            rows={rows}
+            columns={COLUMNS}
+            name={(quota) => quota.user}
+            filter={rows.length > 10}
+            pageSize={10}
+            empty={<Empty title="No quotas yet">A quota limits a user's traffic and connections.</Empty>}
+          />
+        )}
+      </Loaded>
+    </Card>
+  );
+}
+
+function SetQuota({ quota }: { quota?: UserQuota }) {
+  const apply = async (values: Values) => {
+    const user = quota?.user ?? values("user");
+    const [produce, consume, connections] = ["produce", "consume", "connections"].map((name) => values(name).trim());
+    await call("ConsoleService/SetLimits", { user, produce, consume, connections });
+    return `Quota of ${user} ${produce || consume || connections ? "set" : "removed"}`;
+  };
+  const typed = (bytes = "0") => (bytes === "0" ? "" : exactSize(bytes));
+  return (
+    <Change label={quota ? "Change" : "Set quota"} title={quota && `Change quota of ${quota.user}`} apply={apply}>
+      {!quota && <Field label="User" name="user" required hint="* for each user without a quota" />}
+      <Field
+        label="Connections"
+        name="connections"
+        type="number"
+        min={1}
+        placeholder="no limit"
+        defaultValue={quota?.connections || ""}
+      />
+      <Field
+        label="Produce per second"
+        name="produce"
+        placeholder="no limit"
+        hint="such as 5MiB"
+        defaultValue={typed(quota?.produceBytesPerSecond)}
+      />
+      <Field
+        label="Consume per second"
+        name="consume"
+        placeholder="no limit"
+        hint="such as 20MiB"
+        defaultValue={typed(quota?.fetchBytesPerSecond)}
+      />
+      <p class="faint">
+        Each broker applies the limits separately. They replace the user's quota; leave all empty to remove it.
+      </p>
+    </Change>
+  );
+}

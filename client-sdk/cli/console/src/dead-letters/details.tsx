@@ -1,0 +1,79 @@
+// One dead letter: the failure, and the record.
+import { usePoll } from "../core/poll";
+import { link } from "../core/route";
+import type { FoundRecord, LetterRow } from "../protos";
+import { readRecord } from "../records/export";
+import { Copy } from "../records/payload";
+import { Content } from "../records/record";
+import { WithDecoding } from "../records/topic-decoding";
+import { describeTopic } from "../topics/topic";
+import { type Children, Loaded, Name, Note, Time } from "../ui/parts";
+import { splitHeaders } from "./letter";
+
+export const SourceLink = ({ sourceTopic, sourcePartition, sourceOffset }: LetterRow) => (
+  <a href={link(["topics", sourceTopic, "records", sourcePartition, sourceOffset])}>
+    <Name text={`${sourceTopic}-${sourcePartition}@${sourceOffset}`} />
+  </a>
+);
+
+const Fact = ({ name, children }: Children & { name: string }) => (
+  <div>
+    <dt>{name}</dt>
+    <dd>{children}</dd>
+  </div>
+);
+
+export function LetterDetails({ topic, letter }: { topic: string; letter: LetterRow }) {
+  const stored = usePoll<FoundRecord>(
+    async (signal, last) =>
+      last ?? readRecord(await describeTopic(topic, signal), letter.partition, Number(letter.offset), signal),
+    Number.POSITIVE_INFINITY,
+  );
+  return (
+    <div class="body record">
+      <div class="note bad">
+        <strong>{letter.exception}</strong>
+        <p>{letter.message}</p>
+        {letter.cause && <p>Root cause: {letter.cause}</p>}
+      </div>
+      <dl class="facts">
+        <Fact name="Failed">
+          <Time millis={letter.failedMillis} />
+        </Fact>
+        <Fact name="Original">
+          <SourceLink {...letter} />
+        </Fact>
+        <Fact name="Group">{letter.group}</Fact>
+        <Fact name="Reason">{letter.reason}</Fact>
+        <Fact name="Attempts">{letter.attempts}</Fact>
+      </dl>
+      <Loaded from={stored}>{(record) => <Stored letter={letter} record={record} />}</Loaded>
+    </div>
+  );
+}
+
+function Stored({ letter, record }: { letter: LetterRow; record: FoundRecord }) {
+  const { original, trace } = splitHeaders(record.headers);
+  return (
+    <>
+      {trace && (
+        <div>
+          <div class="actions">
+            <h3>Stack trace</h3>
+            <Copy label="Copy trace" text={() => trace} />
+          </div>
+          <section class="payload trace" aria-label="Stack trace" tabIndex={0}>
+            <pre>{trace}</pre>
+          </section>
+        </div>
+      )}
+      {letter.reference ? (
+        <Note text="this letter has no copy of the record; open the original" />
+      ) : (
+        <WithDecoding topic={letter.sourceTopic}>
+          <Content record={record} headers={original} />
+        </WithDecoding>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,74 @@
+// How the keys and values of a topic are turned into text.
+import { avroDecoder } from "../decode/avro";
+import { protobufDecoder } from "../decode/protobuf";
+import type { Decode } from "../decode/reader";
+import { hex, readable } from "./bytes";
+import { type Format, fits, formatOf, guessFormat } from "./formats";
+
+export const PARTS = ["value", "key"] as const;
+export type Part = (typeof PARTS)[number];
+
+/** For each part: its schema, its Protobuf message, and its format. */
+export const SETTING_NAMES = PARTS.flatMap((part) => [part, `${part}-message`, `${part}-format`]);
+export type Settings = Record<string, string>;
+
+export interface Schema {
+  format: "Avro" | "Protobuf";
+  decode: Decode;
+}
+
+/** A format takes precedence over a schema. With neither, the bytes decide. */
+export interface Reading {
+  format?: Format;
+  schema?: Schema;
+}
+
+export type Decoding = Record<Part, Reading>;
+
+export const whyOf = (thrown: unknown) => (thrown instanceof Error ? thrown.message : String(thrown));
+
+/** Throws if the schema is invalid. */
+export function parseSchema(part: Part, settings: Settings): Schema | undefined {
+  const text = settings[part]?.trim();
+  if (!text) return undefined;
+  return /^[{["]/.test(text)
+    ? { format: "Avro", decode: avroDecoder(text) }
+    : { format: "Protobuf", decode: protobufDecoder(text, settings[`${part}-message`]?.trim() ?? "") };
+}
+
+export function decodingOf(settings: Settings): Decoding {
+  const reading = (part: Part): Reading => {
+    const format = formatOf(settings[`${part}-format`] ?? "");
+    try {
+      return { format, schema: parseSchema(part, settings) };
+    } catch (thrown) {
+      // Another version of the console stored it. The record view shows the cause.
+      const decode = () => {
+        throw thrown;
+      };
+      return { format, schema: { format: /^\s*[{["]/.test(settings[part] ?? "") ? "Avro" : "Protobuf", decode } };
+    }
+  };
+  return { key: reading("key"), value: reading("value") };
+}
+
+export function decoded(decode: Decode, bytes: Uint8Array, wholeSize: number): { json?: string; why?: string } {
+  try {
+    return { json: decode(bytes, bytes.length < wholeSize) };
+  } catch (thrown) {
+    return { why: whyOf(thrown) };
+  }
+}
+
+/** The text that lists show and searches read. The label names a format that the user did not choose. */
+export function textOf(
+  bytes: Uint8Array,
+  wholeSize: number,
+  { format, schema }: Reading = {},
+): { text: string; label?: string } {
+  if (format) return fits(format, bytes) ? { text: format.print(bytes) } : { text: hex(bytes), label: "hex" };
+  const text = (schema && decoded(schema.decode, bytes, wholeSize).json) ?? readable(bytes, bytes.length < wholeSize);
+  if (text !== null) return { text };
+  const guess = guessFormat(bytes);
+  return guess ? { text: guess.print(bytes), label: guess.name } : { text: hex(bytes), label: "hex" };
+}

@@ -1,0 +1,115 @@
+// The conditions of a search. They are kept in the address.
+import { useEffect, useState } from "preact/hooks";
+import { fieldTime } from "../core/format";
+import { link, type Query } from "../core/route";
+import { Choice, Field, SearchField, Segments, valuesOf } from "../ui/fields";
+import type { Part } from "./decoding";
+import { FORMAT_NAMES } from "./formats";
+import { useDecoding } from "./topic-decoding";
+
+export const CONDITIONS = ["text", "key", "field", "partition", "offset", "since", "until"];
+
+export function Filters({ query, search }: { query: Query; search: (query: Query) => void }) {
+  const [form, setForm] = useState<HTMLFormElement | null>(null);
+  // The fields follow the address, as when one goes back.
+  useEffect(() => form?.reset(), [link([], query)]);
+  const send = (order = query.order) => {
+    if (!form?.reportValidity()) return;
+    const values = valuesOf(form);
+    const millis = (name: string) => values(name) && String(new Date(values(name)).getTime());
+    const format = (name: string) => values(name).replace("auto", "");
+    search({
+      order,
+      ...Object.fromEntries(CONDITIONS.map((name) => [name, values(name)])),
+      since: millis("since"),
+      until: millis("until"),
+      "key-format": format("key-format"),
+      "value-format": format("value-format"),
+    });
+  };
+  return (
+    <form
+      ref={setForm}
+      onSubmit={(event) => {
+        event.preventDefault();
+        send();
+      }}
+    >
+      <div class="toolbar">
+        <SearchField label="Text in key, value or headers" name="text" defaultValue={query.text ?? ""} />
+        <Segments label="Order" options={["Newest", "Oldest", "Live"]} value={query.order ?? "Newest"} choose={send} />
+        <button type="submit">Search</button>
+      </div>
+      <div class="filters">
+        <Field label="Exact key" name="key" placeholder="any" defaultValue={query.key ?? ""} />
+        <FormatChoice label="Key format" part="key" chosen={() => send()} />
+        <Field
+          label="Field of the value"
+          name="field"
+          placeholder="name=value"
+          defaultValue={query.field ?? ""}
+        />
+        <FormatChoice label="Value format" part="value" chosen={() => send()} />
+        <RangeFields query={query} />
+      </div>
+    </form>
+  );
+}
+
+function FormatChoice({ label, part, chosen }: { label: string; part: Part; chosen: () => void }) {
+  const { decoding, settings, keep } = useDecoding();
+  const name = `${part}-format`;
+  return (
+    <Choice
+      label={label}
+      name={name}
+      options={{ auto: decoding[part].schema?.format ?? "automatic", ...FORMAT_NAMES }}
+      initial={settings[name] ?? "auto"}
+      onChange={(event) => {
+        keep({ [name]: event.currentTarget.value });
+        chosen();
+      }}
+    />
+  );
+}
+
+function RangeFields({ query }: { query: Query }) {
+  const live = query.order === "Live";
+  return (
+    <>
+      <Field
+        label="Partition"
+        name="partition"
+        type="number"
+        min={0}
+        placeholder="all"
+        defaultValue={query.partition ?? ""}
+      />
+      <Field
+        label="From offset"
+        name="offset"
+        type="number"
+        min={0}
+        placeholder="any"
+        disabled={live}
+        defaultValue={query.offset ?? ""}
+      />
+      <Field
+        label="Created since"
+        name="since"
+        type="datetime-local"
+        step={1}
+        disabled={live}
+        defaultValue={query.since ? fieldTime(query.since) : ""}
+      />
+      <Field
+        label="Created before"
+        name="until"
+        type="datetime-local"
+        step={1}
+        disabled={live}
+        defaultValue={query.until ? fieldTime(query.until) : ""}
+      />
+    </>
+  );
+}

@@ -1,0 +1,20 @@
+// One step of a search.
+import { call, Failure, type Request } from "../core/api";
+import { pause } from "../core/poll";
+import type { Topic } from "../topics/topic";
+
+/** Waits its turn while other searches keep the broker busy. */
+export async function scan(topic: Topic, request: Request<"ConsoleService/ScanRecords">, signal: AbortSignal) {
+  for (;;) {
+    try {
+      return await call(
+        "ConsoleService/ScanRecords",
+        { topic: topic.name, topicId: topic.topicId, ...request },
+        signal,
+      );
+    } catch (thrown) {
+      if (Failure.of(thrown).reason !== "BUSY") throw thrown;
+      await pause(1000, signal);
+    }
+  }
+}

@@ -1,0 +1,87 @@
+// Key and value formats, conditions on decoded values, and the rates of topics, without a browser.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { FoundRecord, TopicUsage } from "../src/protos";
+import { encoded } from "../src/records/bytes";
+import { decodingOf, textOf } from "../src/records/decoding";
+import { FORMATS } from "../src/records/formats";
+import { fieldMatch, textMatch } from "../src/records/match";
+import { sampleOf } from "../src/topics/rates";
+
+const bytesOf = (hex: string) => Uint8Array.from(Buffer.from(hex, "hex"));
+const record = (value: string) => ({ value, valueSize: atob(value).length, headers: [] }) as unknown as FoundRecord;
+
+test("the formats have the bytes of the Java serdes", () => {
+  for (const [format, text, hex] of [
+    [FORMATS.text, "é", "c3a9"],
+    [FORMATS.int, "-2147483648", "80000000"],
+    [FORMATS.int, "42", "0000002a"],
+    [FORMATS.long, "9223372036854775807", "7fffffffffffffff"],
+    [FORMATS.long, "-2", "fffffffffffffffe"],
+    [FORMATS.uuid, "123e4567-e89b-12d3-a456-426614174000", "123e4567e89b12d3a456426614174000"],
+    [FORMATS.hex, "00 ff 1a", "00ff1a"],
+    [FORMATS.base64, "AP8a", "00ff1a"],
+  ] as const) {
+    assert.deepEqual(format.parse(text), bytesOf(hex));
+    assert.equal(format.print(bytesOf(hex)), text);
+  }
+});
+
+test("input that is not in the format is rejected", () => {
+  for (const text of ["2147483648", "-2147483649", "", "4.0", "0x2a"])
+    assert.equal(FORMATS.int.parse(text), null, text);
+  assert.equal(FORMATS.long.parse("9223372036854775808"), null);
+  assert.equal(FORMATS.uuid.parse("1-2-3-4-5"), null);
+  assert.equal(FORMATS.base64.parse("a_b-"), null);
+});
+
+test("a guessed format is labeled, and bytes that do not fit the chosen one are hex", () => {
+  assert.deepEqual(textOf(bytesOf("000000000000002a"), 8), { text: "42", label: "long" });
+  assert.deepEqual(textOf(bytesOf("61626364"), 4), { text: "abcd" });
+  assert.deepEqual(textOf(bytesOf("08961001"), 4), { text: "08 96 10 01", label: "hex" });
+  assert.deepEqual(textOf(bytesOf("0000002a"), 4, { format: FORMATS.long }), { text: "00 00 00 2a", label: "hex" });
+});
+
+test("a field condition follows paths and arrays, ignores case, and keeps every digit", () => {
+  const order = record(
+    encoded(
+      '{"id":12345678901234567891,"total":12.50,"a.b":null,"to":{"street":"Stra\\u00dfe 1"},"items":[{"n":10},{"n":2}]}',
+    ),
+  );
+  const matches = (condition: string) => fieldMatch(condition, {})(order);
+
+  for (const condition of [
+    "id=12345678901234567891",
+    "total = 12.5",
+    "a.b=null",
+    'to.street="STRASSE 1"',
+    "to.street~aß",
+    "items.n=2",
+  ])
+    assert.ok(matches(condition), condition);
+  for (const condition of ["id=12345678901234567892", "items.n=1", "street~a", "to=", "to.street=stra", "constructor~"])
+    assert.ok(!matches(condition), condition);
+  for (const condition of ["id", "=1", "id!=1", "id==1", "id>=1"]) assert.throws(() => matches(condition), condition);
+  assert.ok(!fieldMatch("id=1", {})(record(encoded("id=1"))));
+});
+
+test("a search reads Protobuf by its schema", () => {
+  const decoding = decodingOf({ value: "message Stock { int32 count = 1; string name = 2; }" });
+  const stock = record(Buffer.from("0896011206c3896d696c65", "hex").toString("base64"));
+
+  assert.ok(textMatch('"count":150', decoding)(stock));
+  assert.ok(fieldMatch("name=émile", decoding.value)(stock));
+  assert.ok(!textMatch("151", decoding)(stock));
+});
+
+test("a topic has no rate across a restart of a broker or a recreation of the topic", () => {
+  const response = (started: string, recordsIn: string) => ({
+    startedAtMillis: [started],
+    topics: [{ topic: "t", recordsIn, bytesIn: "0", recordsOut: "0", bytesOut: "0" } as TopicUsage],
+  });
+  const first = sampleOf(response("5", "100"), 1000);
+  const rate = (started: string, recordsIn: string) =>
+    sampleOf(response(started, recordsIn), 3000, first).topics.get("t")?.rates?.recordsIn;
+
+  assert.deepEqual([rate("5", "300"), rate("6", "300"), rate("5", "10")], [100, undefined, undefined]);
+});
