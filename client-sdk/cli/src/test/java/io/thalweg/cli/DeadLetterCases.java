@@ -94,7 +94,7 @@ interface DeadLetterCases {
             store(client, "balances", "new");
             storeLetters(client, "bank.dead", List.of(old, store(client, "transfers", "t1")));
 
-            run("dead-letter redeliver bank.dead").ended(0, "0:1 cannot be redelivered");
+            run("dead-letter redeliver bank.dead").ended(0, "0:0 cannot be redelivered");
             run("dead-letter redeliver bank.dead --yes").ended(4, "1 sent back", "TOPIC_COMPACTED");
             run("dead-letter redeliver bank.dead --yes --to balances").ended(4, "0 sent back", "TOPIC_COMPACTED");
 
@@ -126,7 +126,7 @@ interface DeadLetterCases {
                             "ORIGINAL_NOT_FOUND", "ORIGINAL_NOT_FOUND", "SOURCE_NOT_FOUND", "SOURCE_NOT_FOUND");
             assertThat(run("consume payroll --until-end").lines()).containsExactly("100");
 
-            run("dead-letter redeliver wages.dead 0:2 --yes --to payroll").ended(0, "1 sent back");
+            run("dead-letter redeliver wages.dead 0:1 --yes --to payroll").ended(0, "1 sent back");
             assertThat(run("consume payroll --until-end").lines()).containsExactly("100", "998");
         }
     }
@@ -141,7 +141,7 @@ interface DeadLetterCases {
             producer.sendAndWait(
                     DeadLetter.shrink(letter).flatMap(DeadLetter::shrink).orElseThrow());
 
-            run("dead-letter show scans.dead 0:1").ended(0, "not stored", "cause     java.io.IOException: disk");
+            run("dead-letter show scans.dead 0:0").ended(0, "not stored", "cause     java.io.IOException: disk");
             run("dead-letter redeliver scans.dead --error disk --yes --to scans")
                     .ended(0, "1 sent back");
 

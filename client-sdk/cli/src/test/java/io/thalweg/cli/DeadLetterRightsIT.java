@@ -28,7 +28,7 @@ final class DeadLetterRightsIT {
 
             asAnn(cluster, "list dead").ended(4, "FORBIDDEN");
             cluster.run("acl allow ann --topic dead --operation read").ended(0);
-            asAnn(cluster, "show dead 0:1").ended(0, "no truck");
+            asAnn(cluster, "show dead 0:0").ended(0, "no truck");
             asAnn(cluster, "list dead").ended(4, "FORBIDDEN", "dead.resolved");
             cluster.run("acl allow ann --group dead.resolved --operation read").ended(0);
             asAnn(cluster, "discard dead --error cup --yes").ended(0);
