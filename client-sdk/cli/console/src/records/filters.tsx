@@ -43,12 +43,7 @@ export function Filters({ query, search }: { query: Query; search: (query: Query
       <div class="filters">
         <Field label="Exact key" name="key" placeholder="any" defaultValue={query.key ?? ""} />
         <FormatChoice label="Key format" part="key" chosen={() => send()} />
-        <Field
-          label="Field of the value"
-          name="field"
-          placeholder="name=value"
-          defaultValue={query.field ?? ""}
-        />
+        <Field label="Field of the value" name="field" placeholder="name=value" defaultValue={query.field ?? ""} />
         <FormatChoice label="Value format" part="value" chosen={() => send()} />
         <RangeFields query={query} />
       </div>

@@ -252,9 +252,7 @@ final class MonitoringIT {
         soon(() -> {
             GroupLag billing = statistics(running.get(0)).describeLag(ALL).getGroups(0);
             assertThat(billing.getUnknownPartitions()).isOne();
-            assertThat(billing.getLag())
-                    .as("an election adds no lag")
-                    .isEqualTo(6);
+            assertThat(billing.getLag()).as("an election adds no lag").isEqualTo(6);
             assertThat(sum(BILLING)).isEqualTo(6);
             assertThat(sum("thalweg_group_lag_unknown_partitions")).isOne();
             assertThat(lines()).noneMatch(line -> line.contains("topic=\"single\""));
