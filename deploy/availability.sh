@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# How long partitions take no writes when brokers fail, leave and come back: starts real brokers, writes to them, strikes
-# each fault several times, prints a table and updates docs/performance.md. As root on Linux also cuts the network.
+# Measures how long writes pause when brokers fail, stop and restart. Starts real brokers, injects each fault several times
+# under load, prints a table and updates docs/performance.md. Network faults require root on Linux.
 #   availability.sh [--tries 10] [--faults A,B] [--session 6s] [--log-gb N] [--report FILE]
-# Builds first; needs an idle machine to mean something. --help explains the options.
+# Builds first. Reliable figures require an idle machine. --help lists the options.
 set -euo pipefail
 
 home=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Proves that a project outside the checkout can depend on Thalweg as docs/client.md says:
-#   outside.sh [--installed]     --installed takes what an earlier `mvn install` left in the local repository
-#   1. an application passes its tests with Netty 4.1, protobuf 3, and older Jackson and Guava
-#   2. and with the versions of this build
-#   3. each artefact of the BOM has sources and Javadoc
+# Checks that a project outside the checkout can depend on Thalweg as docs/client.md describes.
+#   outside.sh [--installed]     --installed uses the artifacts of an earlier `mvn install`
+#   1. An application passes its tests with Netty 4.1, protobuf 3, and older versions of Jackson and Guava.
+#   2. It also passes them with the library versions of this build.
+#   3. Each artifact in the BOM has sources and Javadoc.
 set -euo pipefail
 
 home=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -17,7 +17,7 @@ fail() {
 
 of_pom() { sed -n "/<$1>/{s/ *<[^>]*>//g;p;q;}" "$home/pom.xml"; }
 
-maven() { # FOLDER ARGUMENTS
+maven() { # DIRECTORY ARGUMENTS
   (cd "$1" && mvn -B -ntp -Dstyle.color=never "${@:2}") >"$work/log" 2>&1 ||
     fail "mvn ${*:2} fails:" "$(tail -n 60 "$work/log")"
 }
@@ -32,7 +32,7 @@ cp -R "$home/deploy/tests/outside-application" "$work/shop"
 maven "$work/shop" test dependency:build-classpath -Dmdep.outputFile="$work/classpath"
 echo "an application with Netty 4.1 and protobuf 3 passes its tests"
 
-# In the pom, because an option -D would also set the properties of that name in the libraries' poms.
+# Edit the pom, because -D would also override the properties with the same names in the libraries' poms.
 for library in guava jackson jackson2 netty protobuf; do
   sed -i.before "s/<$library.version>[0-9][^<]*/<$library.version>$(of_pom "$library.version")/" "$work/shop/pom.xml"
 done

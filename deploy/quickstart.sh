@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# The main job on three real brokers, proved: builds if needed, starts a cluster on loopback, produces the JDK's class
-# catalogue while two groups read it, kills a leader half way, and compares what was read with what was written - inside
-# the job and once more from outside. Exit 0 only when everything holds.
-#   quickstart.sh          in a temporary folder, stopped and deleted at the end
-#   quickstart.sh --keep   in .thalweg/local, left running
+# Shows that no record is lost when a broker crashes. Builds if needed, starts three brokers on loopback, and produces
+# the JDK's list of classes while two groups consume it. Halfway through, it kills a partition leader. The consumed records
+# are then compared with the produced ones, first in the same process and then in another. Exits with 0 only if they match.
+#   quickstart.sh          uses a temporary directory; stops the brokers and deletes their data at the end
+#   quickstart.sh --keep   uses .thalweg/local, and leaves the brokers running
 set -euo pipefail
 
 home=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -61,7 +61,7 @@ build_if_needed
 
 work=$(mktemp -d)
 if [ -n "$keep" ]; then
-  # Only a cluster that an earlier run left is replaced: its id is noted beside it.
+  # Replace a cluster only if an earlier run created it. That run saved the cluster ID in .thalweg/quickstart.
   kept=$home/.thalweg/local
   noted=$home/.thalweg/quickstart
   if [ -f "$kept/cluster.properties" ]; then

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Whether brokers keep their bounds of memory: starts three with the launcher's heap of 512 MB, a thousand producers and a
-# thousand consumers that hardly read, prints what the brokers hold every five seconds, and fails if that grows.
+# Checks that brokers stay within their memory limits. Starts three brokers with the default heap of 512 MB, 1,000 producers
+# and 1,000 slow consumers. Prints the brokers' memory usage every five seconds, and fails if it keeps growing.
 #   soak.sh [--seconds 600] [--producers 1000] [--consumers 1000] [--clients 50] [--rate 500]
-#   soak.sh --producers 100 --consumers 100 --rate 0 --stall 8    as fast as they can, while one broker stands still
-# Builds first. --help explains the options.
+#   soak.sh --producers 100 --consumers 100 --rate 0 --stall 8    no rate limit, while one broker is suspended
+# Builds first. --help lists the options.
 set -euo pipefail
 
 home=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)

@@ -1,16 +1,16 @@
 #!/usr/bin/env bash
-# Thalweg beside Apache Kafka on this machine: throughput, latency, processor time, memory, failover, restart. Starts three
-# brokers of each in turn, loads them alike, prints tables, and with --report updates a page and its data.
-#   run.sh --quick                                     minutes: shows that it works, and what is far off
-#   run.sh --report docs/performance.md                hours: wants an idle machine
-#   run.sh --scenarios latency,large-1kb-* --tries 5   some of it; --list tells the names
-#   run.sh --systems thalweg,nats --scenarios produce  beside NATS JetStream, if nats-server is on the path
-#   run.sh --systems thalweg,secured --scenarios produce-1kb-12p,large-1kb-12p      what TLS and rules cost
-#   run.sh --systems kafka-port,kafka --scenarios produce-1kb-12p      Kafka's client against both
-#   run.sh --java /path/to/jdk-17,/path/to/jdk-25      with several JDKs
-#   run.sh regression                                  ten minutes: is this build slower than the latest release?
-#   run.sh --micro [PATTERN] [OPTIONS OF JMH]          the inner pieces alone
-# Builds first (BENCHMARK_BUILD=no skips that); Kafka's jars come from the registry. --help explains all options.
+# Compares Thalweg with Apache Kafka on this machine: throughput, latency, CPU time, memory, failover and restart. Runs the
+# same load against three brokers of each system in turn, and prints tables. --report also updates a page and its data.
+#   run.sh --quick                                     a rough comparison; takes minutes
+#   run.sh --report docs/performance.md                the full benchmark; takes hours and needs an idle machine
+#   run.sh --scenarios latency,large-1kb-* --tries 5   selected scenarios; --list prints their names
+#   run.sh --systems thalweg,nats --scenarios produce  against NATS JetStream; needs nats-server on the PATH
+#   run.sh --systems thalweg,secured --scenarios produce-1kb-12p,large-1kb-12p      the cost of TLS and ACLs
+#   run.sh --systems kafka-port,kafka --scenarios produce-1kb-12p      Kafka's client against both systems
+#   run.sh --java /path/to/jdk-17,/path/to/jdk-25      compares JDKs
+#   run.sh regression                                  compares this build with the latest release; takes ten minutes
+#   run.sh --micro [PATTERN] [JMH OPTIONS]             microbenchmarks
+# Builds first, unless BENCHMARK_BUILD=no. Maven downloads Kafka's jars. --help lists all options.
 set -euo pipefail
 
 home=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
@@ -29,7 +29,7 @@ java=${java:+$java/bin/}java
 
 if [ "${1:-}" = --micro ]; then
   shift
-  # Short runs unless told otherwise; JMH takes an option only once.
+  # Default to short runs. JMH rejects a repeated option, so add only the missing ones.
   usual=(-f 1 -wi 3 -w 2s -i 5 -r 2s)
   for ((i = 0; i < ${#usual[@]}; i += 2)); do
     [[ " $* " == *" ${usual[i]} "* ]] || set -- "$@" "${usual[i]}" "${usual[i + 1]}"

@@ -1,9 +1,8 @@
 #!/usr/bin/env bash
-# Runs the benchmarks with the brokers on a disk that takes no more than some megabytes a second, as volumes in a cloud do
-# after their burst:
+# Runs the benchmarks with the brokers on a disk with limited throughput, like a cloud volume without burst credit.
 #   slow-disk.sh MB_PER_SECOND GB [OPTIONS OF run.sh]      slow-disk.sh 200 40 --scenarios large-1kb-12p
-# The disk is a file of that many GB in the system's folder for temporary files, and gone afterwards. Linux, root, and the
-# first version of control groups.
+# The disk is a file of size GB in the system's temporary directory, and is deleted at the end.
+# Requires Linux, root and cgroup v1.
 set -euo pipefail
 
 here=$(cd -P "$(dirname "${BASH_SOURCE[0]}")" && pwd)

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A step of `mvn package`: writes the changelog that Debian asks of a package, if this machine has gzip and GNU date.
+# Writes the changelog that a Debian package must contain, if gzip and GNU date are available. Maven runs this script.
 #   changelog.sh VERSION TIME MAINTAINER FILE
 set -euo pipefail
 
