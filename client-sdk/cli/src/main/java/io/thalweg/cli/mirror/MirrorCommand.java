@@ -72,7 +72,7 @@ public final class MirrorCommand implements Callable<Integer> {
             description = "continue if the source deleted records or tombstones before they were copied")
     private boolean skipLost;
 
-    @Option(names = "--no-compaction", description = "do not compact the target, which can shift its offsets")
+    @Option(names = "--no-compaction", description = "do not compact the target; compaction can shift offsets")
     private boolean noCompaction;
 
     @Option(

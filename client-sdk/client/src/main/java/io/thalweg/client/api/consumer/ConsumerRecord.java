@@ -45,7 +45,7 @@ public record ConsumerRecord<K, V>(
         return new ConsumerRecord<>(origin, offset, time.toEpochMilli(), key, value, headers);
     }
 
-    /** The create time: {@link #timestamp()} as an instant. */
+    /** Returns {@link #timestamp()} as an instant. */
     public Instant createdAt() {
         return Instant.ofEpochMilli(timestamp);
     }

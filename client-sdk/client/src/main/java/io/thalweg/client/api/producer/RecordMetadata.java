@@ -17,7 +17,7 @@ public record RecordMetadata(TopicPartition topicPartition, long offset, long ti
         return new RecordMetadata(new TopicPartition(topic, partition), offset, 0);
     }
 
-    /** The create time: {@link #timestamp()} as an instant. */
+    /** Returns {@link #timestamp()} as an instant. */
     public Instant createdAt() {
         return Instant.ofEpochMilli(timestamp);
     }
