@@ -122,10 +122,13 @@
     <!-- Further programs that the Kafka port is tested with; they are on no class path of ours. -->
     <kafka-connect.version>4.3.1</kafka-connect.version>
     <kafka-debezium.version>3.7.1.Final</kafka-debezium.version>
+    <kafka-flink.version>2.2.1</kafka-flink.version>
+    <kafka-flink-connector.version>5.0.0-2.2</kafka-flink-connector.version>
     <kafka-old-clients.versions>2.1.1,2.8.2,3.9.1</kafka-old-clients.versions>
     <kafka-old-streams.version>3.9.1</kafka-old-streams.version>
     <kafka-refused-client.version>0.10.2.2</kafka-refused-client.version>
     <kafka-slf4j.version>1.7.36</kafka-slf4j.version>
+    <kafka-spark.version>4.3.0</kafka-spark.version>
     <kubernetes-model.version>8.0.0</kubernetes-model.version>
     <logback.version>1.6.8</logback.version>
     <lz4.version>1.15.0</lz4.version>
