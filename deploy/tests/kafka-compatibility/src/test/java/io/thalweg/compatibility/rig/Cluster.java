@@ -58,8 +58,13 @@ public final class Cluster implements AutoCloseable {
 
     /** With TLS and rules; the own client is the admin. */
     public static Cluster secured(SecurityFiles files) {
+        return secured("secured", files);
+    }
+
+    /** A further secured cluster. The name is that of its directory, and must be unique in a run. */
+    public static Cluster secured(String name, SecurityFiles files) {
         return new Cluster(
-                "secured",
+                name,
                 files.variables(),
                 builder -> builder.tls(Tls.trusting(files.caFile())).credentials(files.admin()));
     }
