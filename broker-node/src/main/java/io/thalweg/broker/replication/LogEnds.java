@@ -30,11 +30,11 @@ final class LogEnds {
         unsynced.lowerValuesTo(offset);
     }
 
-    /** The log was dropped and begins here, with nothing in it to be synced. */
+    /** The log was dropped and begins here. Until that write is synced, a power failure brings the old log back. */
     void restartAt(long offset) {
         requested = offset;
-        written = offset;
-        durable = offset;
+        written = 0;
+        durable = 0;
         unsynced.clear();
     }
 

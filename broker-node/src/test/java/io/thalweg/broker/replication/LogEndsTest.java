@@ -45,8 +45,20 @@ final class LogEndsTest {
 
         ends.restartAt(5);
 
-        assertEnds(5, 5, 5);
+        assertEnds(5, 0, 0);
         assertThat(ends.awaitsSync()).isFalse();
+    }
+
+    /** Otherwise a follower could join the holders at the leader's log start, and lose that position with the power. */
+    @Test
+    void shouldCountANewLogStartOnlyWhenItIsSynced() {
+        ends.restartAt(48);
+        ends.written(1);
+        assertEnds(48, 48, 0);
+
+        ends.synced(1);
+
+        assertEnds(48, 48, 48);
     }
 
     private void assertEnds(long requested, long written, long durable) {

@@ -141,7 +141,7 @@ final class LogReplacementTest {
         assertThat(steps(reset(100))).containsExactly(Step.MARK_INCOMPLETE);
 
         fixture.view(null, 41);
-        assertThat(fixture.replica.offer()).isEqualTo(new LogOffer(0, 100, 100, 100, true, false));
+        assertThat(fixture.replica.offer()).isEqualTo(new LogOffer(0, 100, 100, 100, false, false));
     }
 
     private List<ReplicaAction> reset(long logStart) {
