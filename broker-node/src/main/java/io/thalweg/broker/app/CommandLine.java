@@ -18,18 +18,25 @@ import org.jspecify.annotations.Nullable;
  * @param config the properties file, null for none
  * @param assignments {@code key=value} pairs in order
  * @param idFromHostname take the broker id from the number at the end of the host name, plus one
+ * @param dev use the defaults of {@link DevMode}
  * @param check say what would go wrong, and start nothing
  * @param help print the usage and do nothing else
  */
 record CommandLine(
-        @Nullable Path config, List<String> assignments, boolean idFromHostname, boolean check, boolean help) {
+        @Nullable Path config,
+        List<String> assignments,
+        boolean idFromHostname,
+        boolean dev,
+        boolean check,
+        boolean help) {
 
     static final String USAGE = """
-            Usage: thalweg server [--config FILE] [--set KEY=VALUE]... [--broker-id-from-hostname] [--check]
+            Usage: thalweg server [--config FILE] [--set KEY=VALUE]... [--broker-id-from-hostname] [--dev] [--check]
 
               --config FILE               properties file, see docs/operations/configuration.md
               --set KEY=VALUE             overrides one key of the file and the environment; may be repeated
               --broker-id-from-hostname   broker.id is the number at the end of the host name, plus one
+              --dev                       run one unsecured broker with a Kafka port and the console; needs no settings
               --check                     say what would go wrong with these settings on this host; start nothing
               --help                      print this
             """;
@@ -43,6 +50,7 @@ record CommandLine(
         @Nullable Path config = null;
         List<String> assignments = new ArrayList<>();
         boolean idFromHostname = false;
+        boolean dev = false;
         boolean check = false;
         boolean help = false;
         for (int index = 0; index < arguments.size(); index++) {
@@ -51,6 +59,7 @@ record CommandLine(
                 case "--config" -> config = Path.of(valueOf(argument, arguments, ++index));
                 case "--set" -> assignments.add(valueOf(argument, arguments, ++index));
                 case "--broker-id-from-hostname" -> idFromHostname = true;
+                case "--dev" -> dev = true;
                 case "--check" -> check = true;
                 case "--help", "-h" -> help = true;
                 default ->
@@ -60,7 +69,7 @@ record CommandLine(
                             "See thalweg server --help.");
             }
         }
-        return new CommandLine(config, assignments, idFromHostname, check, help);
+        return new CommandLine(config, assignments, idFromHostname, dev, check, help);
     }
 
     /** {@code --config=FILE} is two words, as in every other command. */
@@ -85,7 +94,9 @@ record CommandLine(
         if (idFromHostname) {
             all.add("broker.id=" + idFrom(environment.getOrDefault("HOSTNAME", "")));
         }
-        return ServerSettings.load(config, environment, all, warnings);
+        return dev
+                ? new DevMode(environment).settings(config, all, warnings)
+                : ServerSettings.load(config, environment, all, warnings);
     }
 
     private static int idFrom(String hostname) throws SettingsException {

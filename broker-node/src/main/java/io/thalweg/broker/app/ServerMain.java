@@ -61,9 +61,10 @@ public final class ServerMain {
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
         Logger.getLogger("").setLevel(Level.WARNING);
+        CommandLine line;
         ServerSettings settings;
         try {
-            CommandLine line = CommandLine.parse(List.of(args));
+            line = CommandLine.parse(List.of(args));
             if (line.help()) {
                 System.out.print(CommandLine.USAGE);
                 return STOPPED;
@@ -77,7 +78,10 @@ public final class ServerMain {
             return USAGE;
         }
         try {
-            new ServerProcess(settings).run();
+            if (line.dev()) {
+                DevMode.claim(settings.node().dataDirectory());
+            }
+            new ServerProcess(settings, line.dev()).run();
             return STOPPED;
         } catch (StartRefusal e) {
             say(e.getMessage(), e.why(), e.remedy());

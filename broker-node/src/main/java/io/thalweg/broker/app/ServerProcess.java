@@ -11,9 +11,12 @@ final class ServerProcess {
     private static final Logger LOG = LoggerFactory.getLogger(ServerProcess.class);
 
     private final ServerSettings settings;
+    private final boolean dev;
 
-    ServerProcess(ServerSettings settings) {
+    /** @param dev whether to log how to connect, once the broker is ready */
+    ServerProcess(ServerSettings settings, boolean dev) {
         this.settings = settings;
+        this.dev = dev;
     }
 
     /**
@@ -28,6 +31,9 @@ final class ServerProcess {
         try {
             node.ready().get();
             LOG.info("ready: broker {} {}", settings.node().broker(), node.endpoints());
+            if (dev) {
+                DevMode.summary(settings, node.ports()).forEach(LOG::info);
+            }
             StartRefusal why = node.removed().get();
             leave(node, why);
             Runtime.getRuntime().removeShutdownHook(onSignal);

@@ -21,7 +21,7 @@ public record ConsoleSettings(
         Set<String> hosts,
         @Nullable Path authorities) {
     private static final String ENABLED = "console.enabled";
-    private static final String CHANGES = "console.changes";
+    static final String CHANGES = "console.changes";
     private static final String HOSTS = "console.hosts";
     private static final String CA = "console.tls.ca";
 

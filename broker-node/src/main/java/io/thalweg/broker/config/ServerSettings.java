@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +63,19 @@ public record ServerSettings(
             @Nullable Path file, Map<String, String> environment, List<String> assignments, Consumer<String> warnings)
             throws SettingsException {
         return new SettingsReader(SettingsSources.collect(file, environment, assignments, warnings), warnings).read();
+    }
+
+    /**
+     * Returns what a file and {@code key=value} flags set, under the current names of the keys, without defaults.
+     *
+     * @throws SettingsException when the file cannot be read, or a key is unknown
+     */
+    public static Map<String, String> writtenIn(@Nullable Path file, List<String> assignments)
+            throws SettingsException {
+        Map<String, String> written = new TreeMap<>();
+        SettingsSources.collect(file, Map.of(), assignments, warning -> {})
+                .forEach((key, value) -> written.put(key, value.text()));
+        return written;
     }
 
     /** Reads the settings from keys and values alone, as an embedding test does. */

@@ -20,6 +20,7 @@ final class SettingsSources {
     /** Variables with our prefix that other programs of the product read. */
     private static final Set<String> OTHER_VARIABLES = Set.of(
             "THALWEG_COMPILER",
+            "THALWEG_CONTAINER",
             "THALWEG_JAVA_HOME",
             "THALWEG_JAVA_OPTS",
             "THALWEG_LIB",

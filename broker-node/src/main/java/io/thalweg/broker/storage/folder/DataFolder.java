@@ -88,6 +88,12 @@ public final class DataFolder implements AutoCloseable {
         return identityIn(folder, clusterId, brokerId) != null;
     }
 
+    /** Returns the cluster that the directory belongs to, or null if it has no readable identity. Writes nothing. */
+    public static @Nullable UUID clusterOf(Path folder) {
+        FolderIdentity found = storedIdentity(folder);
+        return found == null ? null : found.clusterId();
+    }
+
     /** Whether another process has the folder open. Not for the one that has: asking would give up its lock. */
     public static boolean isInUse(Path folder) throws IOException {
         try (FileChannel channel = FileChannel.open(folder.resolve("lock"), StandardOpenOption.READ)) {
@@ -232,14 +238,22 @@ public final class DataFolder implements AutoCloseable {
 
     /** Null for a new folder. */
     private static @Nullable FolderIdentity identityIn(Path folder, UUID clusterId, int brokerId) {
+        FolderIdentity found = storedIdentity(folder);
+        if (found == null) {
+            requireNew(folder);
+        } else {
+            requireOurs(folder, found, clusterId, brokerId);
+        }
+        return found;
+    }
+
+    private static @Nullable FolderIdentity storedIdentity(Path folder) {
         for (String name : List.of("node.json", "node.copy.json")) {
             FolderIdentity found = FolderIdentity.ofJson(DurableFiles.readOrEmpty(folder.resolve(name)));
             if (found != null) {
-                requireOurs(folder, found, clusterId, brokerId);
                 return found;
             }
         }
-        requireNew(folder);
         return null;
     }
 

@@ -41,7 +41,7 @@ public final class DurableFiles {
     }
 
     /** As {@link #createFolders}, for its owner only. A folder that exists keeps its permissions. */
-    static void createPrivateFolder(Path folder) throws IOException {
+    public static void createPrivateFolder(Path folder) throws IOException {
         Path absolute = folder.toAbsolutePath();
         Path above = absolute.getParent();
         boolean posix = absolute.getFileSystem().supportedFileAttributeViews().contains("posix");
