@@ -5,6 +5,7 @@ import io.thalweg.cli.acl.AclCommands;
 import io.thalweg.cli.backup.command.BackupCommands;
 import io.thalweg.cli.bench.BenchCommands;
 import io.thalweg.cli.broker.BrokerCommands;
+import io.thalweg.cli.bundle.BundleCommands;
 import io.thalweg.cli.cert.CertCommands;
 import io.thalweg.cli.deadletter.DeadLetterCommands;
 import io.thalweg.cli.group.GroupCommands;
@@ -38,7 +39,9 @@ record CommandEntry(String name, String description, Function<Terminal, CommandL
     /** All commands in the order of the help. */
     static final List<CommandEntry> ALL = List.of(
             new CommandEntry(
-                    "server", "Run a broker: server --config FILE.", terminal -> new CommandLine(CommandSpec.create())),
+                    "server",
+                    "Run a broker: server --config FILE, or server --dev.",
+                    terminal -> new CommandLine(CommandSpec.create())),
             new CommandEntry("local", "Run a cluster of broker processes on this machine.", LocalCommands::assemble),
             new CommandEntry("topic", "Create, list, describe and delete topics.", TopicCommands::assemble),
             new CommandEntry("produce", "Send one record per line of standard input.", RecordCommands::assembleProduce),
@@ -47,7 +50,10 @@ record CommandEntry(String name, String description, Function<Terminal, CommandL
             new CommandEntry("dead-letter", DeadLetterCommands.DESCRIPTION, DeadLetterCommands::assemble),
             new CommandEntry("partition", "Describe, reassign and recover partitions.", PartitionCommands::assemble),
             new CommandEntry("broker", "List, describe and drain brokers.", BrokerCommands::assembleBroker),
-            new CommandEntry("cluster", "Show the status and health of the cluster.", BrokerCommands::assembleCluster),
+            new CommandEntry(
+                    "cluster",
+                    "Create a cluster, and show its status and health.",
+                    terminal -> BundleCommands.addTo(BrokerCommands.assembleCluster(terminal), terminal)),
             new CommandEntry("backup", BackupCommands.DESCRIPTION, BackupCommands::assemble),
             new CommandEntry("mirror", MirrorCommand.DESCRIPTION, MirrorCommand::assemble),
             new CommandEntry("bench", "Measure throughput and latency.", BenchCommands::assemble),

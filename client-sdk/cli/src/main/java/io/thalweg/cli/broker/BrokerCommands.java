@@ -29,7 +29,7 @@ public final class BrokerCommands {
     public static CommandLine assembleCluster(Terminal terminal) {
         return CommandGroup.of(
                 "cluster",
-                "Manage the cluster: status, health, rebalancing, voters and features.",
+                "Manage the cluster: setup, status, health, rebalancing, voters and features.",
                 new ClusterStatus(terminal),
                 new HealthCheck(terminal),
                 new ClusterRebalance(terminal),

@@ -48,6 +48,11 @@ public record CertificateFolder(Path path) {
         if (!replace) {
             requireAbsent(name, "choose another name, or use --replace to renew the certificate");
         }
+        return write(name, sign(request));
+    }
+
+    /** Like {@link #issue}, but writes no file. */
+    public IssuedCertificate sign(CertificateRequest request) {
         LocalAuthority authority = authority();
         Instant last = authority.own().certificate().getNotAfter().toInstant();
         if (last.isBefore(Instant.now())) {
@@ -57,9 +62,7 @@ public record CertificateFolder(Path path) {
                     "the CA in " + path + " expired at " + last,
                     "create a new CA in another --dir");
         }
-        return write(
-                name,
-                authority.issue(request.notAfter().isAfter(last) ? request.valid(request.notBefore(), last) : request));
+        return authority.issue(request.notAfter().isAfter(last) ? request.valid(request.notBefore(), last) : request);
     }
 
     private LocalAuthority authority() {

@@ -5,7 +5,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Reads a DNS name, which may begin with a wildcard, or an IP address. With a port it would cover no host. */
-final class HostConverter implements ITypeConverter<String> {
+public final class HostConverter implements ITypeConverter<String> {
     private static final Pattern NAME = Pattern.compile("(\\*\\.)?[\\w-]{1,63}(\\.[\\w-]{1,63}){0,126}");
     private static final Pattern IP_V6 = Pattern.compile("(\\p{XDigit}{0,4}:){2,7}[\\p{XDigit}.]*");
 

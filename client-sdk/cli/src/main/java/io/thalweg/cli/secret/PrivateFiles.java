@@ -2,6 +2,7 @@ package io.thalweg.cli.secret;
 
 import io.thalweg.cli.terminal.FileFailure;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -23,6 +24,11 @@ public final class PrivateFiles {
      * 0700.
      */
     public static void write(Path file, String text) {
+        write(file, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Like {@link #write(Path, String)}, for binary content. */
+    public static void write(Path file, byte[] content) {
         try {
             if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)
                     && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
@@ -39,7 +45,7 @@ public final class PrivateFiles {
                     "",
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             try {
-                Files.writeString(next, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+                Files.write(next, content, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
                 Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
             } finally {
                 Files.deleteIfExists(next);

@@ -1,0 +1,54 @@
+package io.thalweg.cli.bundle;
+
+import io.thalweg.cli.bundle.ClusterPlan.Broker;
+import io.thalweg.cli.option.LifetimeConverter;
+import io.thalweg.cli.terminal.Json;
+import io.thalweg.cli.terminal.Table;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The options and the output that {@code cluster init} and {@code cluster bundle} share. */
+final class BundleOptions {
+    @Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            description = "directory of the CA, the admin secret and the bundles (default: cluster)")
+    private Path directory = Path.of("cluster");
+
+    @Option(
+            names = "--expires",
+            paramLabel = "TIME",
+            converter = LifetimeConverter.class,
+            description = "validity period of the broker certificates (default: 365d)")
+    private Duration lifetime = Duration.ofDays(365);
+
+    ClusterDirectory directory() {
+        return new ClusterDirectory(directory);
+    }
+
+    Duration lifetime() {
+        return lifetime;
+    }
+
+    Object json(Broker broker) {
+        return Json.object(
+                "broker", broker.id(),
+                "host", broker.host(),
+                "rack", broker.rack(),
+                "bundle", directory().bundle(broker).toString());
+    }
+
+    String table(List<Broker> brokers) {
+        Table table = Table.of("BROKER", "HOST", "RACK", "BUNDLE");
+        for (Broker broker : brokers) {
+            table.row(
+                    broker.id(),
+                    broker.host(),
+                    broker.rack().isEmpty() ? null : broker.rack(),
+                    directory().bundle(broker).toString());
+        }
+        return table.text();
+    }
+}
