@@ -3,6 +3,7 @@ package io.thalweg.cli;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.thalweg.broker.config.ServerSettings;
 import io.thalweg.broker.config.SettingsException;
@@ -11,6 +12,7 @@ import io.thalweg.client.api.security.Profile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -230,6 +232,20 @@ final class BundleCommandsTest {
         shell.ok("cert check ~/host/etc/broker.crt --key ~/host/etc/broker.key --ca ~/ca.crt --min-validity 300d");
         assertThat(etc.resolve("admin.secret")).hasContent("rotated");
         assertThat(shell.mode("host/etc/broker.key")).isEqualTo("rw-------");
+    }
+
+    @Test
+    void shouldNotReplaceACertificateWithAnExpiredOne() throws IOException {
+        shell.ok(INIT + HOSTS);
+        install("c/b1.example.zip").ended(0);
+        Map<Path, String> before = files("host");
+        shell.ok("cluster bundle --dir ~/c b1.example --expires 1s");
+        Instant expired = Instant.now().plusSeconds(1);
+        await().until(() -> Instant.now().isAfter(expired));
+
+        install("c/b1.example.zip --renew").ended(4, "INVALID_BUNDLE", "is valid only from");
+
+        assertThat(files("host")).isEqualTo(before);
     }
 
     @Test

@@ -6,12 +6,16 @@ import io.thalweg.cli.secret.PrivateFiles;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.FileFailure;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +45,7 @@ final class Bundle {
         this.files = Map.copyOf(files);
     }
 
-    /** Reads the whole file and verifies its checksums. */
+    /** Reads the whole file and verifies its checksums and the validity period of its certificate. */
     static Bundle read(Path file) {
         Map<String, String> files = new HashMap<>();
         try (var zip = new ZipInputStream(Files.newInputStream(file))) {
@@ -65,7 +69,32 @@ final class Bundle {
                 throw damaged(file, "it does not contain " + name);
             }
         }
-        return new Bundle(files);
+        var bundle = new Bundle(files);
+        bundle.requireValidCertificate(file);
+        return bundle;
+    }
+
+    /** A broker cannot start with a certificate that has expired, so an old bundle must not replace a current one. */
+    private void requireValidCertificate(Path file) {
+        X509Certificate certificate;
+        try {
+            certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
+                    .generateCertificate(
+                            new ByteArrayInputStream(text(CERTIFICATE).getBytes(UTF_8)));
+        } catch (CertificateException e) {
+            throw damaged(file, CERTIFICATE + " is not a certificate");
+        }
+        try {
+            certificate.checkValidity();
+        } catch (CertificateException e) {
+            throw new CommandFailure(
+                    ExitCode.REFUSED,
+                    "INVALID_BUNDLE",
+                    "the certificate in " + file + " is valid only from "
+                            + certificate.getNotBefore().toInstant() + " to "
+                            + certificate.getNotAfter().toInstant(),
+                    "check the clock of this host, or write a new bundle with `thalweg cluster bundle`");
+        }
     }
 
     /** Writes or replaces the file, which only its owner can read. */

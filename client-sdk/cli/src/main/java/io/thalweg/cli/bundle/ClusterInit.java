@@ -122,7 +122,7 @@ final class ClusterInit implements Callable<Integer> {
     private String nextSteps(ClusterDirectory directory) {
         return "\nCopy each bundle to its host, and run there: sudo thalweg cluster install BUNDLE --start\n"
                 + "Then run here: thalweg cluster health --profile " + profileName + "\n"
-                + "Back up " + directory.path()
+                + "Back up the directory " + directory.path()
                 + " and keep it private: it contains the CA key and the admin secret.\n";
     }
 }
