@@ -78,7 +78,8 @@ put_java() {
 }
 
 put_thalweg() {
-  put /app/libs "$jars"/*.jar
+  "$java_home/bin/java" -XX:TieredStopAtLevel=1 "$deploy/package/StripNatives.java" "$jars" "$work/libs" "$architecture"
+  put /app/libs "$work"/libs/*.jar
   put /opt/thalweg/deploy "$deploy/bin" "$deploy/local"
   install -D "$deploy/package/image/thalweg" "$work/rootfs/usr/local/bin/thalweg"
 }
@@ -116,8 +117,9 @@ cat >"$work/config.json" <<END
     "Entrypoint": ["/opt/thalweg/deploy/bin/thalweg"],
     "User": "10001:10001",
     "WorkingDir": "/opt/thalweg",
-    "Env": ["PATH=/opt/java/bin:/usr/local/bin:/usr/bin:/bin", "JAVA_HOME=/opt/java", "THALWEG_CLASSPATH=/app/libs/*"],
-    "ExposedPorts": {"7400/tcp": {}, "7401/tcp": {}, "7402/tcp": {}, "7480/tcp": {}},
+    "Env": ["PATH=/opt/java/bin:/usr/local/bin:/usr/bin:/bin", "JAVA_HOME=/opt/java", "THALWEG_CLASSPATH=/app/libs/*",
+      "THALWEG_CONTAINER=true"],
+    "ExposedPorts": {"7400/tcp": {}, "7401/tcp": {}, "7402/tcp": {}, "7480/tcp": {}, "9092/tcp": {}},
     "Volumes": {"/var/lib/thalweg": {}},
     "Labels": {"org.opencontainers.image.title": "Thalweg", "org.opencontainers.image.version": "$version"}
   },

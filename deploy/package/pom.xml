@@ -18,6 +18,8 @@
   <properties>
     <checkout>${project.basedir}/../..</checkout>
     <distribution.lib>${checkout}/client-sdk/cli/target/thalweg/lib</distribution.lib>
+    <!-- The same jars with the native libraries for Linux on amd64 and arm64 only. -->
+    <linux.lib>${project.build.directory}/linux-lib</linux.lib>
     <manual.directory>${project.build.directory}/manual</manual.directory>
     <deb.compression>none</deb.compression>
     <!-- Debian requires the field, and the project has no address. Whoever distributes the package sets their own. -->
@@ -174,6 +176,7 @@
                     <include>*.md</include>
                     <include>docs/**</include>
                     <include>deploy/README.md</include>
+                    <include>deploy/compose/**</include>
                     <include>deploy/helm/**</include>
                     <include>deploy/kubernetes/**</include>
                     <include>deploy/local/**</include>
@@ -215,6 +218,7 @@
             <workingDirectory>/opt/thalweg</workingDirectory>
             <environment>
               <THALWEG_CLASSPATH>/app/resources:/app/classes:/app/libs/*</THALWEG_CLASSPATH>
+              <THALWEG_CONTAINER>true</THALWEG_CONTAINER>
             </environment>
             <labels>
               <org.opencontainers.image.title>Thalweg</org.opencontainers.image.title>
@@ -224,6 +228,7 @@
             <ports>
               <port>7400-7402</port>
               <port>7480</port>
+              <port>9092</port>
             </ports>
             <volumes>
               <volume>/var/lib/thalweg</volume>
@@ -309,7 +314,7 @@
                   <dataSet>
                     <data>
                       <type>directory</type>
-                      <src>${distribution.lib}</src>
+                      <src>${linux.lib}</src>
                       <mapper>
                         <type>perm</type>
                         <prefix>/usr/share/thalweg/lib</prefix>
@@ -393,6 +398,24 @@
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
+                <id>distribution-linux-libraries</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <arguments>
+                    <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>${project.basedir}/StripNatives.java</argument>
+                    <argument>${distribution.lib}</argument>
+                    <argument>${linux.lib}</argument>
+                    <argument>amd64</argument>
+                    <argument>arm64</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
                 <id>distribution-deb-changelog</id>
                 <phase>prepare-package</phase>
                 <goals>
@@ -420,7 +443,7 @@
                   <arguments>
                     <argument>${project.basedir}/image.sh</argument>
                     <argument>${java.home}</argument>
-                    <argument>${distribution.lib}</argument>
+                    <argument>${linux.lib}</argument>
                     <argument>${project.version}</argument>
                     <argument>${project.build.outputTimestamp}</argument>
                     <argument>${project.build.directory}/thalweg-${project.version}-image.tar</argument>

@@ -4,13 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
+import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Collectors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,6 +28,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Timeout(600)
 final class PackagesIT {
     private static final String IMAGE = "\"$(ls -t \"$TARGET\"/thalweg-*-image.tar | head -n 1)\"";
+    private static final String AMD64 = "amd64|x86_64|linux64";
+    private static final String ARM64 = "arm64|aarch_?64";
 
     @TempDir
     private static Path folder;
@@ -93,6 +101,36 @@ final class PackagesIT {
     }
 
     @Test
+    void shouldKeepTheNativeLibrariesOfEveryPlatformInTheArchive() throws Exception {
+        assertThat(nativeLibraries("some where/lib"))
+                .contains(
+                        "librocksdbjni-osx-arm64.jnilib",
+                        "librocksdbjni-osx-x86_64.jnilib",
+                        "librocksdbjni-linux-aarch64.so",
+                        "librocksdbjni-linux64-musl.so");
+    }
+
+    @Test
+    void shouldHaveOnlyTheNativeLibrariesForAmd64AndArm64InTheDebianPackage() throws Exception {
+        assumeTrue(isInstalled("dpkg-deb"), "dpkg is installed");
+        bash("dpkg-deb --extract \"$(ls -t \"$TARGET\"/thalweg_*.deb | head -n 1)\" installed");
+
+        assertThat(nativeLibraries("installed/usr/share/thalweg/lib"))
+                .containsExactlyInAnyOrderElementsOf(linuxLibraries(AMD64 + "|" + ARM64))
+                .contains("librocksdbjni-linux64.so", "librocksdbjni-linux-aarch64.so");
+    }
+
+    @Test
+    void shouldHaveOnlyTheNativeLibrariesOfItsArchitectureInTheImage() throws Exception {
+        boolean amd64 = inImage("config.json").get("architecture").stringValue().equals("amd64");
+        bash("mkdir layer; tar -xOf " + IMAGE + " thalweg.tar | tar -x -C layer");
+
+        assertThat(nativeLibraries("layer/app/libs"))
+                .isNotEmpty()
+                .containsExactlyInAnyOrderElementsOf(linuxLibraries(amd64 ? AMD64 : ARM64));
+    }
+
+    @Test
     void shouldHaveTheImageThatTheManifestsNameAndThatJibWouldMake() throws Exception {
         JsonNode config = inImage("config.json").get("config");
         String version = config.at("/Labels/org.opencontainers.image.version").stringValue();
@@ -116,7 +154,9 @@ final class PackagesIT {
         Files.writeString(folder.resolve("image/etc/hosts"), "127.0.0.1 localhost " + bash("uname -n"));
         Files.createSymbolicLink(folder.resolve("image/dev/fd"), Path.of("/proc/self/fd"));
         Files.writeString(folder.resolve("image/try"), """
-                thalweg local up --brokers 1 --dir /var/lib/thalweg/cluster
+                thalweg server --dev >/tmp/server.log 2>&1 &
+                until grep -q 'Data directory' /tmp/server.log || ! kill -0 $! || [ $SECONDS -gt 120 ]; do sleep 0.2; done
+                cat /tmp/server.log
                 thalweg topic create orders
                 for codec in lz4 snappy zstd; do echo "by $codec" | thalweg produce orders --compression $codec; done
                 thalweg consume orders --until-end --format '→ %v%n'
@@ -132,7 +172,30 @@ final class PackagesIT {
                   chroot --userspec=%s image env -i %s bash -e /try'
                 """.formatted(isolated, config.get("User").stringValue(), environment));
 
-        assertThat(said).contains("→ by lz4", "→ by snappy", "→ by zstd");
+        assertThat(said).contains("→ by lz4", "→ by snappy", "→ by zstd", "Kafka clients:   127.0.0.1:9092");
+    }
+
+    /** Selects from the archive by name, whereas the build reads the header of each library. */
+    private static List<String> linuxLibraries(String architectures) throws IOException {
+        return nativeLibraries("some where/lib").stream()
+                .filter(name -> name.matches("(?i).*(" + architectures + ").*\\.so"))
+                .filter(name -> !name.matches("(?i).*(musl|android|freebsd|sunos).*"))
+                .toList();
+    }
+
+    private static List<String> nativeLibraries(String directory) throws IOException {
+        List<String> names = new ArrayList<>();
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(folder.resolve(directory), "*.jar")) {
+            for (Path jar : jars) {
+                try (var zip = new ZipFile(jar.toFile())) {
+                    zip.stream()
+                            .map(ZipEntry::getName)
+                            .filter(name -> name.matches(".*\\.(so|a|dll|dylib|jnilib)"))
+                            .forEach(names::add);
+                }
+            }
+        }
+        return names;
     }
 
     private static JsonNode inImage(String file) throws Exception {
