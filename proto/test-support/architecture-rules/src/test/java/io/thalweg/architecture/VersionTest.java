@@ -31,6 +31,11 @@ final class VersionTest {
         assertThat(Checkout.read("deploy/helm/thalweg/Chart.yaml"))
                 .contains("\nversion: " + version + "\n", "\nappVersion: " + version + "\n");
         assertThat(Checkout.read("deploy/kubernetes/base/kustomization.yaml")).contains("newTag: " + version + "\n");
+        for (String file : new String[] {
+            "deploy/compose/one-broker.yaml", "deploy/compose/three-brokers.yaml", "docs/operations/install.md"
+        }) {
+            assertThat(Checkout.read(file)).contains(" thalweg/thalweg:" + version);
+        }
         assertThat(Checkout.read("client-sdk/node/package.json")).contains("\"version\": \"" + version + "\"");
     }
 

@@ -1,0 +1,35 @@
+# One broker for development, without TLS or authentication: docs/operations/install.md#containers
+#   docker compose -f one-broker.yaml up --wait
+# From this machine:      127.0.0.1:7400, Kafka 127.0.0.1:9092, console http://127.0.0.1:7480/
+# From another service:   thalweg:7403
+name: thalweg-one
+
+services:
+  thalweg:
+    image: thalweg/thalweg:0.3.0-SNAPSHOT
+    # The image is not published; load it with `docker load`.
+    pull_policy: never
+    command: [server, --dev]
+    environment:
+      THALWEG_LISTENER_EXTERNAL_BIND: 0.0.0.0:7403
+      THALWEG_LISTENER_EXTERNAL_ADVERTISED: thalweg:7403
+    # Without 127.0.0.1, everyone on the network could read and delete the data.
+    ports:
+      - 127.0.0.1:7400:7400
+      - 127.0.0.1:9092:9092
+      - 127.0.0.1:7480:7480
+    volumes: ["data:/var/lib/thalweg"]
+    healthcheck:
+      test:
+        - CMD
+        - bash
+        - -c
+        - >-
+          exec 3<>/dev/tcp/127.0.0.1/7480 && printf 'GET /health/ready HTTP/1.0\r\n\r\n' >&3 && head -n 1 <&3 | grep -q ' 200 '
+      interval: 2s
+      timeout: 5s
+      retries: 5
+      start_period: 2m
+
+volumes:
+  data:
