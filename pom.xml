@@ -150,6 +150,7 @@
     <re2j.version>1.9</re2j.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
     <snappy.version>1.1.10.12</snappy.version>
     <!-- For the starter. The examples in client-sdk/spring-boot-examples name the same as their parents. -->
     <spring-boot3.version>3.5.16</spring-boot3.version>
@@ -496,6 +497,11 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.snakeyaml</groupId>
+        <artifactId>snakeyaml-engine</artifactId>
+        <version>${snakeyaml-engine.version}</version>
       </dependency>
       <dependency>
         <groupId>me.tongfei</groupId>

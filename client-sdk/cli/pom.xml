@@ -27,11 +27,13 @@
       <artifactId>thalweg-client</artifactId>
       <classifier>unshaded</classifier>
     </dependency>
-    <!-- Only tests name its classes, but the distribution needs it. -->
     <dependency>
       <groupId>io.thalweg</groupId>
       <artifactId>thalweg-codec</artifactId>
-      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.thalweg</groupId>
+      <artifactId>thalweg-cluster-metadata</artifactId>
     </dependency>
     <dependency>
       <groupId>io.thalweg</groupId>
@@ -49,6 +51,10 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.snakeyaml</groupId>
+      <artifactId>snakeyaml-engine</artifactId>
     </dependency>
     <dependency>
       <groupId>org.hdrhistogram</groupId>

@@ -4,12 +4,12 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Finds the name that a mistyped one probably meant. Pure. */
-final class NearestName {
+public final class NearestName {
 
     private NearestName() {}
 
     /** Returns the candidate with the smallest edit distance to {@code name}; the first one among equals. */
-    static String of(String name, List<String> candidates) {
+    public static String of(String name, List<String> candidates) {
         return candidates.stream()
                 .min(Comparator.comparingInt(candidate -> distance(name, candidate)))
                 .orElseThrow();

@@ -2,6 +2,8 @@ package io.thalweg.cli;
 
 import io.thalweg.cli.access.AccessCommands;
 import io.thalweg.cli.acl.AclCommands;
+import io.thalweg.cli.apply.ApplyCommand;
+import io.thalweg.cli.apply.ExportCommand;
 import io.thalweg.cli.backup.command.BackupCommands;
 import io.thalweg.cli.bench.BenchCommands;
 import io.thalweg.cli.broker.BrokerCommands;
@@ -74,6 +76,8 @@ record CommandEntry(String name, String description, Function<Terminal, CommandL
             new CommandEntry("quota", "Manage byte rate and connection quotas of users.", QuotaCommands::assemble),
             new CommandEntry(
                     "access", "Show or change the access mode: open, observe, enforce.", AccessCommands::assemble),
+            new CommandEntry("apply", ApplyCommand.DESCRIPTION, ApplyCommand::assemble),
+            new CommandEntry("export", ExportCommand.DESCRIPTION, ExportCommand::assemble),
             new CommandEntry("cert", "Create and check certificates.", CertCommands::assemble),
             new CommandEntry("node-zone", NodeZone.DESCRIPTION, NodeZone::assemble),
             new CommandEntry(QUICKSTART, "Run the verification job of quickstart.sh.", QuickstartCommand::assemble));

@@ -12,6 +12,7 @@ final class ArchitectureTest implements ArchitectureRules {
         return ImportTable.of("io.thalweg.cli")
                 .row(
                         REST,
+                        "io.thalweg.cli.apply",
                         "io.thalweg.client",
                         "io.thalweg.client.api..",
                         "io.thalweg.broker.app",
@@ -20,6 +21,16 @@ final class ArchitectureTest implements ArchitectureRules {
                         "io.thalweg.broker.net.certificate",
                         "io.thalweg.broker.quarantine",
                         "io.thalweg.stream.tls",
+                        "io.thalweg.proto..")
+                // It validates a file with the brokers' own rules, and compares passwords with their verifiers.
+                .row(
+                        "apply",
+                        REST,
+                        "io.thalweg.client",
+                        "io.thalweg.client.api..",
+                        "io.thalweg.broker.config",
+                        "io.thalweg.codec.hash",
+                        "io.thalweg.metadata.model..",
                         "io.thalweg.proto..")
                 // It speaks the wire protocol for browsers, and unpacks batches within a broker's bounds.
                 .row(

@@ -8,7 +8,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Reads {@code alter-configs}, and Kafka's {@code AlterConfigs} and {@code ALTER_CONFIGS}. */
-final class OperationConverter implements ITypeConverter<Operation> {
+public final class OperationConverter implements ITypeConverter<Operation> {
     @Override
     public Operation convert(String text) {
         for (Operation operation : Operation.values()) {

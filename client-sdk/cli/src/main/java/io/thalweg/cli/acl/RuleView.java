@@ -4,6 +4,7 @@ import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Table;
 import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.api.access.rule.AccessRule;
+import io.thalweg.client.api.access.rule.PatternType;
 import io.thalweg.client.api.access.rule.Resource;
 import io.thalweg.client.api.access.rule.ResourceType;
 import java.util.List;
@@ -15,6 +16,17 @@ public final class RuleView {
     /** As {@code acl test} takes it: {@code topic:orders}, {@code cluster}. */
     public static String name(Resource resource) {
         return Words.of(resource.type()) + (resource.type() == ResourceType.CLUSTER ? "" : ":" + resource.name());
+    }
+
+    /** Describes an ACL in one line: {@code shop allow read topic:orders}. */
+    public static String line(AccessRule rule) {
+        return rule.user() + " " + withoutUser(rule);
+    }
+
+    /** Like {@link #line}, but without the user. */
+    public static String withoutUser(AccessRule rule) {
+        return Words.of(rule.permission()) + " " + Words.of(rule.operation()) + " " + name(rule.resource())
+                + (rule.resource().pattern() == PatternType.PREFIXED ? " (prefix)" : "");
     }
 
     /** Describes a stored rule that can match no name. */

@@ -30,8 +30,7 @@ public record AccessRule(
 
     public AccessRule {
         UserNames.checkOrEveryone(user);
-        AccessChecks.that(!resourceName.isEmpty(), "specify the resource name, or '*' for all");
-        AccessChecks.printable(resourceName, "a resource's name");
+        checkResourceName(resourceName);
         boolean any = resourceName.equals(ANY);
         AccessChecks.that(
                 !any || patternType == PatternType.LITERAL,
@@ -41,6 +40,12 @@ public record AccessRule(
             throw new IllegalArgumentException(resourceType + " has no operation " + operation + ", only "
                     + Stream.of(Operation.values()).filter(resourceType::has).toList());
         }
+    }
+
+    /** Throws {@code IllegalArgumentException} if no ACL can have this resource name. */
+    public static void checkResourceName(String resourceName) {
+        AccessChecks.that(!resourceName.isEmpty(), "specify the resource name, or '*' for all");
+        AccessChecks.printable(resourceName, "a resource's name");
     }
 
     @Override

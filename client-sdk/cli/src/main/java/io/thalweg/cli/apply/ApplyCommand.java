@@ -1,0 +1,164 @@
+package io.thalweg.cli.apply;
+
+import io.thalweg.cli.apply.file.Declaration;
+import io.thalweg.cli.apply.file.DeclarationReader;
+import io.thalweg.cli.apply.file.Problems;
+import io.thalweg.cli.copy.Workers;
+import io.thalweg.cli.option.ClusterOptions;
+import io.thalweg.cli.option.OutputOptions;
+import io.thalweg.cli.terminal.FileFailure;
+import io.thalweg.cli.terminal.Progress;
+import io.thalweg.cli.terminal.Terminal;
+import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.access.Identity;
+import io.thalweg.client.api.copy.ExportedAccess;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code thalweg apply}: validates the whole file, plans the changes, and applies them with {@code --yes}. */
+@Command(name = "apply", description = ApplyCommand.DESCRIPTION)
+public final class ApplyCommand implements Callable<Integer> {
+    public static final String DESCRIPTION = "Make topics, users, ACLs and quotas match a YAML file.";
+
+    private static final String STANDARD_INPUT = "-";
+
+    private final Terminal terminal;
+
+    @Mixin
+    private final ClusterOptions cluster = new ClusterOptions();
+
+    @Mixin
+    private final OutputOptions output = new OutputOptions();
+
+    @Option(
+            names = {"-f", "--file"},
+            paramLabel = "FILE",
+            required = true,
+            description = "the file, in the format of `thalweg export`; - for standard input")
+    private String path = "";
+
+    @Option(
+            names = "--prune",
+            paramLabel = "KIND",
+            split = ",",
+            description = "delete what the file does not list: topics, settings, users, acls, quotas;"
+                    + " the last line of the file must be ...")
+    private Set<Prune> prune = EnumSet.noneOf(Prune.class);
+
+    @Option(names = "--yes", description = "apply the changes; without it, only the plan is shown")
+    private boolean yes;
+
+    private ApplyCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    public static CommandLine assemble(Terminal terminal) {
+        return new CommandLine(new ApplyCommand(terminal));
+    }
+
+    @Override
+    public Integer call() {
+        var problems = new Problems(path.equals(STANDARD_INPUT) ? "stdin" : path);
+        Declaration file = read(problems);
+        Prune.requireComplete(prune, file, problems);
+        problems.check();
+        try (ThalwegClient client = cluster.connect("apply")) {
+            var plan = new Plan();
+            planTopics(client, file, plan, problems);
+            planAccess(client, file, plan, problems);
+            problems.check();
+            showAndApply(client, plan);
+        }
+        return 0;
+    }
+
+    private Declaration read(Problems problems) {
+        Map<String, String> environment = cluster.invocation().environment();
+        Path file = Path.of(path);
+        Path directory = Objects.requireNonNullElse(file.toAbsolutePath().getParent(), file);
+        try (InputStream in = path.equals(STANDARD_INPUT) ? terminal.in() : Files.newInputStream(file)) {
+            return DeclarationReader.read(in, directory, environment, problems);
+        } catch (IOException e) {
+            throw FileFailure.reading(file, e);
+        }
+    }
+
+    private void planTopics(ThalwegClient client, Declaration file, Plan plan, Problems problems) {
+        if (!file.sections().contains(Declaration.TOPICS)) {
+            return;
+        }
+        var existing = new ExistingTopics(client);
+        var changes = new TopicChanges(client.admin(), existing, prune.contains(Prune.SETTINGS), plan, problems);
+        Workers.each(file.topics(), changes::plan);
+        Set<String> unlisted = new TreeSet<>(existing.names());
+        file.topics().forEach(topic -> unlisted.remove(topic.name()));
+        if (prune.contains(Prune.TOPICS)) {
+            var pruning = new TopicPruning(client, cluster.requestTimeout(), plan);
+            Workers.each(unlisted, name -> pruning.plan(existing.describe(name)));
+        } else {
+            unlisted.forEach(name -> plan.unlisted(name, Prune.TOPICS));
+        }
+    }
+
+    /** A file that has only topics needs neither a super user nor a secured cluster. */
+    private void planAccess(ThalwegClient client, Declaration file, Plan plan, Problems problems) {
+        List<Integer> lines = Stream.of(
+                        file.users().stream().map(Declaration.User::line),
+                        file.acls().stream().map(Declaration.Acl::line),
+                        file.quotas().stream().map(Declaration.UserQuota::line))
+                .flatMap(section -> section)
+                .sorted()
+                .toList();
+        if (lines.isEmpty() && Collections.disjoint(prune, Set.of(Prune.USERS, Prune.ACLS, Prune.QUOTAS))) {
+            return;
+        }
+        Identity caller = ExistingAccess.identify(client);
+        if (caller == null || !caller.superUser()) {
+            problems.rejected(lines.isEmpty() ? Problems.NO_LINE : lines.get(0), ExistingAccess.obstacle(caller));
+            return;
+        }
+        boolean comparesPasswords = caller.credential() != Identity.CredentialKind.API_TOKEN
+                && file.users().stream().anyMatch(user -> user.password() != null);
+        var passwords = new StoredPasswords(comparesPasswords ? client.copying().exportAccess() : ExportedAccess.NONE);
+        new AccessChanges(ExistingAccess.read(client.access(), caller), passwords::has, prune, plan, problems)
+                .plan(file);
+    }
+
+    private void showAndApply(ThalwegClient client, Plan plan) {
+        List<Change> changes = plan.changes();
+        if (!output.json()) {
+            terminal.print(changes.isEmpty() ? "" : plan.table());
+            plan.warnings().forEach(terminal::note);
+        }
+        if (yes && !changes.isEmpty()) {
+            try (Progress progress = terminal.progress("apply", changes.size())) {
+                new PlanRun(client, changes, progress).run();
+            }
+        }
+        output.print(terminal, () -> plan.json(yes), () -> summary(changes.size()));
+    }
+
+    private String summary(int changes) {
+        if (changes == 0) {
+            return "no changes\n";
+        }
+        return yes
+                ? changes + (changes == 1 ? " change" : " changes") + " applied\n"
+                : "nothing was changed; --yes applies this\n";
+    }
+}

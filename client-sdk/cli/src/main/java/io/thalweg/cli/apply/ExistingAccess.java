@@ -1,0 +1,44 @@
+package io.thalweg.cli.apply;
+
+import io.thalweg.cli.copy.Workers;
+import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.access.AccessAdmin;
+import io.thalweg.client.api.access.Identity;
+import io.thalweg.client.api.access.Quota;
+import io.thalweg.client.api.access.UserDescription;
+import io.thalweg.client.api.access.rule.AccessRule;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The users, ACLs and quotas of a cluster, and the super user who read them. */
+record ExistingAccess(Identity caller, List<UserDescription> users, List<AccessRule> rules, List<Quota> quotas) {
+    private static final int MIN_FEATURE_LEVEL = 2;
+
+    /** Returns the caller's identity, or null if the cluster's feature level has no users. */
+    static @Nullable Identity identify(ThalwegClient client) {
+        return Workers.await(client.admin().describeFeatures()).finalised() < MIN_FEATURE_LEVEL
+                ? null
+                : Workers.await(client.access().whoAmI());
+    }
+
+    /** Explains why a caller who is not a super user has no access. */
+    static String obstacle(@Nullable Identity caller) {
+        String requirement = "users, ACLs and quotas require ";
+        if (caller == null) {
+            return requirement + "feature level " + MIN_FEATURE_LEVEL + "; see `thalweg cluster features`";
+        }
+        if (caller.credential() == Identity.CredentialKind.NONE) {
+            return requirement + "a super user, but the connection is anonymous;"
+                    + " use a cluster with TLS, and a credential such as --token-file";
+        }
+        return requirement + "a super user, and '" + caller.user() + "' is not one";
+    }
+
+    static ExistingAccess read(AccessAdmin access, Identity caller) {
+        return new ExistingAccess(
+                caller,
+                Workers.await(access.listUsers()),
+                Workers.await(access.listRules()),
+                Workers.await(access.listQuotas()));
+    }
+}

@@ -1,0 +1,100 @@
+package io.thalweg.cli.apply;
+
+import io.thalweg.cli.acl.RuleView;
+import io.thalweg.cli.apply.file.Declaration;
+import io.thalweg.cli.apply.file.DeclarationWriter;
+import io.thalweg.cli.copy.Workers;
+import io.thalweg.cli.option.ClusterOptions;
+import io.thalweg.cli.option.OutputOptions;
+import io.thalweg.cli.terminal.Terminal;
+import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.access.AccessMode;
+import io.thalweg.client.api.access.Identity;
+import io.thalweg.client.api.access.UserDescription;
+import io.thalweg.client.api.access.rule.AccessRule;
+import io.thalweg.client.api.admin.NewTopic;
+import io.thalweg.client.api.admin.TopicDescription;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code thalweg export}. */
+@Command(name = "export", description = ExportCommand.DESCRIPTION)
+public final class ExportCommand implements Callable<Integer> {
+    public static final String DESCRIPTION = "Print topics, users, ACLs and quotas as a YAML file for apply.";
+
+    private final Terminal terminal;
+
+    @Mixin
+    private final ClusterOptions cluster = new ClusterOptions();
+
+    @Mixin
+    private final OutputOptions output = new OutputOptions();
+
+    private ExportCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    public static CommandLine assemble(Terminal terminal) {
+        return new CommandLine(new ExportCommand(terminal));
+    }
+
+    @Override
+    public Integer call() {
+        try (ThalwegClient client = cluster.connect("export")) {
+            Declaration declaration = read(client);
+            output.print(
+                    terminal, () -> DeclarationWriter.tree(declaration), () -> DeclarationWriter.yaml(declaration));
+        }
+        return 0;
+    }
+
+    private Declaration read(ThalwegClient client) {
+        var existing = new ExistingTopics(client);
+        List<Declaration.Topic> topics = Workers.map(existing.names(), name -> {
+            TopicDescription topic = existing.describe(name);
+            var spec = new NewTopic(name, topic.partitions().size(), existing.replicas(topic), topic.config());
+            return new Declaration.Topic(0, spec, Map.of());
+        });
+        Identity caller = ExistingAccess.identify(client);
+        if (caller != null && caller.superUser()) {
+            return withAccess(topics, ExistingAccess.read(client.access(), caller));
+        }
+        terminal.note("only topics are exported: " + ExistingAccess.obstacle(caller));
+        boolean complete = caller == null || caller.mode() != AccessMode.ENFORCE;
+        if (!complete) {
+            terminal.note("topics that you may not describe are missing, so the file has no end marker for --prune");
+        }
+        return new Declaration(topics, List.of(), List.of(), List.of(), Set.of(Declaration.TOPICS), complete);
+    }
+
+    private Declaration withAccess(List<Declaration.Topic> topics, ExistingAccess access) {
+        if (access.users().stream().anyMatch(UserDescription::hasPassword)) {
+            terminal.note("passwords are not exported; for another cluster, add passwordFile or passwordEnv");
+        }
+        List<Declaration.Acl> acls = new ArrayList<>();
+        for (AccessRule rule : access.rules()) {
+            if (rule.resource().whyUnmatchable().isPresent()) {
+                terminal.note("not exported: " + RuleView.withoutEffect(rule));
+            } else {
+                acls.add(new Declaration.Acl(0, rule));
+            }
+        }
+        return new Declaration(
+                topics,
+                access.users().stream()
+                        .map(user -> new Declaration.User(0, user.name(), user.superUser(), user.disabled(), null))
+                        .toList(),
+                acls,
+                access.quotas().stream()
+                        .map(quota -> new Declaration.UserQuota(0, quota))
+                        .toList(),
+                Set.of(Declaration.TOPICS, Declaration.USERS, Declaration.ACLS, Declaration.QUOTAS),
+                true);
+    }
+}

@@ -1,0 +1,81 @@
+package io.thalweg.cli.apply;
+
+import io.thalweg.cli.terminal.Json;
+import io.thalweg.cli.terminal.Table;
+import io.thalweg.cli.terminal.Words;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** The changes that make a cluster match a file, and the warnings about them. Thread-safe. */
+final class Plan {
+    private static final int MAX_NAMES_IN_WARNING = 10;
+
+    private final List<Change> changes = new ArrayList<>();
+    private final Set<String> warnings = new TreeSet<>();
+    private final Map<String, Set<String>> namesByWarning = new TreeMap<>();
+
+    synchronized void add(Change change) {
+        changes.add(change);
+    }
+
+    synchronized void warn(String warning) {
+        warnings.add(warning);
+    }
+
+    /** Adds a warning about a topic, user or other entry. Equal warnings are merged into one. */
+    synchronized void warn(String name, String warning) {
+        namesByWarning.computeIfAbsent(warning, first -> new TreeSet<>()).add(name);
+    }
+
+    /** Notes an entry that exists only in the cluster. */
+    void unlisted(String name, Prune kind) {
+        warn(name, "not in the file; kept without --prune " + Words.of(kind));
+    }
+
+    /** Returns the changes in the order in which they are applied. */
+    synchronized List<Change> changes() {
+        return changes.stream()
+                .sorted(Comparator.comparing(Change::step).thenComparing(Change::name))
+                .toList();
+    }
+
+    synchronized List<String> warnings() {
+        List<String> all = new ArrayList<>(warnings);
+        namesByWarning.forEach((warning, names) -> {
+            int more = names.size() - MAX_NAMES_IN_WARNING;
+            all.add(names.stream().limit(MAX_NAMES_IN_WARNING).collect(Collectors.joining(", "))
+                    + (more > 0 ? " and " + more + " more" : "") + ": " + warning);
+        });
+        return all;
+    }
+
+    String table() {
+        Table table = Table.of("ACTION", "KIND", "NAME", "DETAIL");
+        for (Change change : changes()) {
+            table.row(change.step().action(), change.step().kind(), change.name(), change.detail());
+        }
+        return table.text();
+    }
+
+    Object json(boolean applied) {
+        return Json.object(
+                "applied",
+                applied,
+                "changes",
+                changes().stream()
+                        .map(change -> Json.object(
+                                "action", change.step().action(),
+                                "kind", change.step().kind(),
+                                "name", change.name(),
+                                "detail", change.detail()))
+                        .toList(),
+                "warnings",
+                warnings());
+    }
+}

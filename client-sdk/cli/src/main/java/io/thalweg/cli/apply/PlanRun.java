@@ -1,0 +1,91 @@
+package io.thalweg.cli.apply;
+
+import io.thalweg.cli.copy.Workers;
+import io.thalweg.cli.terminal.CommandFailure;
+import io.thalweg.cli.terminal.FailureReport;
+import io.thalweg.cli.terminal.Progress;
+import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.access.rule.AccessRule;
+import io.thalweg.metadata.model.access.AccessLimits;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Applies changes step by step, and stops at the first failure. It keeps no state between runs: the next plan consists
+ * of the changes that are still missing.
+ */
+final class PlanRun {
+    private final ThalwegClient client;
+    private final List<Change> changes;
+    private final Progress progress;
+    private final AtomicInteger applied = new AtomicInteger();
+
+    PlanRun(ThalwegClient client, List<Change> changes, Progress progress) {
+        this.client = client;
+        this.changes = changes;
+        this.progress = progress;
+    }
+
+    void run() {
+        try {
+            for (Step step : Step.values()) {
+                run(step);
+            }
+        } catch (CommandFailure failure) {
+            Map<String, String> details = new HashMap<>(failure.details());
+            details.put("applied", applied.toString());
+            details.put("planned", Integer.toString(changes.size()));
+            throw new CommandFailure(
+                    failure.exitCode(),
+                    failure.reason(),
+                    "stopped after " + applied + " of " + changes.size() + " changes: " + failure.getMessage(),
+                    failure.remedy() + "; then run the command again to apply the remaining changes",
+                    details);
+        }
+    }
+
+    private void run(Step step) {
+        List<Change.Request> requests = new ArrayList<>();
+        List<AccessRule> rules = new ArrayList<>();
+        for (Change change : changes) {
+            if (change.step() == step && change instanceof Change.Request request) {
+                requests.add(request);
+            } else if (change.step() == step && change instanceof Change.Acl acl) {
+                rules.add(acl.rule());
+            }
+        }
+        Workers.each(
+                requests,
+                request -> await(
+                        request.send().apply(client), step.action() + " " + step.kind() + " " + request.name(), 1));
+        boolean adds = step == Step.ADD_ALLOW_ACL || step == Step.ADD_DENY_ACL;
+        for (int from = 0; from < rules.size(); from += AccessLimits.MOST_RULES_AT_ONCE) {
+            List<AccessRule> batch =
+                    rules.subList(from, Math.min(rules.size(), from + AccessLimits.MOST_RULES_AT_ONCE));
+            await(
+                    adds ? client.access().addRules(batch) : client.access().removeRules(batch),
+                    step.action() + " ACLs",
+                    batch.size());
+        }
+    }
+
+    private void await(CompletableFuture<?> response, String description, int count) {
+        try {
+            Workers.await(response);
+        } catch (ThalwegException e) {
+            FailureReport report = FailureReport.of(e, "thalweg apply --help");
+            throw new CommandFailure(
+                    report.exitCode(),
+                    report.reason(),
+                    "cannot " + description + ": " + report.message(),
+                    report.remedy(),
+                    report.details());
+        }
+        progress.to(applied.addAndGet(count));
+    }
+}

@@ -1,0 +1,190 @@
+package io.thalweg.cli.apply;
+
+import io.thalweg.cli.apply.file.Declaration;
+import io.thalweg.cli.apply.file.DeclarationWriter;
+import io.thalweg.cli.apply.file.Problems;
+import io.thalweg.cli.copy.Workers;
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.admin.Admin;
+import io.thalweg.client.api.admin.AlteredTopic;
+import io.thalweg.client.api.admin.CreatedTopic;
+import io.thalweg.client.api.admin.NewTopic;
+import io.thalweg.client.api.admin.TopicAlteration;
+import io.thalweg.client.api.admin.TopicDescription;
+import io.thalweg.metadata.model.TopicConfig;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Plans the creation or alteration of a file's topics. The cluster validates each change in a dry run. */
+final class TopicChanges {
+    private static final Map<String, String> DEFAULTS = Map.copyOf(TopicConfig.DEFAULT.everySetting());
+
+    private final Admin admin;
+    private final ExistingTopics existing;
+    private final boolean pruneSettings;
+    private final Plan plan;
+    private final Problems problems;
+
+    TopicChanges(Admin admin, ExistingTopics existing, boolean pruneSettings, Plan plan, Problems problems) {
+        this.admin = admin;
+        this.existing = existing;
+        this.pruneSettings = pruneSettings;
+        this.plan = plan;
+        this.problems = problems;
+    }
+
+    /** Thread-safe. */
+    void plan(Declaration.Topic topic) {
+        if (existing.names().contains(topic.name())) {
+            alter(topic, existing.describe(topic.name()));
+        } else {
+            create(topic);
+        }
+    }
+
+    private void create(Declaration.Topic topic) {
+        NewTopic spec = topic.spec();
+        CreatedTopic created = dryRun(
+                topic,
+                spec.config(),
+                config -> admin.validateTopic(new NewTopic(spec.name(), spec.partitions(), spec.replicas(), config)));
+        if (created == null) {
+            return;
+        }
+        // Creation would lower the value, and every later run would fail to raise it.
+        String minInsync =
+                spec.config().getOrDefault(TopicConfig.MIN_INSYNC_REPLICAS, "1").strip();
+        if (minInsync.matches("\\d{1,9}") && Integer.parseInt(minInsync) > created.replicas()) {
+            problems.invalid(
+                    topic.lineOf(TopicConfig.MIN_INSYNC_REPLICAS),
+                    "min.insync.replicas " + minInsync + " exceeds the " + created.replicas() + " replicas");
+        }
+        created.warnings().forEach(warning -> plan.warn(topic.name(), warning));
+        List<String> details =
+                new ArrayList<>(List.of("partitions=" + created.partitions(), "replicas=" + created.replicas()));
+        new TreeMap<>(spec.config()).forEach((key, value) -> details.add(key + "=" + value));
+        // A broker that fails after the dry run must not lower the default replication factor.
+        NewTopic planned = spec.partitions(created.partitions()).replicas(created.replicas());
+        plan.add(new Change.Request(
+                Step.CREATE_TOPIC,
+                topic.name(),
+                String.join(", ", details),
+                client -> client.admin().createTopic(planned)));
+    }
+
+    private void alter(Declaration.Topic topic, TopicDescription before) {
+        int partitions = before.partitions().size();
+        checkImmutable(topic, partitions, existing.replicas(before));
+        int raised = topic.spec().partitions() > partitions ? topic.spec().partitions() : 0;
+        Set<String> reset = resetSettings(topic, before);
+        Map<String, String> config = new HashMap<>(topic.spec().config());
+        config.entrySet().removeAll(before.config().entrySet());
+        if (raised == 0 && config.isEmpty() && reset.isEmpty()) {
+            return;
+        }
+        AlteredTopic after = dryRun(
+                topic,
+                config,
+                valid -> admin.validateAlteration(new TopicAlteration(topic.name(), valid, reset, raised)));
+        if (after == null) {
+            return;
+        }
+        // The cluster returns canonical values, so 7d equals 168h. Rewriting an equal value would discard the form in
+        // which a Kafka client declared it.
+        config.keySet()
+                .removeIf(key ->
+                        Objects.equals(before.config().get(key), after.config().get(key)));
+        List<String> details = new ArrayList<>();
+        if (raised > 0) {
+            details.add("partitions " + partitions + " -> " + raised);
+        }
+        Set<String> keys = new TreeSet<>(reset);
+        keys.addAll(config.keySet());
+        keys.forEach(key -> details.add(key + " " + value(before.config(), key) + " -> " + value(after.config(), key)));
+        if (!details.isEmpty()) {
+            after.warnings().forEach(warning -> plan.warn(topic.name(), warning));
+            var alteration = new TopicAlteration(topic.name(), config, reset, raised);
+            plan.add(new Change.Request(
+                    Step.ALTER_TOPIC,
+                    topic.name(),
+                    String.join(", ", details),
+                    client -> client.admin().alterTopic(alteration)));
+        }
+    }
+
+    private static Object value(Map<String, String> config, String key) {
+        return DeclarationWriter.setting(key, config.getOrDefault(key, DEFAULTS.getOrDefault(key, "default")));
+    }
+
+    private void checkImmutable(Declaration.Topic topic, int partitions, int replicas) {
+        NewTopic spec = topic.spec();
+        if (spec.partitions() != 0 && spec.partitions() < partitions) {
+            problems.invalid(
+                    topic.lineOf("partitions"),
+                    "topic '" + topic.name() + "' has " + partitions + " partitions, and partitions cannot be removed;"
+                            + " specify at least " + partitions);
+        }
+        if (spec.replicas() != 0 && spec.replicas() != replicas) {
+            problems.invalid(
+                    topic.lineOf("replicas"),
+                    "topic '" + topic.name() + "' has a replication factor of " + replicas + ", not " + spec.replicas()
+                            + "; change it with `thalweg partition reassign`, or specify " + replicas);
+        }
+    }
+
+    /** Resetting a setting such as {@code retention.ms} can delete records, so it requires pruning. */
+    private Set<String> resetSettings(Declaration.Topic topic, TopicDescription before) {
+        Set<String> unlisted = new TreeSet<>(before.config().keySet());
+        unlisted.removeAll(topic.spec().config().keySet());
+        if (existing.replicas(before) == 1) {
+            // The cluster has set it, because the default exceeds the replication factor.
+            unlisted.remove(TopicConfig.MIN_INSYNC_REPLICAS);
+        }
+        if (pruneSettings) {
+            return unlisted;
+        }
+        unlisted.forEach(key -> plan.unlisted(key + " of " + topic.name(), Prune.SETTINGS));
+        return Set.of();
+    }
+
+    /**
+     * Returns the result of a dry run, or null if it was rejected. The cluster names only the first invalid setting,
+     * so the request is repeated without that setting to find the others.
+     */
+    private <T> @Nullable T dryRun(
+            Declaration.Topic topic,
+            Map<String, String> config,
+            Function<Map<String, String>, CompletableFuture<T>> request) {
+        Map<String, String> remaining = new HashMap<>(config);
+        while (true) {
+            try {
+                return Workers.await(request.apply(remaining));
+            } catch (ThalwegException e) {
+                String key = e.details().getOrDefault("key", "");
+                report(topic.lineOf(e.reason() == ErrorReason.NOT_ENOUGH_BROKERS ? "replicas" : key), e);
+                if (remaining.remove(key) == null) {
+                    return null;
+                }
+            }
+        }
+    }
+
+    private void report(int line, ThalwegException error) {
+        String message = String.valueOf(error.getMessage());
+        switch (error.reason()) {
+            case INVALID_CONFIG, INVALID_NAME, INVALID_REQUEST -> problems.invalid(line, message);
+            case NOT_ENOUGH_BROKERS, FEATURE_LEVEL_UNSUPPORTED, FORBIDDEN -> problems.rejected(line, message);
+            default -> throw error;
+        }
+    }
+}

@@ -1,0 +1,187 @@
+package io.thalweg.cli.apply.file;
+
+import io.thalweg.cli.acl.RuleView;
+import io.thalweg.cli.quota.Limits;
+import io.thalweg.client.api.access.Quota;
+import io.thalweg.client.api.access.rule.AccessRule;
+import io.thalweg.client.api.admin.NewTopic;
+import io.thalweg.metadata.model.TopicConfig;
+import io.thalweg.metadata.model.TopicConfigParse;
+import io.thalweg.metadata.model.TopicLimits;
+import io.thalweg.metadata.model.TopicNames;
+import io.thalweg.metadata.model.access.UserNames;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+
+/** Reads a file, and reports every error that can be found without a cluster. */
+public final class DeclarationReader {
+    private static final List<String> SECTIONS =
+            List.of(Declaration.TOPICS, Declaration.USERS, Declaration.ACLS, Declaration.QUOTAS);
+    private static final List<String> TOPIC_KEYS = List.of("name", "partitions", "replicas", "config");
+    private static final List<String> USER_KEYS =
+            List.of("name", "super", "disabled", PasswordReader.FILE, PasswordReader.VARIABLE);
+    private static final List<String> QUOTA_KEYS = List.of("user", "produce", "consume", "connections");
+
+    private final Problems problems;
+    private final PasswordReader passwords;
+    private final List<Declaration.Topic> topics = new ArrayList<>();
+    private final List<Declaration.User> users = new ArrayList<>();
+    private final List<Declaration.Acl> acls = new ArrayList<>();
+    private final List<Declaration.UserQuota> quotas = new ArrayList<>();
+    private final Set<String> sections = new HashSet<>();
+    private final Map<String, Integer> firstLines = new HashMap<>();
+
+    private DeclarationReader(Problems problems, PasswordReader passwords) {
+        this.problems = problems;
+        this.passwords = passwords;
+    }
+
+    /**
+     * Reads a file. The result is usable only if no error was added to {@code problems}. After a syntax error, this
+     * method throws their failure.
+     *
+     * @param directory the base of relative paths in the file
+     */
+    public static Declaration read(InputStream in, Path directory, Map<String, String> environment, Problems problems)
+            throws IOException {
+        var text = new YamlText(in.readNBytes(YamlText.MAX_BYTES + 1), problems);
+        return new DeclarationReader(problems, new PasswordReader(directory, environment)).read(text);
+    }
+
+    private Declaration read(YamlText text) {
+        Fields root = Fields.of(text.document(), SECTIONS, problems);
+        section(root, Declaration.TOPICS, TOPIC_KEYS, this::topic);
+        section(root, Declaration.USERS, USER_KEYS, this::user);
+        section(root, Declaration.ACLS, AclReader.KEYS, this::acl);
+        section(root, Declaration.QUOTAS, QUOTA_KEYS, this::quota);
+        if (!problems.isEmpty()) {
+            // The cluster, which may be newer than this command, decides about settings. It is not asked about an
+            // invalid file, so this check completes the report.
+            topics.forEach(this::checkSettings);
+        }
+        return new Declaration(topics, users, acls, quotas, sections, text.isTerminated());
+    }
+
+    private void section(Fields root, String key, List<String> entryKeys, Consumer<Fields> reader) {
+        Node node = root.node(key);
+        if (node instanceof SequenceNode list) {
+            sections.add(key);
+            list.getValue().forEach(entry -> reader.accept(Fields.of(entry, entryKeys, problems)));
+        } else if (node != null) {
+            root.invalid(key, "'" + key + "' must be a list; start each entry with `- " + entryKeys.get(0) + ":`");
+        }
+    }
+
+    private void topic(Fields entry) {
+        String name = entry.required("name");
+        if (name != null) {
+            String problem = TopicNames.problem(name, false);
+            if (problem != null) {
+                entry.invalid("name", problem);
+            }
+            requireUnique("topic '" + name + "'", entry);
+        }
+        Map<String, Integer> lines = new HashMap<>();
+        Map<String, String> config = new HashMap<>();
+        Node node = entry.node("config");
+        if (node != null) {
+            Fields settings = Fields.of(node, List.of(), problems);
+            for (String key : settings.keys()) {
+                List<String> values = settings.texts(key);
+                if (!values.isEmpty()) {
+                    config.put(key, String.join(",", values));
+                    lines.put(key, settings.line(key));
+                }
+            }
+        }
+        entry.keys().forEach(key -> lines.putIfAbsent(key, entry.line(key)));
+        var spec = new NewTopic(
+                Objects.requireNonNullElse(name, ""),
+                entry.count("partitions", TopicLimits.MAX_PARTITIONS),
+                entry.count("replicas", TopicLimits.MAX_REPLICAS),
+                config);
+        topics.add(new Declaration.Topic(entry.line(), spec, lines));
+    }
+
+    private void checkSettings(Declaration.Topic topic) {
+        topic.spec().config().forEach((key, value) -> {
+            if (TopicConfig.parse(Map.of(key, value)) instanceof TopicConfigParse.Invalid invalid) {
+                problems.invalid(topic.lineOf(key), invalid.problem().message());
+            }
+        });
+    }
+
+    private void user(Fields entry) {
+        String name = userName(entry, "name", false);
+        boolean superUser = Boolean.TRUE.equals(entry.bool("super"));
+        Boolean disabled = entry.bool("disabled");
+        String password = passwords.read(entry);
+        if (name != null) {
+            requireUnique("user '" + name + "'", entry);
+            users.add(new Declaration.User(entry.line(), name, superUser, disabled, password));
+        }
+    }
+
+    private void acl(Fields entry) {
+        for (AccessRule rule : AclReader.read(entry, userName(entry, "user", true))) {
+            requireUnique("ACL `" + RuleView.line(rule) + "`", entry);
+            acls.add(new Declaration.Acl(entry.line(), rule));
+        }
+    }
+
+    private void quota(Fields entry) {
+        String user = userName(entry, "user", true);
+        long produce = Objects.requireNonNullElse(entry.parsed("produce", DeclarationReader::rate), 0L);
+        long consume = Objects.requireNonNullElse(entry.parsed("consume", DeclarationReader::rate), 0L);
+        int connections = Objects.requireNonNullElse(entry.parsed("connections", Limits::connections), 0);
+        if (entry.keys().equals(Set.of("user"))) {
+            entry.missing("one of produce, consume, connections");
+        }
+        if (user != null) {
+            requireUnique("quota for '" + user + "'", entry);
+            Quota quota = Quota.of(user)
+                    .produceBytesPerSecond(produce)
+                    .fetchBytesPerSecond(consume)
+                    .connections(connections);
+            quotas.add(new Declaration.UserQuota(entry.line(), quota));
+        }
+    }
+
+    /** Other interfaces can store a rate with more digits than the command line reads, and export writes it. */
+    private static long rate(String text) {
+        return text.matches("[1-9]\\d{15,18}") ? Long.parseLong(text) : Limits.rate(text);
+    }
+
+    private static @Nullable String userName(Fields entry, String key, boolean wildcard) {
+        String text = entry.required(key);
+        if (text == null) {
+            return null;
+        }
+        String name = text.replaceFirst("^User:", "");
+        String problem = wildcard && name.equals(AccessRule.ANY_USER) ? null : UserNames.problem(name);
+        if (problem != null) {
+            entry.invalid(key, problem);
+            return null;
+        }
+        return name;
+    }
+
+    private void requireUnique(String description, Fields entry) {
+        Integer first = firstLines.putIfAbsent(description, entry.line());
+        if (first != null) {
+            problems.invalid(entry.line(), "duplicate " + description + "; the first is on line " + first);
+        }
+    }
+}

@@ -1,0 +1,186 @@
+package io.thalweg.cli.apply.file;
+
+import io.thalweg.cli.terminal.Words;
+import io.thalweg.client.api.access.Quota;
+import io.thalweg.client.api.access.rule.AccessRule;
+import io.thalweg.client.api.access.rule.Permission;
+import io.thalweg.client.api.access.rule.Resource;
+import io.thalweg.client.api.access.rule.ResourceType;
+import io.thalweg.metadata.model.TopicConfig;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.snakeyaml.engine.v2.api.DumpSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Present;
+import org.snakeyaml.engine.v2.api.lowlevel.Serialize;
+import org.snakeyaml.engine.v2.common.FlowStyle;
+import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import org.snakeyaml.engine.v2.nodes.Tag;
+import org.snakeyaml.engine.v2.schema.CoreSchema;
+
+/** Writes a file that {@link DeclarationReader} reads back. Passwords are never written. */
+public final class DeclarationWriter {
+    /** Kafka's other settings do not accept units. */
+    private static final Set<String> WITH_UNITS =
+            Set.copyOf(TopicConfig.DEFAULT.everySetting().keySet());
+
+    private record Unit(String suffix, long size) {}
+
+    private static final List<Unit> MILLIS =
+            List.of(new Unit("d", 86_400_000), new Unit("h", 3_600_000), new Unit("m", 60_000), new Unit("s", 1_000));
+    private static final List<Unit> BYTES =
+            List.of(new Unit("GiB", 1 << 30), new Unit("MiB", 1 << 20), new Unit("KiB", 1 << 10));
+
+    private DeclarationWriter() {}
+
+    /** Returns the document as maps, lists and scalars. */
+    public static Map<String, Object> tree(Declaration declaration) {
+        Map<String, Object> tree = new LinkedHashMap<>();
+        tree.put(
+                Declaration.TOPICS,
+                declaration.topics().stream().map(DeclarationWriter::topic).toList());
+        tree.put(
+                Declaration.USERS,
+                declaration.users().stream().map(DeclarationWriter::user).toList());
+        tree.put(Declaration.ACLS, acls(declaration.acls()));
+        tree.put(
+                Declaration.QUOTAS,
+                declaration.quotas().stream().map(entry -> quota(entry.quota())).toList());
+        tree.keySet().retainAll(declaration.sections());
+        return tree;
+    }
+
+    public static String yaml(Declaration declaration) {
+        Map<String, Object> document = tree(declaration);
+        DumpSettings settings = DumpSettings.builder()
+                .setSchema(new CoreSchema())
+                .setUseUnicodeEncoding(YamlText.confusable(document.toString()) == null)
+                .setIndicatorIndent(2)
+                .setIndentWithIndicator(true)
+                .setSplitLines(false)
+                .setExplicitEnd(declaration.terminated())
+                .build();
+        return new Present(settings)
+                .emitToString(
+                        new Serialize(settings).serializeOne(node(document)).iterator());
+    }
+
+    private static Map<String, Object> topic(Declaration.Topic topic) {
+        Map<String, Object> entry = new LinkedHashMap<>();
+        entry.put("name", topic.name());
+        entry.put("partitions", topic.spec().partitions());
+        entry.put("replicas", topic.spec().replicas());
+        Map<String, Object> config = new TreeMap<>();
+        topic.spec().config().forEach((key, value) -> config.put(key, setting(key, value)));
+        if (!config.isEmpty()) {
+            entry.put("config", config);
+        }
+        return entry;
+    }
+
+    /** Returns a setting's value with the largest unit that represents it exactly. */
+    public static Object setting(String key, String value) {
+        if (!value.matches("0|-?[1-9]\\d{0,14}")) {
+            return value;
+        }
+        long number = Long.parseLong(value);
+        if (WITH_UNITS.contains(key) && key.endsWith(".ms")) {
+            return withUnit(number, MILLIS);
+        }
+        return WITH_UNITS.contains(key) && key.endsWith(".bytes") ? withUnit(number, BYTES) : number;
+    }
+
+    private static Object withUnit(long number, List<Unit> units) {
+        for (Unit unit : units) {
+            if (number > 0 && number % unit.size() == 0 && number < 1L << 52) {
+                return number / unit.size() + unit.suffix();
+            }
+        }
+        return number;
+    }
+
+    private static Map<String, Object> user(Declaration.User user) {
+        Map<String, Object> entry = new LinkedHashMap<>();
+        entry.put("name", user.name());
+        if (user.superUser()) {
+            entry.put("super", true);
+        }
+        if (Boolean.TRUE.equals(user.disabled())) {
+            entry.put("disabled", true);
+        }
+        return entry;
+    }
+
+    private static List<Map<String, Object>> acls(List<Declaration.Acl> acls) {
+        Map<List<Object>, List<AccessRule>> byUserAndResource = acls.stream()
+                .map(Declaration.Acl::rule)
+                .collect(Collectors.groupingBy(
+                        rule -> List.of(rule.user(), rule.resource()), LinkedHashMap::new, Collectors.toList()));
+        return byUserAndResource.values().stream().map(DeclarationWriter::acl).toList();
+    }
+
+    private static Map<String, Object> acl(List<AccessRule> rules) {
+        Resource resource = rules.get(0).resource();
+        Map<String, Object> entry = new LinkedHashMap<>();
+        entry.put("user", rules.get(0).user());
+        entry.put(ResourceKeys.of(resource), resource.type() == ResourceType.CLUSTER ? true : resource.name());
+        for (Permission permission : Permission.values()) {
+            List<String> operations = rules.stream()
+                    .filter(rule -> rule.permission() == permission)
+                    .map(rule -> Words.of(rule.operation()))
+                    .toList();
+            if (!operations.isEmpty()) {
+                entry.put(Words.of(permission), operations);
+            }
+        }
+        return entry;
+    }
+
+    private static Map<String, Object> quota(Quota quota) {
+        Map<String, Object> entry = new LinkedHashMap<>();
+        entry.put("user", quota.user());
+        entry.putAll(limits(quota));
+        return entry;
+    }
+
+    /** Returns the limits that a quota has, by their keys in the file. */
+    public static Map<String, Object> limits(Quota quota) {
+        Map<String, Object> limits = new LinkedHashMap<>();
+        limits.put("produce", withUnit(quota.produceBytesPerSecond(), BYTES));
+        limits.put("consume", withUnit(quota.fetchBytesPerSecond(), BYTES));
+        limits.put("connections", (long) quota.connections());
+        limits.values().removeIf(limit -> limit.equals(0L));
+        return limits;
+    }
+
+    private static Node node(Object value) {
+        if (value instanceof Map<?, ?> map) {
+            List<NodeTuple> entries = map.entrySet().stream()
+                    .map(entry -> new NodeTuple(node(entry.getKey()), node(entry.getValue())))
+                    .toList();
+            return new MappingNode(Tag.MAP, entries, FlowStyle.BLOCK);
+        }
+        if (value instanceof List<?> list) {
+            boolean words = list.stream().allMatch(String.class::isInstance);
+            return new SequenceNode(
+                    Tag.SEQ,
+                    list.stream().map(DeclarationWriter::node).toList(),
+                    words ? FlowStyle.FLOW : FlowStyle.BLOCK);
+        }
+        if (value instanceof String text) {
+            // Helm reads YAML 1.1, in which these words are booleans, and text such as 1_000 is a number.
+            boolean plain =
+                    text.matches("[A-Za-z][\\w.,-]*|\\d+([dhms]|[KMG]iB)") && !text.matches("(?i)y|n|yes|no|on|off");
+            return new ScalarNode(Tag.STR, text, plain ? ScalarStyle.PLAIN : ScalarStyle.DOUBLE_QUOTED);
+        }
+        return new ScalarNode(value instanceof Boolean ? Tag.BOOL : Tag.INT, value.toString(), ScalarStyle.PLAIN);
+    }
+}

@@ -1,0 +1,187 @@
+package io.thalweg.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.cli.local.EmbeddedBroker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code apply} and {@code export} against a broker in this process. Each test has its own topics and users. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class ApplyIT {
+    private static final String PRUNE_ALL = " --prune topics,settings,users,acls,quotas";
+
+    private final Path home;
+    private final EmbeddedBroker broker;
+    private final Shell shell;
+
+    ApplyIT(@TempDir Path home) {
+        this.home = home;
+        broker = new EmbeddedBroker(home.resolve("c"), true);
+        shell = new Shell(home);
+        shell.export("THALWEG_PROFILE", "~/c/security/admin.properties");
+    }
+
+    @AfterAll
+    void stopTheBroker() {
+        broker.close();
+    }
+
+    private CommandRun apply(String file, String options) {
+        return shell.piped(file, "apply -f -" + options);
+    }
+
+    @Test
+    void shouldApplyAFileOnceAndChangeNothingWithItsExport() throws IOException {
+        Files.writeString(home.resolve("password"), "first secret\n");
+        Files.writeString(home.resolve("f.yaml"), """
+                topics:
+                  - name: orders
+                    partitions: 2
+                    config: {retention.ms: 720h, compression.type: zstd, segment.ms: 60000, preallocate: True}
+                  - {name: __own, config: {retention.ms: 7d, max.compaction.lag.ms: -1}}
+                users:
+                  - {name: shop, passwordFile: password}
+                acls:
+                  - {user: shop, topicPrefix: ord, allow: [read, write]}
+                  - {user: shop, cluster: true, deny: [alter]}
+                quotas:
+                  - {user: shop, produce: 5MB, connections: 9}
+                """);
+
+        shell.ok("apply -f ~/f.yaml", "orders", "nothing was changed; --yes applies this");
+        shell.run("topic describe orders").ended(3);
+        assertThat(shell.ok("apply -f ~/f.yaml --yes -o json", "\"applied\":true")
+                        .toString())
+                .doesNotContain("first secret");
+        shell.ok("apply -f ~/f.yaml --yes", "no changes");
+        shell.ok("acl test shop write topic:orders");
+
+        Files.writeString(home.resolve("password"), "second secret\n");
+        shell.ok("apply -f ~/f.yaml --yes", "set password", "1 change applied");
+        shell.ok("whoami --user shop --password-file ~/password", "shop");
+        shell.run("apply -f ~/f.yaml --user shop --password-file ~/password").ended(4, "'shop' is not one");
+        assertThat(shell.ok("export --user shop --password-file ~/password").lines())
+                .contains("  - name: orders")
+                .doesNotContain("users:", "...");
+
+        String exported =
+                shell.ok("export", "retention.ms: 30d", "allow: [read, write]").out();
+        apply(exported, PRUNE_ALL).ended(0, "no changes");
+        apply(shell.ok("export -o json").out(), "").ended(0, "no changes");
+    }
+
+    @Test
+    void shouldChangeNothingIfAnyEntryCannotBeApplied() {
+        shell.ok("topic create wide --partitions 2");
+
+        apply("""
+                topics:
+                  - {name: valid}
+                  - {name: wide, partitions: 1, replicas: 3}
+                  - {name: safe, config: {min.insync.replicas: 2}}
+                  - {name: copied, replicas: 3}
+                  - name: typos
+                    config:
+                      retention.mss: 1d
+                      durability: never
+                """, " --yes")
+                .ended(
+                        2,
+                        "stdin:3: topic 'wide' has 2 partitions",
+                        "stdin:3: topic 'wide' has a replication factor of 1",
+                        "stdin:4: min.insync.replicas 2 exceeds",
+                        "stdin:5: 3 replicas requested",
+                        "stdin:8: unknown topic setting",
+                        "stdin:9: bad value");
+
+        shell.run("topic describe valid").ended(3);
+    }
+
+    @Test
+    void shouldResetSettingsOnlyWithPrune() {
+        shell.ok("topic create archive --config retention.ms=-1");
+        String file = "topics: [{name: archive, partitions: 2, config: {durability: os}}]\n...";
+
+        apply(file, " --yes").ended(0, "partitions 1 -> 2, durability fsync -> os", "retention.ms of archive");
+        apply(file, " --yes --prune settings").ended(0, "retention.ms -1 -> 7d");
+        apply(file, " --yes --prune settings").ended(0, "no changes");
+    }
+
+    @Test
+    void shouldPruneNeitherInternalNorDeadLetterTopics() {
+        String exported = shell.ok("export").out();
+        List<String> kept = List.of("_schemas", "app-counts-changelog", "orders.dead", "failed", "new-failed");
+        kept.subList(0, 4).forEach(topic -> shell.ok("topic create " + topic));
+        shell.ok("topic create new-failed --config retention.ms=30d --config max.message.bytes=8MiB");
+        shell.piped(deadLetter(), "produce failed --input json").ended(0);
+        shell.ok("topic create stale");
+        shell.piped("a\nb\n", "produce stale").ended(0);
+
+        apply(exported, " --yes").ended(0, "no changes", "kept without --prune topics");
+        apply(exported.replace("...\n", ""), " --yes --prune topics").ended(2, "may be truncated");
+        apply(exported, " --yes --prune topics").ended(0, "(up to 2)", "1 change applied", "dead-letter topic");
+
+        shell.run("topic describe stale").ended(3);
+        kept.forEach(topic -> shell.ok("topic describe " + topic));
+    }
+
+    private static String deadLetter() {
+        return Stream.of("topic", "partition", "offset", "timestamp", "group", "reason", "attempts")
+                .map(name -> "{\"name\":\"thalweg.dead." + name + "\",\"value\":\"1\"}")
+                .collect(Collectors.joining(",", "{\"value\":\"v\",\"headers\":[", "]}"));
+    }
+
+    @Test
+    void shouldAddMoreAclsThanOneRequestTakes() {
+        String file = IntStream.range(0, 501)
+                .mapToObj(i -> "  - {user: many, group: g" + i + ", allow: read}\n")
+                .collect(Collectors.joining("", "acls:\n", ""));
+
+        apply(file, " --yes").ended(0, "501 changes applied");
+        apply(file, " --yes").ended(0, "no changes");
+    }
+
+    @Test
+    void shouldStopAtAFailureAndResume() {
+        shell.ok("user create ops");
+        shell.ok("token create ops --file ~/ops");
+        shell.ok("acl allow ops --topic * --operation create,describe");
+        String exported = shell.ok("export").out();
+        shell.ok("topic create replaced");
+        String file = exported.substring(0, exported.indexOf("users:"))
+                        .replaceFirst("topics:.*", "topics:\n  - name: replacement")
+                + "...";
+
+        // A deletion has no dry run, so the missing permission shows only after the creation.
+        apply(file, " --yes --prune topics --token-file ~/ops")
+                .ended(4, "stopped after 1 of 2 changes: cannot delete topic replaced", "run the command again");
+
+        apply(file, " --yes --prune topics").ended(0, "1 change applied");
+        shell.run("topic describe replaced").ended(3);
+    }
+
+    @Test
+    void shouldManageOnlyTopicsWithoutSecurity(@TempDir Path directory) {
+        try (var open = new EmbeddedBroker(directory, false)) {
+            String connection = " --profile none -b " + open.bootstrap();
+
+            apply("topics: [{name: a}]\nusers: [{name: ann}]", " --yes" + connection)
+                    .ended(4, "stdin:2: users, ACLs and quotas require a super user", "TLS");
+            apply("topics: [{name: a}]\nusers: []", " --yes" + connection).ended(0, "1 change applied");
+
+            String exported =
+                    shell.ok("export" + connection, "only topics are exported").out();
+            apply(exported, " --prune topics,settings" + connection).ended(0, "no changes");
+        }
+    }
+}

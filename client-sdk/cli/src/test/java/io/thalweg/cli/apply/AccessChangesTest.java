@@ -1,0 +1,145 @@
+package io.thalweg.cli.apply;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.thalweg.cli.apply.file.Declaration;
+import io.thalweg.cli.apply.file.DeclarationReader;
+import io.thalweg.cli.apply.file.Problems;
+import io.thalweg.client.api.access.AccessMode;
+import io.thalweg.client.api.access.Identity;
+import io.thalweg.client.api.access.Identity.CredentialKind;
+import io.thalweg.client.api.access.Quota;
+import io.thalweg.client.api.access.UserDescription;
+import io.thalweg.client.api.access.rule.AccessRule;
+import io.thalweg.client.api.access.rule.Operation;
+import io.thalweg.client.api.access.rule.Resource;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+final class AccessChangesTest {
+    private static final String NOTHING = "users: []\nacls: []\nquotas: []\n...\n";
+    private static final Prune[] ALL = {Prune.USERS, Prune.ACLS, Prune.QUOTAS};
+
+    private final Plan plan = new Plan();
+    private CredentialKind credential = CredentialKind.PASSWORD;
+
+    private List<String> changes(String text, Prune... prune) throws IOException {
+        var problems = new Problems("f");
+        Declaration file = DeclarationReader.read(
+                new ByteArrayInputStream(text.getBytes(UTF_8)), Path.of("."), Map.of("NEW", "new"), problems);
+        Prune.requireComplete(Set.of(prune), file, problems);
+        problems.check();
+        var existing = new ExistingAccess(
+                new Identity("me", credential, true, null, AccessMode.ENFORCE),
+                List.of(
+                        new UserDescription("ann", false, false, true, 2),
+                        new UserDescription("blocked", false, true, false, 0),
+                        new UserDescription("me", true, false, true, 0),
+                        new UserDescription("root", true, false, false, 0)),
+                List.of(
+                        AccessRule.allow("ann", Operation.READ, Resource.topic("*")),
+                        AccessRule.deny("ann", Operation.READ, Resource.topic("pay"))),
+                List.of(Quota.of("ann").connections(5)));
+        new AccessChanges(existing, (user, password) -> false, Set.of(prune), plan, problems).plan(file);
+        problems.check();
+        return plan.changes().stream()
+                .map(change -> change.step().action() + " " + change.name() + ": " + change.detail())
+                .toList();
+    }
+
+    @Test
+    void shouldDeleteNothingWithoutPrune() throws IOException {
+        assertThat(changes("users: []\nacls: []\nquotas: [{user: ann, connections: 5}]"))
+                .isEmpty();
+        assertThat(plan.warnings()).contains("ann, blocked, me, root: not in the file; kept without --prune users");
+    }
+
+    @Test
+    void shouldRestrictAccessBeforeItGrantsAccess() throws IOException {
+        String file = """
+                users:
+                  - {name: me, super: true, passwordEnv: NEW}
+                  - {name: new, passwordEnv: NEW}
+                  - {name: blocked, disabled: false}
+                  - {name: ann, passwordEnv: NEW}
+                  - {name: stolen, disabled: true}
+                acls:
+                  - {user: '*', topicPrefix: shop, allow: [read]}
+                  - {user: '*', topic: shop.cards, deny: [read]}
+                quotas: []
+                ...
+                """;
+
+        assertThat(changes(file, ALL))
+                .containsExactly(
+                        "create *: deny read topic:shop.cards",
+                        "create stolen: disabled, no password",
+                        "delete root: super user, with its tokens (0), allow ACLs (0) and quota (0)",
+                        "update ann: set password",
+                        "create *: allow read topic:shop (prefix)",
+                        "delete ann: allow read topic:*",
+                        "delete ann: deny read topic:pay; may widen access",
+                        "delete ann: connections=5",
+                        "create new: with password",
+                        "update blocked: enable",
+                        "update me: set password");
+    }
+
+    @Test
+    void shouldPruneNeitherTheCallerNorADisabledUser() throws IOException {
+        assertThat(changes(NOTHING, Prune.USERS))
+                .containsExactly(
+                        "delete ann: with its tokens (2), allow ACLs (1) and quota (1)",
+                        "delete root: super user, with its tokens (0), allow ACLs (0) and quota (0)");
+    }
+
+    @Test
+    void shouldRevokeSuperUserStatusButNotEnableAUserByOmission() throws IOException {
+        assertThat(changes("users: [{name: blocked}, {name: root}]"))
+                .containsExactly("update root: revoke super user status");
+    }
+
+    @Test
+    void shouldNotLockTheCallerOut() {
+        assertThatThrownBy(() -> changes("users: [{name: me}]")).hasMessageContaining("f:1: this entry would lock");
+        assertThatThrownBy(() -> changes("users: [{name: me, super: true, disabled: true}]"))
+                .hasMessageContaining("lock you out");
+    }
+
+    @Test
+    void shouldNotPruneAUserTogetherWithAnAclOfTheFile() {
+        assertThatThrownBy(() -> changes("users: []\nacls: [{user: ann, topic: '*', allow: read}]\n...", Prune.USERS))
+                .hasMessageContaining("f:2: --prune users would delete 'ann' together with this ACL");
+    }
+
+    @Test
+    void shouldRejectANewAclWithAWildcardInsideAName() {
+        assertThatThrownBy(() -> changes("acls: [{user: ann, group: 'pay*', deny: read}]"))
+                .hasMessageContaining("unsupported wildcard");
+    }
+
+    @Test
+    void shouldRejectPasswordsFromACallerWithAnApiToken() {
+        credential = CredentialKind.API_TOKEN;
+
+        assertThatThrownBy(() -> changes("users: [{name: ann, passwordEnv: NEW}]"))
+                .hasMessageContaining("an API token cannot check or set passwords");
+    }
+
+    @Test
+    void shouldNotPruneWithAnyTruncatedFile() {
+        for (int length = 0; length < NOTHING.strip().length(); length++) {
+            String truncated = NOTHING.substring(0, length);
+            assertThatThrownBy(() -> changes(truncated, Prune.USERS)).hasMessageContaining("nothing was changed");
+        }
+        assertThatThrownBy(() -> changes("users: []\nacls:\n...", Prune.ACLS))
+                .hasMessageContaining("--prune acls requires a list of acls");
+    }
+}
