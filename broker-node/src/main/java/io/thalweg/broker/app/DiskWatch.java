@@ -22,17 +22,19 @@ final class DiskWatch implements DiskSpace {
     private static final long FOLLOW_BYTES = 128L << 20;
 
     private final LongSupplier space;
+    private final LongSupplier size;
     private volatile long freeBytes;
     private volatile boolean nearlyFull;
     private volatile boolean tooFullToFollow;
 
     DiskWatch(FreeSpace space) {
-        this(space::usableBytes);
+        this(space::usableBytes, space::totalBytes);
     }
 
     /** As above, told by anybody. */
-    DiskWatch(LongSupplier space) {
+    DiskWatch(LongSupplier space, LongSupplier size) {
         this.space = space;
+        this.size = size;
         look();
     }
 
@@ -79,5 +81,11 @@ final class DiskWatch implements DiskSpace {
     @Override
     public long freeBytes() {
         return freeBytes;
+    }
+
+    @Override
+    public long totalBytes() {
+        long bytes = size.getAsLong();
+        return bytes > 0 ? bytes : -1;
     }
 }

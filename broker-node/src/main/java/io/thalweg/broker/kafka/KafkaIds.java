@@ -38,6 +38,11 @@ public final class KafkaIds {
         return epoch < 0 || epoch > Integer.MAX_VALUE ? UNKNOWN : (int) epoch;
     }
 
+    /** A member's address as Kafka reports it: in the notation of {@code InetAddress}, without a host name. */
+    public static String clientHost(String address) {
+        return address.isEmpty() ? "" : "/" + address;
+    }
+
     /** Where Kafka's clients reach a broker; null if it is fenced or has no Kafka port. */
     public static @Nullable Endpoint endpoint(@Nullable Broker broker) {
         return broker == null || !broker.active() ? null : broker.listener(KafkaParts.LISTENER);

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 final class DiskWatchTest {
     private long freeMebibytes = 1_000;
-    private final DiskWatch watch = new DiskWatch(() -> freeMebibytes << 20);
+    private final DiskWatch watch = new DiskWatch(() -> freeMebibytes << 20, () -> 1L << 40);
 
     @Test
     void shouldStopAppendsFirstAndFollowingNextAndNotFlutter() {

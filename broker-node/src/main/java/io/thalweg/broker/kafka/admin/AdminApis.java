@@ -40,7 +40,7 @@ public final class AdminApis {
 
         BrokersApi brokers = new BrokersApi(parts);
         table.add(ApiKeys.DESCRIBE_CLUSTER, 0, 2, DescribeClusterRequestData.class, brokers::cluster);
-        table.add(ApiKeys.DESCRIBE_LOG_DIRS, 1, 4, DescribeLogDirsRequestData.class, brokers::logDirs);
+        table.add(ApiKeys.DESCRIBE_LOG_DIRS, 1, 5, DescribeLogDirsRequestData.class, brokers::logDirs);
 
         ReassignmentsApi moves = new ReassignmentsApi(parts);
         table.add(

@@ -83,6 +83,9 @@ final class AlterConfigsApi {
     private CompletableFuture<Void> alter(Alteration wanted, boolean validateOnly, KafkaCall call)
             throws RejectedException {
         wanted.resource().require(Operation.ALTER_CONFIGS, call);
+        if (wanted.edits().stream().anyMatch(edit -> edit.operation() != DELETE && edit.value() == null)) {
+            throw Errors.INVALID_REQUEST.exception("A setting has no value. To reset a setting, delete it.");
+        }
         if (!wanted.resource().isTopic()) {
             // Nothing is set, so deleting succeeds: Kafka's tool for reassignments removes its throttles in any case.
             if (wanted.edits().stream().anyMatch(edit -> edit.operation() != DELETE)) {

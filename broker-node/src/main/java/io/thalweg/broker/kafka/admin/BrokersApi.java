@@ -45,8 +45,6 @@ final class BrokersApi {
      */
     private static final String LOG_DIR = "any";
 
-    private static final long UNKNOWN_SIZE = -1;
-
     private final KafkaParts parts;
 
     BrokersApi(KafkaParts parts) {
@@ -98,7 +96,7 @@ final class BrokersApi {
                             .add(new DescribeLogDirsResult()
                                     .setLogDir(LOG_DIR)
                                     .setTopics(replicas(asked(request), visible))
-                                    .setTotalBytes(UNKNOWN_SIZE)
+                                    .setTotalBytes(parts.partitions().disk().totalBytes())
                                     .setUsableBytes(parts.partitions().disk().freeBytes()));
                     return response;
                 },

@@ -3,6 +3,7 @@ package io.thalweg.broker.kafka.admin;
 import io.thalweg.broker.kafka.ApiTable;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.metadata.model.Topic;
 import io.thalweg.proto.v1.AdminServiceGrpc;
 import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.ErrorReason;
@@ -63,8 +64,12 @@ final class CreatePartitionsApi implements ApiTable.Handler<CreatePartitionsRequ
         return Objects.requireNonNullElse(topic.assignments(), List.of());
     }
 
-    private static CreatePartitionsTopicResult result(CreatePartitionsTopic topic, @Nullable Throwable problem) {
-        ItemError error = ItemError.ofTopic(problem, assignments(topic).isEmpty() ? BY_COUNT : ItemError.ofPlacement());
+    private CreatePartitionsTopicResult result(CreatePartitionsTopic topic, @Nullable Throwable problem) {
+        Topic existing = parts.view().image().topic(topic.name());
+        boolean addsNone =
+                existing != null && topic.count() <= existing.partitions().size();
+        ItemError error = ItemError.ofTopic(
+                problem, addsNone || assignments(topic).isEmpty() ? BY_COUNT : ItemError.ofPlacement());
         return new CreatePartitionsTopicResult()
                 .setName(topic.name())
                 .setErrorCode(error.code())

@@ -40,7 +40,7 @@ final class DeleteTopicsApi implements ApiTable.Handler<DeleteTopicsRequestData>
     public CompletableFuture<DeleteTopicsResponseData> answer(DeleteTopicsRequestData request, KafkaCall call) {
         List<DeleteTopicState> wanted = new ArrayList<>(request.topics());
         request.topicNames().forEach(name -> wanted.add(new DeleteTopicState().setName(name)));
-        Items<DeleteTopicState, String, DeletableTopicResult> topics =
+        Items<DeleteTopicState, DeleteTopicState, DeletableTopicResult> topics =
                 Items.of(parts, topic -> delete(topic, call), DeleteTopicsApi::result);
         return topics.run(wanted, topic -> topic).thenApply(results -> {
             DeleteTopicsResponseData response = new DeleteTopicsResponseData();
@@ -49,18 +49,26 @@ final class DeleteTopicsApi implements ApiTable.Handler<DeleteTopicsRequestData>
         });
     }
 
-    /** Completes with the name of the topic. */
-    private CompletableFuture<String> delete(DeleteTopicState topic, KafkaCall call) {
+    /** Completes with the name and the id of the topic. */
+    private CompletableFuture<DeleteTopicState> delete(DeleteTopicState topic, KafkaCall call) {
         if (hasId(topic) == (topic.name() != null)) {
             throw Errors.INVALID_REQUEST.exception("Specify either the topic name or the topic id.");
         }
         if (!hasId(topic)) {
-            return delete(topic.name(), ByteString.EMPTY, call);
+            // A topic that is too new for this broker's image is deleted too, but reported without its id.
+            Topic known = parts.view().image().topic(topic.name());
+            Uuid id = known == null ? Uuid.ZERO_UUID : KafkaIds.uuid(known.id());
+            return delete(topic.name(), ByteString.EMPTY, call).thenApply(name -> deleted(name, id));
         }
         TopicId id = KafkaIds.topicId(topic.topicId());
         return parts.freshImages()
                 .next()
-                .thenCompose(image -> delete(name(image.topic(id), call), ByteString.copyFrom(id.toBytes()), call));
+                .thenCompose(image -> delete(name(image.topic(id), call), ByteString.copyFrom(id.toBytes()), call))
+                .thenApply(name -> deleted(name, topic.topicId()));
+    }
+
+    private static DeleteTopicState deleted(String name, Uuid id) {
+        return new DeleteTopicState().setName(name).setTopicId(id);
     }
 
     /** A refusal of the admin service would tell the name. */
@@ -80,15 +88,16 @@ final class DeleteTopicsApi implements ApiTable.Handler<DeleteTopicsRequestData>
                 DeleteTopicRequest.newBuilder().setName(name).setTopicId(id).build();
         return parts.nativeCalls()
                 .call(call, AdminServiceGrpc.getDeleteTopicMethod(), deletion)
-                .thenApply(deleted -> name);
+                .thenApply(response -> name);
     }
 
     private static DeletableTopicResult result(
-            DeleteTopicState topic, @Nullable String name, @Nullable Throwable problem) {
+            DeleteTopicState topic, @Nullable DeleteTopicState deleted, @Nullable Throwable problem) {
+        DeleteTopicState reported = deleted == null ? topic : deleted;
         ItemError error = ItemError.ofTopic(problem, hasId(topic) ? BY_ID : Map.of());
         return new DeletableTopicResult()
-                .setName(name == null ? topic.name() : name)
-                .setTopicId(topic.topicId())
+                .setName(reported.name())
+                .setTopicId(reported.topicId())
                 .setErrorCode(error.code())
                 .setErrorMessage(error.message());
     }

@@ -11,6 +11,7 @@ import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.Topic;
+import io.thalweg.metadata.model.TopicNames;
 import io.thalweg.metadata.model.access.Operation;
 import java.util.HashSet;
 import java.util.List;
@@ -80,6 +81,10 @@ final class DescribeConfigsApi implements ApiTable.Handler<DescribeConfigsReques
 
     private List<ShownConfig> configs(ClusterImage image, ConfigResource resource) throws RejectedException {
         if (resource.isTopic()) {
+            String problem = TopicNames.problem(resource.name(), TopicNames.isReserved(resource.name()));
+            if (problem != null) {
+                throw Errors.INVALID_TOPIC_EXCEPTION.exception(problem);
+            }
             Topic topic = resource.topic(image);
             return ShownConfigs.ofTopic(topic.config().toMap(), ConfigResource.fewestReplicas(image, topic));
         }

@@ -48,8 +48,8 @@ public final class ClassicApis {
     private CompletableFuture<JoinGroupResponseData> join(JoinGroupRequestData request, KafkaCall call) {
         var reply = new Reply<JoinGroupResponseData>(
                 call,
-                answer -> ClassicMessages.joined(request, answer),
-                error -> ClassicMessages.notJoined(request, error));
+                answer -> ClassicMessages.joined(request, call.version(), answer),
+                error -> ClassicMessages.notJoined(request, call.version(), error));
         return reply.from(request.groupId(), (group, listener) -> {
             ClassicJoin join;
             try {

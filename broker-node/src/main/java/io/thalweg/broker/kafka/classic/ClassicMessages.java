@@ -26,6 +26,7 @@ import thalweg.shaded.kafka.common.protocol.Errors;
 /** Between Kafka's messages and the values of {@code broker.group.classic}. Pure. */
 final class ClassicMessages {
     private static final int JOIN_ASKS_FOR_ID = 4;
+    private static final int JOIN_HAS_NULLABLE_PROTOCOL = 7;
     private static final int JOIN_SKIPS_ASSIGNMENT = 9;
     private static final int LEAVE_IN_BATCHES = 3;
 
@@ -62,14 +63,14 @@ final class ClassicMessages {
                 random);
     }
 
-    static JoinGroupResponseData joined(JoinGroupRequestData request, ClassicAnswer answer) {
-        var response = new JoinGroupResponseData();
+    static JoinGroupResponseData joined(JoinGroupRequestData request, short version, ClassicAnswer answer) {
         if (answer instanceof ClassicAnswer.IdRequired required) {
-            return response.setErrorCode(Errors.MEMBER_ID_REQUIRED.code()).setMemberId(required.memberId());
+            return notJoined(request, version, Errors.MEMBER_ID_REQUIRED).setMemberId(required.memberId());
         }
         if (!(answer instanceof ClassicAnswer.Joined joined)) {
-            return notJoined(request, error(answer.error()));
+            return notJoined(request, version, error(answer.error()));
         }
+        var response = new JoinGroupResponseData();
         for (ClassicAnswer.Peer peer : joined.members()) {
             response.members()
                     .add(new JoinGroupResponseData.JoinGroupResponseMember()
@@ -85,8 +86,11 @@ final class ClassicMessages {
                 .setSkipAssignment(joined.skipAssignment());
     }
 
-    static JoinGroupResponseData notJoined(JoinGroupRequestData request, Errors error) {
-        return new JoinGroupResponseData().setErrorCode(error.code()).setMemberId(request.memberId());
+    static JoinGroupResponseData notJoined(JoinGroupRequestData request, short version, Errors error) {
+        return new JoinGroupResponseData()
+                .setErrorCode(error.code())
+                .setProtocolName(version >= JOIN_HAS_NULLABLE_PROTOCOL ? null : "")
+                .setMemberId(request.memberId());
     }
 
     static ClassicSync sync(GroupId group, SyncGroupRequestData request) {

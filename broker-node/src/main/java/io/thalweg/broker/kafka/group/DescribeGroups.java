@@ -9,6 +9,7 @@ import io.thalweg.broker.group.GroupState;
 import io.thalweg.broker.kafka.AuthorizedOperations;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaErrors;
+import io.thalweg.broker.kafka.KafkaIds;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.metadata.model.access.ResourceType;
@@ -103,7 +104,7 @@ final class DescribeGroups {
                 .setMemberId(member.id().value())
                 .setGroupInstanceId(member.instanceId().isEmpty() ? null : member.instanceId())
                 .setClientId(member.clientId())
-                .setClientHost(member.host())
+                .setClientHost(KafkaIds.clientHost(member.host()))
                 .setMemberMetadata(metadata)
                 .setMemberAssignment(assignment);
     }
@@ -121,7 +122,7 @@ final class DescribeGroups {
                 .setMemberId(member.id().value())
                 .setGroupInstanceId(member.staticId().isEmpty() ? null : member.staticId())
                 .setClientId(member.origin().clientId())
-                .setClientHost(member.origin().host())
+                .setClientHost(KafkaIds.clientHost(member.origin().host()))
                 .setMemberMetadata(ConsumerBytes.subscription(topics))
                 .setMemberAssignment(ConsumerBytes.assignment(assigned));
     }

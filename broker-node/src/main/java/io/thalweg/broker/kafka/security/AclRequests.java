@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import thalweg.shaded.kafka.common.acl.AclBinding;
 import thalweg.shaded.kafka.common.acl.AclBindingFilter;
 import thalweg.shaded.kafka.common.acl.AclPermissionType;
@@ -64,9 +65,9 @@ final class AclRequests {
     }
 
     CompletableFuture<DescribeAclsResponseData> describe(DescribeAclsRequestData request, KafkaCall call) {
-        AclBindingFilter filter = DescribeAclsRequest.parse(
+        AclBindingFilter filter = known(() -> DescribeAclsRequest.parse(
                         MessageUtil.toByteBufferAccessor(request, call.version()), call.version())
-                .filter();
+                .filter());
         return all(call)
                 .thenApply(rules -> new DescribeAclsResponseData()
                         .setResources(DescribeAclsResponse.aclsResources(
@@ -109,9 +110,9 @@ final class AclRequests {
     CompletableFuture<DeleteAclsResponseData> delete(DeleteAclsRequestData request, KafkaCall call)
             throws RejectedException {
         AccessCalls.requireFew(request.filters().size(), AccessCalls.MOST_ENTRIES);
-        List<AclBindingFilter> filters = DeleteAclsRequest.parse(
-                        MessageUtil.toByteBufferAccessor(request, call.version()), call.version())
-                .filters();
+        List<AclBindingFilter> filters = known(
+                () -> DeleteAclsRequest.parse(MessageUtil.toByteBufferAccessor(request, call.version()), call.version())
+                        .filters());
         return all(call).thenCompose(rules -> {
             List<List<AccessRule>> matches = matches(filters, rules);
             return change(
@@ -124,6 +125,16 @@ final class AclRequests {
                                     .map(matched -> deleted(matched, outcomes))
                                     .toList()));
         });
+    }
+
+    /** The library rejects a filter with a code that it does not know. */
+    private static <T> T known(Supplier<T> filters) {
+        try {
+            return filters.get();
+        } catch (IllegalArgumentException e) {
+            throw Errors.INVALID_REQUEST.exception(
+                    "A filter has an unknown resource type, pattern type, operation or permission.");
+        }
     }
 
     private static List<List<AccessRule>> matches(List<AclBindingFilter> filters, Map<AclBinding, AccessRule> rules) {

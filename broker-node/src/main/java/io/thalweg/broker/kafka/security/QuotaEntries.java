@@ -44,6 +44,7 @@ final class QuotaEntries {
 
     /** Which users' quotas are asked for. One who asks for those of client ids or addresses finds none. */
     static Predicate<String> filter(DescribeClientQuotasRequestData request) {
+        request.components().forEach(QuotaEntries::validate);
         if (request.components().stream().anyMatch(part -> !part.entityType().equals(ClientQuotaEntity.USER))) {
             return user -> false;
         }
@@ -53,6 +54,15 @@ final class QuotaEntries {
         return request.components().isEmpty()
                 ? user -> !request.strict()
                 : filter(request.components().get(0));
+    }
+
+    private static void validate(DescribeClientQuotasRequestData.ComponentData part) {
+        if (!ClientQuotaEntity.isValidEntityType(part.entityType())) {
+            throw Errors.UNSUPPORTED_VERSION.exception("The entity type must be user, client-id or ip.");
+        }
+        if (part.matchType() == DescribeClientQuotasRequest.MATCH_TYPE_EXACT && part.match() == null) {
+            throw invalid("An exact match needs a name.");
+        }
     }
 
     private static Predicate<String> filter(DescribeClientQuotasRequestData.ComponentData part) {
@@ -81,6 +91,13 @@ final class QuotaEntries {
     /** The quota with the entry's operations applied. */
     static UserQuota altered(UserQuota before, AlterClientQuotasRequestData.EntryData entry) {
         UserQuota.Builder quota = before.toBuilder();
+        if (entry.ops().stream()
+                        .map(AlterClientQuotasRequestData.OpData::key)
+                        .distinct()
+                        .count()
+                < entry.ops().size()) {
+            throw invalid("An entry can alter each quota only once.");
+        }
         for (AlterClientQuotasRequestData.OpData operation : entry.ops()) {
             switch (operation.key()) {
                 case PRODUCE_RATE -> quota.setProduceBytesPerSecond(rate(operation));

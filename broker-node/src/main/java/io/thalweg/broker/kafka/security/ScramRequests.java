@@ -169,7 +169,9 @@ final class ScramRequests {
 
         /** @param upsertion null for a deletion */
         void take(byte code, @Nullable ScramCredentialUpsertion upsertion) {
-            if (code < 1 || code > MECHANISMS.size()) {
+            if (name.isEmpty()) {
+                problem = Errors.UNACCEPTABLE_CREDENTIAL.exception("The user name must not be empty.");
+            } else if (code < 1 || code > MECHANISMS.size()) {
                 problem = Errors.UNSUPPORTED_SASL_MECHANISM.exception("Use SCRAM-SHA-256 or SCRAM-SHA-512.");
             } else if (!untouched.remove(MECHANISMS.get(code - 1))) {
                 problem = Errors.DUPLICATE_RESOURCE.exception("A request can alter a credential only once.");

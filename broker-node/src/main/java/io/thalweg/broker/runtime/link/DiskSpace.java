@@ -31,4 +31,9 @@ public interface DiskSpace {
 
     /** Free bytes as last seen. */
     long freeBytes();
+
+    /** The size of the file system, or -1 if it is not known. Queries the file system. */
+    default long totalBytes() {
+        return -1;
+    }
 }

@@ -7,6 +7,7 @@ import io.thalweg.metadata.model.InertSettings;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.proto.v1.ErrorReason;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -135,7 +136,7 @@ public final class ConfigChanges {
     }
 
     private static Set<String> words(String list) {
-        Set<String> words = new TreeSet<>();
+        Set<String> words = new LinkedHashSet<>();
         List.of(list.split(",")).forEach(word -> words.add(word.strip()));
         words.remove("");
         return words;
