@@ -1,5 +1,6 @@
 package io.thalweg.broker.replication;
 
+import io.thalweg.broker.producer.ProducerRows;
 import io.thalweg.broker.record.EpochOffset;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.ProducerAppend;
@@ -328,6 +329,11 @@ public final class PartitionReplica {
     /** The leader epochs of the log, ascending; immutable. */
     public List<EpochOffset> epochs() {
         return context.log().epochs().all();
+    }
+
+    /** The committed rows of the producer table from a producer ID on, up to about that size. */
+    public ProducerRows producerRows(long fromProducer, int maxBytes) {
+        return context.log().producers().rows(fromProducer, maxBytes);
     }
 
     /** The evidence for a recovery. */

@@ -2,6 +2,7 @@ package io.thalweg.broker.kafka.fetch;
 
 import io.thalweg.broker.kafka.ApiTable;
 import io.thalweg.broker.kafka.KafkaParts;
+import thalweg.shaded.kafka.common.message.DescribeProducersRequestData;
 import thalweg.shaded.kafka.common.message.FetchRequestData;
 import thalweg.shaded.kafka.common.message.ListOffsetsRequestData;
 import thalweg.shaded.kafka.common.message.OffsetForLeaderEpochRequestData;
@@ -17,11 +18,13 @@ public final class FetchApis {
         table.add(
                 ApiKeys.FETCH,
                 4,
-                17,
+                18,
                 FetchRequestData.class,
                 (request, call) -> PendingFetch.start(parts, ahead, request, call));
-        table.add(ApiKeys.LIST_OFFSETS, 1, 7, ListOffsetsRequestData.class, new ListOffsetsApi(parts));
+        table.add(ApiKeys.LIST_OFFSETS, 1, 11, ListOffsetsRequestData.class, new ListOffsetsApi(parts));
         table.add(
                 ApiKeys.OFFSET_FOR_LEADER_EPOCH, 2, 4, OffsetForLeaderEpochRequestData.class, new EpochEndsApi(parts));
+        table.add(
+                ApiKeys.DESCRIBE_PRODUCERS, 0, 0, DescribeProducersRequestData.class, new DescribeProducersApi(parts));
     }
 }

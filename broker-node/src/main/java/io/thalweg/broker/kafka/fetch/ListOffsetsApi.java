@@ -12,6 +12,7 @@ import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.proto.v1.ListOffsetsRequest;
 import io.thalweg.proto.v1.ListOffsetsResponse;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import thalweg.shaded.kafka.common.message.ListOffsetsRequestData;
@@ -31,6 +32,13 @@ final class ListOffsetsApi implements ApiTable.Handler<ListOffsetsRequestData> {
     private static final long LATEST = -1;
     private static final long EARLIEST = -2;
     private static final long MAX_TIMESTAMP = -3;
+    private static final long EARLIEST_LOCAL = -4;
+    private static final long LATEST_TIERED = -5;
+    private static final long EARLIEST_PENDING_UPLOAD = -6;
+    /** The first version with each of the timestamps of tiered storage. */
+    private static final Map<Long, Integer> TIERED_VERSIONS =
+            Map.of(EARLIEST_LOCAL, 8, LATEST_TIERED, 9, EARLIEST_PENDING_UPLOAD, 11);
+
     private static final int FIRST_VERSION_WITH_EPOCH = 4;
     private static final int FIRST_VERSION_WITH_NOT_AVAILABLE = 5;
     /** One request keeps a reader thread no longer. */
@@ -76,6 +84,9 @@ final class ListOffsetsApi implements ApiTable.Handler<ListOffsetsRequestData> {
         var answer = new ListOffsetsPartitionResponse().setPartitionIndex(wanted.partitionIndex());
         try {
             requireTime(deadlineNanos);
+            if (call.version() < firstVersionWith(wanted.timestamp())) {
+                throw new LedPartitions.Refused(Errors.UNSUPPORTED_VERSION);
+            }
             Topic topic = led.topic(call.caller(), Operation.DESCRIBE, name);
             PartitionPositions positions = led.positions(topic, wanted.partitionIndex(), wanted.currentLeaderEpoch());
             Found found = find(positions, wanted.timestamp(), deadlineNanos);
@@ -94,6 +105,10 @@ final class ListOffsetsApi implements ApiTable.Handler<ListOffsetsRequestData> {
         }
     }
 
+    private static int firstVersionWith(long timestamp) {
+        return timestamp >= MAX_TIMESTAMP ? 0 : TIERED_VERSIONS.getOrDefault(timestamp, Integer.MAX_VALUE);
+    }
+
     private void requireTime(long deadlineNanos) throws LedPartitions.Refused {
         if (parts.nanos().getAsLong() - deadlineNanos > 0) {
             throw new LedPartitions.Refused(Errors.REQUEST_TIMED_OUT);
@@ -102,8 +117,12 @@ final class ListOffsetsApi implements ApiTable.Handler<ListOffsetsRequestData> {
 
     private Found find(PartitionPositions positions, long timestamp, long deadlineNanos) throws LedPartitions.Refused {
         PartitionId partition = positions.partition();
-        if (timestamp == EARLIEST) {
+        // As in Kafka without tiered storage, all records are local.
+        if (timestamp == EARLIEST || timestamp == EARLIEST_LOCAL) {
             return new Found(positions.logStart(), -1);
+        }
+        if (timestamp == LATEST_TIERED || timestamp == EARLIEST_PENDING_UPLOAD) {
+            return Found.NOTHING;
         }
         // The end that a new or a deposed leader knows may lie below one that clients were told.
         if (!positions.epochCommitted() || !positions.leased()) {
@@ -111,9 +130,6 @@ final class ListOffsetsApi implements ApiTable.Handler<ListOffsetsRequestData> {
         }
         if (timestamp == LATEST) {
             return new Found(positions.recordsEnd(), -1);
-        }
-        if (timestamp < MAX_TIMESTAMP) {
-            throw new LedPartitions.Refused(Errors.UNSUPPORTED_VERSION);
         }
         return timestamp == MAX_TIMESTAMP ? withLatestTime(partition, deadlineNanos) : firstFrom(partition, timestamp);
     }

@@ -1,10 +1,12 @@
 package io.thalweg.broker.runtime.access;
 
+import io.thalweg.broker.producer.ActiveProducer;
 import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.PartitionUid;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
@@ -114,6 +116,14 @@ public interface PartitionAccess {
     /** Where a leader epoch ends in the log of a partition that this broker leads. */
     default Outcome<EpochEnd> endOfEpoch(PartitionId partition, long epoch) {
         return new Outcome.Refused<>(new Refusal.NotReady());
+    }
+
+    /**
+     * Lists the idempotent producers that this broker's replica remembers. The future is completed on a thread that
+     * must not be blocked.
+     */
+    default CompletableFuture<Outcome<List<ActiveProducer>>> producers(PartitionId partition) {
+        return CompletableFuture.completedFuture(new Outcome.Refused<>(new Refusal.NotReady()));
     }
 
     /** The partition's positions now. */

@@ -1,6 +1,7 @@
 package io.thalweg.broker.runtime.hosting;
 
 import io.thalweg.broker.log.LogDamage;
+import io.thalweg.broker.producer.ActiveProducer;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.runtime.access.AppendListener;
 import io.thalweg.broker.runtime.access.AppendRequest;
@@ -16,12 +17,14 @@ import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.broker.runtime.loop.LoopTask;
 import io.thalweg.broker.runtime.loop.Turn;
 import io.thalweg.broker.runtime.partition.HostedPartition;
+import io.thalweg.broker.runtime.partition.ProducerListing;
 import io.thalweg.broker.runtime.partition.Watchers;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.PartitionUid;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
@@ -112,6 +115,16 @@ public final class RuntimeAccess implements PartitionAccess {
             return CompletableFuture.completedFuture(new Outcome.Refused<>(refusal));
         }
         return found.shortener().trim(offset);
+    }
+
+    @Override
+    public CompletableFuture<Outcome<List<ActiveProducer>>> producers(PartitionId partition) {
+        HostedPartition found = hosted.get(partition);
+        if (closed || found == null) {
+            Refusal refusal = closed ? new Refusal.NotReady() : notHosted(partition);
+            return CompletableFuture.completedFuture(new Outcome.Refused<>(refusal));
+        }
+        return ProducerListing.of(found);
     }
 
     @Override

@@ -43,6 +43,7 @@ final class ApiWalk {
                     LIST_OFFSETS,
                     METADATA,
                     OFFSET_FOR_LEADER_EPOCH,
+                    DESCRIBE_PRODUCERS,
                     CREATE_TOPICS,
                     DELETE_TOPICS,
                     CREATE_PARTITIONS,

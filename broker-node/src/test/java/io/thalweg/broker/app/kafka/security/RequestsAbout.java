@@ -23,6 +23,7 @@ import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
+import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -74,6 +75,7 @@ record RequestsAbout(String name, Uuid id, short version) {
                 new MetadataRequestData()
                         .setTopics(List.of(new MetadataRequestData.MetadataRequestTopic().setName(name)));
             case OFFSET_FOR_LEADER_EPOCH -> epochEnd();
+            case DESCRIBE_PRODUCERS -> producers();
             case INIT_PRODUCER_ID -> new InitProducerIdRequestData().setTransactionalId(null);
             default -> ofGroups(api);
         };
@@ -201,6 +203,15 @@ record RequestsAbout(String name, Uuid id, short version) {
                         .setTopic(name)
                         .setTopicId(id)
                         .setPartitions(List.of(new FetchRequestData.FetchPartition().setPartitionMaxBytes(1 << 20)))));
+    }
+
+    private ApiMessage producers() {
+        var request = new DescribeProducersRequestData();
+        request.topics()
+                .add(new DescribeProducersRequestData.TopicRequest()
+                        .setName(name)
+                        .setPartitionIndexes(List.of(0)));
+        return request;
     }
 
     private ApiMessage epochEnd() {

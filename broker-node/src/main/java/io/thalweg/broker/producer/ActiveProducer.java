@@ -1,0 +1,16 @@
+package io.thalweg.broker.producer;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/** An idempotent producer that a partition remembers, with its last committed batch. */
+public record ActiveProducer(long id, SequencedBatch last) {
+
+    /** Returns the producers of some rows of a {@link ProducerTable}. */
+    public static List<ActiveProducer> of(ProducerRows page) {
+        return page.rows().stream()
+                .map(row -> ProducerRow.decode(ByteBuffer.wrap(row)))
+                .map(row -> new ActiveProducer(row.getKey(), row.getValue().last()))
+                .toList();
+    }
+}
