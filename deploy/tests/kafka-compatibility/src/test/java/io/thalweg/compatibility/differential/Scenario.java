@@ -1,0 +1,103 @@
+package io.thalweg.compatibility.differential;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.protocol.ApiKeys;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
+
+/** A sequence of requests that tests one API. docs/testing.md describes the file format. */
+record Scenario(List<Step> steps) {
+    static final Path DIRECTORY = Path.of("src/test/resources/differential");
+
+    private static final YAMLMapper YAML = YAMLMapper.builder()
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .build();
+    private static final Map<String, ApiKeys> APIS =
+            Arrays.stream(ApiKeys.values()).collect(Collectors.toMap(api -> api.name, api -> api));
+    private static final Set<String> OPTIONS = Set.of("versions", "as", "on", "save", "until", "response");
+
+    /**
+     * One request.
+     *
+     * @param tested whether it is sent in each version of its API in turn; otherwise it is sent in the newest
+     * @param definition the request under the name of its API, and the {@link #OPTIONS}
+     */
+    record Step(String title, ApiKeys api, boolean tested, JsonNode definition) {
+        JsonNode request() {
+            return definition.path(api.name);
+        }
+
+        /** The versions of the tested API in which the step is run. */
+        Versions versions() {
+            return Versions.parse(definition.path("versions").asString("0+"));
+        }
+
+        String user() {
+            return definition.path("as").asString(Server.ADMIN);
+        }
+
+        /** Steps with the same user and connection name share a connection. */
+        String connection() {
+            return user() + " " + definition.path("on").asString("");
+        }
+
+        /** Whether the response is read when the connection is needed again, or at the end of the scenario. */
+        boolean isDeferred() {
+            return definition.path("response").asString("").equals("later");
+        }
+
+        boolean hasResponse() {
+            return !definition.path("response").asString("").equals("none");
+        }
+    }
+
+    static JsonNode readYaml(Path file) {
+        return YAML.readTree(file);
+    }
+
+    static Path file(ApiKeys api) {
+        return DIRECTORY.resolve("apis/" + api.name + ".yaml");
+    }
+
+    /** Returns the scenarios of an API; none if it has no file. */
+    static List<Scenario> of(ApiKeys api) {
+        if (!Files.exists(file(api))) {
+            return List.of();
+        }
+        JsonNode fixtures = readYaml(DIRECTORY.resolve("fixtures.yaml"));
+        List<Scenario> scenarios = new ArrayList<>();
+        for (JsonNode scenario : readYaml(file(api))) {
+            List<Step> steps = new ArrayList<>();
+            for (Map.Entry<String, JsonNode> step : scenario.properties()) {
+                if (step.getKey().equals("given")) {
+                    step.getValue()
+                            .forEach(name -> fixtures.required(name.asString())
+                                    .forEachEntry((title, body) -> steps.add(step(title, body, Set.of()))));
+                } else {
+                    steps.add(step(step.getKey(), step.getValue(), Set.of(api)));
+                }
+            }
+            scenarios.add(new Scenario(steps));
+        }
+        return scenarios;
+    }
+
+    private static Step step(String title, JsonNode definition, Set<ApiKeys> tested) {
+        List<String> others = definition.propertyNames().stream()
+                .filter(name -> !OPTIONS.contains(name))
+                .toList();
+        ApiKeys api = others.size() == 1 ? APIS.get(others.get(0)) : null;
+        if (api == null) {
+            throw new IllegalArgumentException("step '" + title + "' must name exactly one API, but has " + others);
+        }
+        return new Step(title, api, tested.contains(api), definition);
+    }
+}

@@ -1,0 +1,184 @@
+- given: [topic, compacted]
+  first batch:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [a, b], keys: [k], header: x}]}]}]
+  with acks 1:
+    Produce:
+      acks: 1
+      timeoutMs: 30000
+      topicData:
+        - name: $t
+          topicId: $id
+          partitionData: [{index: 0, records: [{values: [c]}]}, {index: 1, records: [{values: [d]}]}]
+  gzip:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [e], codec: gzip}]}]}]
+  snappy:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [f], codec: snappy}]}]}]
+  lz4:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [g], codec: lz4}]}]}]
+  without a timestamp:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [h], timestamp: -1}]}]}]
+  read back:
+    Fetch: {topics: [{topic: $t, topicId: $id, partitions: [{partitionMaxBytes: 100000}]}]}
+  zstd:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [i], codec: zstd}]}]}]
+  invalid acks:
+    Produce: {acks: 2, topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [a]}]}]}]}
+  unknown topic:
+    Produce:
+      acks: -1
+      topicData: [{name: $unknown, topicId: AQEBAQEBAQEBAQEBAQEBAQ, partitionData: [{records: [{values: [a]}]}]}]
+  unknown partition:
+    Produce: {acks: -1, topicData: [{name: $t, topicId: $id, partitionData: [{index: 2, records: [{values: [a]}]}]}]}
+  no topics:
+    Produce: {acks: -1}
+  without permission:
+    as: guest
+    Produce: {acks: -1, topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [a]}]}]}]}
+  compacted without a key:
+    Produce:
+      acks: -1
+      topicData: [{name: $c, topicId: $cid, partitionData: [{records: [{values: [a, b, c], keys: [k, null, k]}]}]}]
+  too large:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [a], padding: 1100000}]}]}]
+  wrong checksum:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [a], damage: checksum}]}]}]
+  truncated batch:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [a], damage: truncated}]}]}]
+  wrong record count:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [a], damage: count}]}]}]
+  malformed record:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [a], damage: payload}]}]}]
+  control batch:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [a], damage: control}]}]}]
+  old message format:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [a], magic: 1}]}]}]
+  two batches:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [a]}, {values: [b]}]}]}]
+  no batch:
+    Produce: {acks: -1, timeoutMs: 30000, topicData: [{name: $t, topicId: $id, partitionData: [{records: []}]}]}
+  transactional batch without a transaction:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData:
+        - {name: $t, topicId: $id, partitionData: [{records: [{values: [a], producerId: 1, transactional: true}]}]}
+  base offset other than 0:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [a], baseOffset: 5}]}]}]
+  timestamp in the far future:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [a], timestamp: 4000000000000}]}]}]
+  malformed compressed batch:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [a], codec: gzip, damage: payload}]}]}]
+
+- given: [topic]
+  without a response:
+    response: none
+    Produce: {acks: 0, topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [a]}]}]}]}
+  read what had no response:
+    Fetch:
+      maxWaitMs: 30000
+      minBytes: 1
+      topics: [{topic: $t, topicId: $id, partitions: [{partitionMaxBytes: 100000}]}]
+  error with acks 0:
+    Produce: {acks: 0, topicData: [{name: $t, topicId: $id, partitionData: [{index: 2, records: [{values: [a]}]}]}]}
+
+- given: [topic]
+  obtain a producer ID:
+    InitProducerId: {transactionalId: null}
+    until: {errorCode: NONE}
+    save: {p: producerId}
+  first sequence:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [a, b], producerId: $p}]}]}]
+  next sequence:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [c], producerId: $p, sequence: 2}]}]}]
+  duplicate:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [a, b], producerId: $p}]}]}]
+  sequence gap:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [d], producerId: $p, sequence: 5}]}]}]
+  new epoch with a sequence other than 0:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData:
+        - name: $t
+          topicId: $id
+          partitionData: [{records: [{values: [d], producerId: $p, producerEpoch: 1, sequence: 3}]}]
+  new epoch:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData:
+        - {name: $t, topicId: $id, partitionData: [{records: [{values: [d], producerId: $p, producerEpoch: 1}]}]}
+  old epoch:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [e], producerId: $p, sequence: 3}]}]}]
+  unknown producer:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData:
+        - {name: $t, topicId: $id, partitionData: [{records: [{values: [e], producerId: $p+500, sequence: 3}]}]}

@@ -1,0 +1,120 @@
+# Steps that scenarios include with `given`. They are always sent in the newest version.
+
+# Topic $t with two partitions. Saves its ID as $id, and the leader epoch of partition 0 as $epoch.
+topic:
+  create the topic:
+    CreateTopics: {topics: [{name: $t, numPartitions: 2, replicationFactor: 1}]}
+  look up the topic:
+    Metadata: {topics: [{name: $t}]}
+    save: {id: "topics[t].topicId", epoch: "topics[t].partitions[0].leaderEpoch"}
+
+# Topic $c with one partition. Saves its ID as $cid.
+compacted:
+  create the compacted topic:
+    CreateTopics:
+      topics:
+        - name: $c
+          numPartitions: 1
+          replicationFactor: 1
+          configs: [{name: cleanup.policy, value: compact}, {name: min.compaction.lag.ms, value: 3600000}]
+    save: {cid: "topics[c].topicId"}
+
+# Offsets 0 to 2 and 3 to 4 in partition 0 of $t. The timestamps of the second batch are the earlier ones.
+records:
+  write the first batch:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData:
+        - name: $t
+          topicId: $id
+          partitionData:
+            - records: [{values: [a, b, null], keys: [k, null, k], header: x, timestamp: 1700000001000}]
+  write the second batch:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData: [{name: $t, topicId: $id, partitionData: [{records: [{values: [d, e], codec: gzip}]}]}]
+
+# The coordinator of group $g is ready.
+coordinator:
+  find the coordinator:
+    FindCoordinator: {coordinatorKeys: [$g]}
+    until: {"coordinators[g].errorCode": NONE}
+  wait for the coordinator:
+    OffsetFetch: {groups: [{groupId: $g, topics: []}]}
+    until: {"groups[g].errorCode": NONE}
+
+# Group $g has committed offsets in both partitions of $t, without having had a member.
+offsets:
+  commit offsets:
+    OffsetCommit:
+      groupId: $g
+      topics:
+        - name: $t
+          topicId: $id
+          partitions:
+            - {partitionIndex: 0, committedOffset: 3, committedLeaderEpoch: 0, committedMetadata: note}
+            - {partitionIndex: 1, committedOffset: 0, committedMetadata: null}
+
+# Classic group $g has the member $m in generation 1, and awaits its assignment.
+joined:
+  obtain a member ID:
+    JoinGroup:
+      groupId: $g
+      sessionTimeoutMs: 60000
+      rebalanceTimeoutMs: 60000
+      protocolType: consumer
+      protocols: [{name: range, metadata: {subscription: $t}}]
+    save: {m: memberId}
+  join the group:
+    JoinGroup:
+      groupId: $g
+      memberId: $m
+      sessionTimeoutMs: 60000
+      rebalanceTimeoutMs: 60000
+      protocolType: consumer
+      protocols: [{name: range, metadata: {subscription: $t}}]
+
+# After `joined`: the group is stable.
+synced:
+  assign:
+    SyncGroup:
+      groupId: $g
+      generationId: 1
+      memberId: $m
+      protocolType: consumer
+      protocolName: range
+      assignments: [{memberId: $m, assignment: all}]
+
+# Group $g has the member $m with `group.protocol=consumer`, which owns both partitions of $t in epoch $e.
+consumer:
+  join as a consumer:
+    ConsumerGroupHeartbeat:
+      {groupId: $g, memberId: $m, rebalanceTimeoutMs: 60000, subscribedTopicNames: [$t], topicPartitions: []}
+    save: {e: memberEpoch}
+  acknowledge the assignment:
+    ConsumerGroupHeartbeat:
+      {groupId: $g, memberId: $m, memberEpoch: $e, topicPartitions: [{topicId: $id, partitions: [0, 1]}]}
+
+# User $u may read $t, and may not write to topics with the prefix $t.
+acls:
+  create ACLs:
+    CreateAcls:
+      creations:
+        - {resourceType: 2, resourceName: $t, principal: "User:$u", host: "*", operation: 3, permissionType: 3}
+        - resourceType: 2
+          resourceName: $t
+          resourcePatternType: 4
+          principal: "User:$u"
+          host: "*"
+          operation: 4
+          permissionType: 2
+
+# The guest may describe $t and $g, and do nothing else.
+describable:
+  allow the guest to describe:
+    CreateAcls:
+      creations:
+        - {resourceType: 2, resourceName: $t, principal: "User:guest", host: "*", operation: 8, permissionType: 3}
+        - {resourceType: 3, resourceName: $g, principal: "User:guest", host: "*", operation: 8, permissionType: 3}

@@ -1,0 +1,270 @@
+# Every difference between the responses of Kafka and Thalweg, with its reason. DifferentialIT fails on a difference
+# that is not listed here, and on a line that matches no difference.
+#
+# A line is `API vN | step | field: Kafka's value -> Thalweg's value`, as the test prints it.
+# `*` stands for any text, and `#` for a number without a sign.
+
+# Features that Thalweg does not have
+
+- reason: >
+    Thalweg has no transactions. FindCoordinator returns the one error at which both the Java client and librdkafka
+    stop and show the message.
+  differences:
+    - "ApiVersions v# | list | apiKeys[AddPartitionsToTxn]: present -> absent"
+    - "ApiVersions v# | list | apiKeys[AddOffsetsToTxn]: present -> absent"
+    - "ApiVersions v# | list | apiKeys[EndTxn]: present -> absent"
+    - "ApiVersions v# | list | apiKeys[TxnOffsetCommit]: present -> absent"
+    - "ApiVersions v# | list | apiKeys[WriteTxnMarkers]: present -> absent"
+    - "ApiVersions v# | list | apiKeys[DescribeTransactions]: present -> absent"
+    - "ApiVersions v# | list | apiKeys[ListTransactions]: present -> absent"
+    - "FindCoordinator v# | transaction without permission | *: TRANSACTIONAL_ID_AUTH* -> CLUSTER_AUTHORIZATION_FAILED"
+    - "Produce v# | transactional batch without a transaction | *: TRANSACTIONAL_ID_AUTH* -> INVALID_RECORD"
+    - "InitProducerId v# | transactional ID | errorCode: INVALID_TRANSACTION_TIMEOUT -> UNSUPPORTED_VERSION"
+
+- reason: Thalweg has no share groups.
+  differences:
+    - "ApiVersions v# | list | apiKeys[ShareGroupHeartbeat]: present -> absent"
+    - "ApiVersions v# | list | apiKeys[ShareGroupDescribe]: present -> absent"
+    - "ApiVersions v# | list | apiKeys[ShareFetch]: present -> absent"
+    - "ApiVersions v# | list | apiKeys[ShareAcknowledge]: present -> absent"
+    - "ApiVersions v# | list | apiKeys[*ShareGroupOffsets]: present -> absent"
+    - "ApiVersions v# | list | apiKeys[*ShareGroupState*]: present -> absent"
+    - "ApiVersions v# | list | apiKeys[FindCoordinator].maxVersion: 6 -> 5"
+
+- reason: Thalweg has no `group.protocol=streams`. Kafka Streams works with its default, the classic protocol.
+  differences:
+    - "ApiVersions v# | list | apiKeys[StreamsGroup*]: present -> absent"
+
+- reason: Thalweg has no delegation tokens and no Kerberos, whose load they relieve. It has tokens of its own.
+  differences:
+    - "ApiVersions v# | list | apiKeys[*DelegationToken]: present -> absent"
+
+- reason: >
+    These administer Kafka's controllers, feature versions and log directories. Thalweg's voters and feature level
+    follow other rules and are administered with its own commands, and a broker has one data directory.
+  differences:
+    - "ApiVersions v# | list | apiKeys[DescribeQuorum]: present -> absent"
+    - "ApiVersions v# | list | apiKeys[*RaftVoter]: present -> absent"
+    - "ApiVersions v# | list | apiKeys[Unregister*]: present -> absent"
+    - "ApiVersions v# | list | apiKeys[UpdateFeatures]: present -> absent"
+    - "ApiVersions v# | list | apiKeys[AlterReplicaLogDirs]: present -> absent"
+    - "ApiVersions v# | list | supportedFeatures[*]: present -> absent"
+    - "ApiVersions v# | list | finalizedFeatures[*]: present -> absent"
+    - "ApiVersions v# | list | finalizedFeaturesEpoch: # -> -1"
+
+- reason: >
+    Clients fall back to the advertised version or API. The newer ones name topics by ID (Produce, OffsetCommit,
+    OffsetFetch), check the broker's identity (ApiVersions), or return the data of Metadata in pages.
+  differences:
+    - "ApiVersions v# | list | apiKeys[Produce].maxVersion: 13 -> 11"
+    - "ApiVersions v# | list | apiKeys[OffsetCommit].maxVersion: 10 -> 9"
+    - "ApiVersions v# | list | apiKeys[OffsetFetch].maxVersion: 10 -> 9"
+    - "ApiVersions v# | list | apiKeys[ApiVersions].maxVersion: 5 -> 4"
+    - "ApiVersions v# | list | apiKeys[DescribeTopicPartitions]: present -> absent"
+
+- reason: >
+    Only topics have settings that change at run time. A broker's settings come from its configuration file, which
+    therefore shows what is in effect, and all of them are reported as static.
+  differences:
+    - "ApiVersions v# | list | apiKeys[ListConfigResources]: present -> absent"
+    - "DescribeConfigs v# | broker | results[1].configs[*].configSource: 5 -> 4"
+    - "DescribeConfigs v# | loggers | results[1].errorCode: NONE -> INVALID_REQUEST"
+    - "DescribeConfigs v# | group | results[g].errorCode: NONE -> INVALID_REQUEST"
+    - "AlterConfigs v# | broker | responses[''].errorCode: NONE -> INVALID_CONFIG"
+    - "IncrementalAlterConfigs v# | broker | responses[''].errorCode: NONE -> INVALID_CONFIG"
+    - "IncrementalAlterConfigs v# | group | responses[g].errorCode: NONE -> INVALID_REQUEST"
+
+- reason: Fetch sessions are optional. Session 0 tells the client to send full requests.
+  differences:
+    - "Fetch v# | new session | sessionId: <positive> -> 0"
+
+- reason: Group offsets are stored in another format, so there is no `__consumer_offsets`.
+  differences:
+    - "DescribeLogDirs v# | all partitions | results[0].topics[__consumer_offsets]: present -> absent"
+
+# Security
+
+- reason: >
+    An ACL that could not be enforced is rejected. Principals are users, addresses are restricted with a firewall,
+    and brokers authenticate to each other with certificates instead of CLUSTER_ACTION.
+  differences:
+    - "CreateAcls v# | by host | results[0].errorCode: NONE -> INVALID_REQUEST"
+    - "CreateAcls v# | other principal type | results[0].errorCode: NONE -> INVALID_REQUEST"
+    - "CreateAcls v# | cluster action | results[0].errorCode: NONE -> INVALID_REQUEST"
+
+- reason: >
+    Quotas are byte rates of authenticated users. A client chooses its client ID freely and could evade such a quota,
+    and brokers do not measure CPU time by user.
+  differences:
+    - "AlterClientQuotas v# | client ID | entries[0].errorCode: NONE -> INVALID_REQUEST"
+    - "AlterClientQuotas v# | request percentage | entries[0].errorCode: NONE -> INVALID_REQUEST"
+
+- reason: A producer ID grants nothing. A user who may not write gets the error from Produce, which names the topic.
+  differences:
+    - "InitProducerId v# | without permission | errorCode: CLUSTER_AUTHORIZATION_FAILED -> NONE"
+
+- reason: Thalweg always offers OAUTHBEARER, for its tokens. Kafka offers it only with a token validator.
+  differences:
+    - "SaslHandshake v# | * | mechanisms: [PLAIN, SCRAM-SHA-256, SCRAM-SHA-512] -> [OAUTHBEARER, PLAIN, SCRAM-*]"
+
+# Both reject the request, and Thalweg tells why
+
+- reason: After a disconnection or an unknown error, a client retries or fails without showing the cause.
+  differences:
+    - "SaslAuthenticate v# | without a handshake | errorCode: DISCONNECTED -> ILLEGAL_SASL_STATE"
+    - "ListGroups v# | request without authentication | errorCode: DISCONNECTED -> CLUSTER_AUTHORIZATION_FAILED"
+    - "Produce v# | malformed compressed batch | *.errorCode: UNKNOWN_SERVER_ERROR -> INVALID_RECORD"
+    - "CreateAcls v# | filter as an operation | results[0].errorCode: UNKNOWN_SERVER_ERROR -> INVALID_REQUEST"
+    - "CreateAcls v# | unknown codes | errorCode: DISCONNECTED -> absent"
+    - "DeleteAcls v# | unknown codes | errorCode: DISCONNECTED -> absent"
+    - "DescribeAcls v# | unknown resource type | errorCode: DISCONNECTED -> INVALID_REQUEST"
+
+- reason: The error names the cause, which is the message format. Both errors are final.
+  differences:
+    - "Produce v# | old message format | *.errorCode: INVALID_RECORD -> UNSUPPORTED_FOR_MESSAGE_FORMAT"
+
+# Requests that only Thalweg accepts
+
+- reason: >
+    The request has only one possible meaning, and released versions of Thalweg accept it, so clients may rely on that.
+  differences:
+    - "ApiVersions v# | invalid software name | errorCode: INVALID_REQUEST -> NONE"
+    - "Produce v# | base offset other than 0 | *.errorCode: INVALID_RECORD -> NONE"
+    - "AlterConfigs v# | null value | responses[t].errorCode: INVALID_REQUEST -> NONE"
+    - "InitProducerId v# | empty transactional ID | errorCode: INVALID_REQUEST -> NONE"
+    - "InitProducerId v# | producer ID without an epoch | errorCode: INVALID_REQUEST -> NONE"
+    - "ListOffsets v# | maximum timestamp | topics[t].partitions[#].errorCode: UNSUPPORTED_VERSION -> NONE"
+    - "ListOffsets v# | partition twice | topics[t].partitions[0].errorCode: INVALID_REQUEST -> NONE"
+    - "ListOffsets v# | partition twice | topics[t].partitions[0]': absent -> present with NONE"
+    - "SyncGroup v5 | protocol not named | errorCode: INCONSISTENT_GROUP_PROTOCOL -> ILLEGAL_GENERATION"
+    - "ConsumerGroupHeartbeat v# | empty instance ID | errorCode: INVALID_REQUEST -> NONE"
+    - "ConsumerGroupHeartbeat v# | empty rack | errorCode: INVALID_REQUEST -> NONE"
+    - "DescribeUserScramCredentials v0 | user twice | results[u].errorCode: DUPLICATE_RESOURCE -> NONE"
+
+- reason: Kafka's metric names cannot tell a period from an underscore. Thalweg's metrics have the topic in a label.
+  differences:
+    - "CreateTopics v# | name that differs in an underscore | topics[a_t].errorCode: INVALID_TOPIC_EXCEPTION -> NONE"
+
+# Topics
+
+- reason: >
+    A leader epoch is the index of the election in the metadata log. It increases as in Kafka, but not from 0 or in
+    steps of 1. Clients only compare epochs.
+  differences:
+    - "Metadata v# | * | topics[*].partitions[#].leaderEpoch: 0 -> #"
+    - "Fetch v# | * | responses[*].partitions[#].batch[#].leaderEpoch: 0 -> #"
+    - "ListOffsets v# | * | topics[t].partitions[#].leaderEpoch: 0 -> #"
+    - "OffsetForLeaderEpoch v# | * | topics[t].partitions[0].leaderEpoch: 0 -> #"
+
+- reason: Thalweg responds when the topic exists, which saves the client a retry.
+  differences:
+    - "Metadata v# | automatic creation | topics[new].errorCode: UNKNOWN_TOPIC_OR_PARTITION -> NONE"
+
+- reason: Kafka returns an ID that no topic will ever have.
+  differences:
+    - "CreateTopics v7 | validate only | topics[v].topicId: <topic #> -> AAAAAAAAAAAAAAAAAAAAAA"
+
+- reason: >
+    These topic settings differ as docs/kafka.md explains. Kafka's limit for a batch is 1 MiB plus 12 header bytes,
+    and Thalweg's is 1 MiB, which is the largest batch that the Java client sends by default.
+  differences:
+    - "* | *.configs[durability]: absent -> present"
+    - "* | *.configs[max.message.bytes].value: 1048588 -> 1048576"
+    - "* | *.configs[message.timestamp.after.max.ms].value: 3600000 -> 9223372036854775807"
+    - "Produce v# | timestamp in the far future | *.errorCode: INVALID_TIMESTAMP -> NONE"
+    - "IncrementalAlterConfigs v# | unclean elections | responses[t].errorCode: NONE -> INVALID_CONFIG"
+
+- reason: Kafka stores its default of `min.insync.replicas` as a cluster-wide dynamic setting.
+  differences:
+    - "* | *.configs[min.insync.replicas].configSource: 3 -> 5"
+    - "DescribeConfigs v# | broker defaults | results[''].configs[min.insync.replicas]: present -> absent"
+
+- reason: >
+    With the directory name `any`, the files that kafka-reassign-partitions writes can be applied again. A real path
+    would make the tool send AlterReplicaLogDirs.
+  differences:
+    - "DescribeLogDirs v# | * | results[0].logDir: * -> any"
+
+# Producers
+
+- reason: >
+    A producer that the partition does not know, or knows only in an earlier epoch, must start at sequence 0. Otherwise
+    a batch that overtook a rejected one would make that one a duplicate; see docs/kafka.md.
+  differences:
+    - "Produce v# | unknown producer | *.errorCode: NONE -> UNKNOWN_PRODUCER_ID"
+    - "Produce v# | new epoch with a sequence other than 0 | *: OUT_OF_ORDER_SEQUENCE_NUMBER -> UNKNOWN_PRODUCER_ID"
+
+- reason: >
+    The protocol defines -1 for a topic with CreateTime, and Kafka returns that for the original batch. For its
+    duplicate, Kafka returns the batch's timestamp.
+  differences:
+    - "Produce v# | duplicate | *.logAppendTimeMs: <positive> -> -1"
+
+- reason: An invalid batch is rejected before it reaches the log. Clients use the log start only with sequence errors.
+  differences:
+    - "Produce v# | compacted without a key | *.logStartOffset: 0 -> -1"
+    - "Produce v# | wrong record count | *.logStartOffset: 0 -> -1"
+    - "Produce v# | malformed record | *.logStartOffset: 0 -> -1"
+    - "Produce v# | control batch | *.logStartOffset: 0 -> -1"
+
+- reason: Thalweg reports the time of the last append, which decides when the producer expires.
+  differences:
+    - "DescribeProducers v0 | * | *.lastTimestamp: 1700000000010 -> #"
+
+# Groups
+
+- reason: Group names appear in logs, metric labels and ACLs, so they must not be empty.
+  differences:
+    - "* | empty group name | *errorCode: * -> INVALID_GROUP_ID"
+    - "DeleteGroups v# | remove the group with the empty name | results[''].errorCode: NONE -> INVALID_GROUP_ID"
+
+- reason: >
+    A group without members and offsets is not kept, so it cannot be told from an unknown one. UNKNOWN_MEMBER_ID makes
+    a member of either join again.
+  differences:
+    - "OffsetCommit v# | member of an unknown group | *.errorCode: ILLEGAL_GENERATION -> UNKNOWN_MEMBER_ID"
+    - "OffsetCommit v9 | member of an unknown group | *.errorCode: GROUP_ID_NOT_FOUND -> UNKNOWN_MEMBER_ID"
+    - "ConsumerGroupHeartbeat v# | unknown group | errorCode: GROUP_ID_NOT_FOUND -> UNKNOWN_MEMBER_ID"
+
+- reason: Thalweg behaves as Kafka does with `group.consumer.migration.policy=disabled`; see docs/kafka.md.
+  differences:
+    - "JoinGroup v# | group with the consumer protocol | errorCode: * -> INCONSISTENT_GROUP_PROTOCOL"
+    - "ConsumerGroupHeartbeat v# | classic group | errorCode: NONE -> GROUP_ID_NOT_FOUND"
+
+- reason: The minimum session timeout is 1 s instead of 6 s, so that a crash can be detected sooner.
+  differences:
+    - "JoinGroup v# | session timeout of 2 s | errorCode: INVALID_SESSION_TIMEOUT -> *"
+
+- reason: A member learns of a new assignment from its next heartbeat, so a shorter interval shortens a rebalance.
+  differences:
+    - "ConsumerGroupHeartbeat v# | * | heartbeatIntervalMs: 5000 -> 1000"
+
+- reason: Each member counts its own assignments from 1. Clients only send the epoch back.
+  differences:
+    - "ConsumerGroupHeartbeat v# | * | memberEpoch: 2 -> 1"
+    - "ConsumerGroupDescribe v# | * | groups[g].*Epoch: # -> #"
+
+- reason: >
+    Reading offsets changes nothing, and anyone with permission can do it without naming a member. A fenced member
+    gets the error from its next heartbeat or commit.
+  differences:
+    - "OffsetFetch v9 | consumer with a future epoch | groups[g].errorCode: STALE_MEMBER_EPOCH -> NONE"
+    - "OffsetFetch v9 | unknown consumer | groups[g].errorCode: UNKNOWN_MEMBER_ID -> NONE"
+
+- reason: >
+    Tools that predate ConsumerGroupDescribe can show groups with `group.protocol=consumer` and those of Thalweg's
+    clients. Kafka reports such a group as dead or unknown.
+  differences:
+    - "DescribeGroups v# | consumer group | groups[g].*"
+
+# Equivalent encodings
+
+- reason: Clients treat an empty list like a null or missing one.
+  differences:
+    - "Fetch v# | * | responses[*].partitions[#].abortedTransactions: null -> absent"
+    - "ElectLeaders v# | all partitions | replicaElectionResults[*]: present -> absent"
+
+- reason: Kafka repeats an error in a further entry. Clients read only one.
+  differences:
+    - "IncrementalAlterConfigs v# | resource twice | responses[t]': present with INVALID_REQUEST -> absent"
+    - "DescribeUserScramCredentials v0 | without permission | results['']: present with CLUSTER_AUTH* -> absent"
