@@ -19,7 +19,10 @@ public final class AuthorizedOperations {
     }
 
     public static int ofGroup(Caller caller, String name) {
-        return bits(caller, operation -> Right.group(operation, name), "READ DELETE DESCRIBE");
+        return bits(
+                caller,
+                operation -> Right.group(operation, name),
+                "READ DELETE DESCRIBE DESCRIBE_CONFIGS ALTER_CONFIGS");
     }
 
     /** No ACL grants {@code CLUSTER_ACTION}, so it is reported only for callers whom ACLs do not restrict. */

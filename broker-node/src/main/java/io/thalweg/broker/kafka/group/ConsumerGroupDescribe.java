@@ -9,6 +9,7 @@ import io.thalweg.broker.group.TopicSubscription;
 import io.thalweg.broker.kafka.AuthorizedOperations;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaErrors;
+import io.thalweg.broker.kafka.KafkaIds;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.metadata.model.PartitionId;
@@ -89,11 +90,11 @@ final class ConsumerGroupDescribe {
                 .setRackId(terms == null ? null : orNull(terms.rack()))
                 .setMemberEpoch(member.origin().isAway() ? HeartbeatRequest.GO_AWAY : (int) member.epoch())
                 .setClientId(member.origin().clientId())
-                .setClientHost(member.origin().host())
+                .setClientHost(KafkaIds.clientHost(member.origin().host()))
                 .setSubscribedTopicNames(subscription.topics().stream()
                         .filter(caller.visible(ResourceType.TOPIC))
                         .toList())
-                .setSubscribedTopicRegex(orNull(subscription.pattern()))
+                .setSubscribedTopicRegex(subscription.pattern())
                 .setAssignment(assignment(held, caller))
                 .setTargetAssignment(assignment(member.assigned().keySet(), caller))
                 .setMemberType(CONSUMER_MEMBER);

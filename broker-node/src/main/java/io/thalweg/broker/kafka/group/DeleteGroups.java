@@ -1,6 +1,7 @@
 package io.thalweg.broker.kafka.group;
 
 import io.thalweg.broker.kafka.KafkaCall;
+import io.thalweg.broker.kafka.KafkaErrors;
 import io.thalweg.broker.kafka.NativeCalls;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.proto.v1.DeleteGroupRequest;
@@ -9,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import thalweg.shaded.kafka.common.message.DeleteGroupsRequestData;
 import thalweg.shaded.kafka.common.message.DeleteGroupsResponseData;
 import thalweg.shaded.kafka.common.message.DeleteGroupsResponseData.DeletableGroupResult;
-import thalweg.shaded.kafka.common.protocol.Errors;
 
 /** Removes groups without members through our own service, which writes the audit log. Thread-safe. */
 final class DeleteGroups {
@@ -32,8 +32,10 @@ final class DeleteGroups {
         var request = DeleteGroupRequest.newBuilder().setGroup(name).build();
         return GroupCalls.group(call.caller(), Operation.DELETE, name)
                 .thenCompose(group -> nativeCalls.call(call, GroupServiceGrpc.getDeleteGroupMethod(), request))
-                .thenApply(deleted -> Errors.NONE)
-                .exceptionally(GroupErrors::of)
-                .thenApply(error -> new DeletableGroupResult().setGroupId(name).setErrorCode(error.code()));
+                .thenApply(deleted -> new DeletableGroupResult())
+                .exceptionally(problem -> new DeletableGroupResult()
+                        .setErrorCode(GroupErrors.of(problem).code())
+                        .setErrorMessage(KafkaErrors.message(problem)))
+                .thenApply(result -> result.setGroupId(name));
     }
 }

@@ -61,7 +61,7 @@ public final class GroupApis {
         table.add(
                 ApiKeys.DELETE_GROUPS,
                 0,
-                2,
+                3,
                 DeleteGroupsRequestData.class,
                 new DeleteGroups(parts.nativeCalls())::answer);
         table.add(
