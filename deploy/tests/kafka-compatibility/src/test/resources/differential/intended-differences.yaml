@@ -231,6 +231,10 @@
     - "JoinGroup v# | group with the consumer protocol | errorCode: * -> INCONSISTENT_GROUP_PROTOCOL"
     - "ConsumerGroupHeartbeat v# | classic group | errorCode: NONE -> GROUP_ID_NOT_FOUND"
 
+- reason: Both reject the commit. Clients with `group.protocol=consumer` always send version 9 or later.
+  differences:
+    - "OffsetCommit v# | consumer* | *.errorCode: UNSUPPORTED_VERSION -> UNKNOWN_MEMBER_ID"
+
 - reason: The minimum session timeout is 1 s instead of 6 s, so that a crash can be detected sooner.
   differences:
     - "JoinGroup v# | session timeout of 2 s | errorCode: INVALID_SESSION_TIMEOUT -> *"
