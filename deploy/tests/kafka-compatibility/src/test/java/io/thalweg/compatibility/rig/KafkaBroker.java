@@ -17,7 +17,8 @@ public final class KafkaBroker implements AutoCloseable {
     /** @param furtherSettings lines of a properties file, which override the defaults */
     public KafkaBroker(String furtherSettings) {
         Path settings = Scratch.write(
-                "kafka.properties", """
+                "kafka.properties",
+                """
                 process.roles=broker,controller
                 node.id=1
                 controller.quorum.voters=1@127.0.0.1:%2$d
@@ -27,7 +28,7 @@ public final class KafkaBroker implements AutoCloseable {
                 offsets.topic.replication.factor=1
                 offsets.topic.num.partitions=1
                 group.initial.rebalance.delay.ms=0
-                """.formatted(bootstrap(), ports.get(1), Scratch.path("kafka")) + furtherSettings);
+                """.formatted(bootstrap(), ports.get(1), Scratch.path("kafka-" + Uuid.randomUuid())) + furtherSettings);
         String jars = Jars.classPath("server", Jars.version("kafka.version"));
         Program.java(jars, "kafka.tools.StorageTool")
                 .with("format", "--cluster-id=" + Uuid.randomUuid(), "-c", settings)
