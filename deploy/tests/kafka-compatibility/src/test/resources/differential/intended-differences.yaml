@@ -219,8 +219,8 @@
     - "DeleteGroups v# | remove the group with the empty name | results[''].errorCode: NONE -> INVALID_GROUP_ID"
 
 - reason: >
-    A group without members and offsets is not kept, so it cannot be told from an unknown one. UNKNOWN_MEMBER_ID makes
-    a member of either join again.
+    A group without members and offsets is removed after ten minutes. UNKNOWN_MEMBER_ID makes a member that returns
+    later join again.
   differences:
     - "OffsetCommit v# | member of an unknown group | *.errorCode: ILLEGAL_GENERATION -> UNKNOWN_MEMBER_ID"
     - "OffsetCommit v9 | member of an unknown group | *.errorCode: GROUP_ID_NOT_FOUND -> UNKNOWN_MEMBER_ID"
