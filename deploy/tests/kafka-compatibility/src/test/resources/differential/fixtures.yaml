@@ -57,7 +57,7 @@ offsets:
             - {partitionIndex: 0, committedOffset: 3, committedLeaderEpoch: 0, committedMetadata: note}
             - {partitionIndex: 1, committedOffset: 0, committedMetadata: null}
 
-# Classic group $g has the member $m in generation 1, and awaits its assignment.
+# Classic group $g has the member $m in generation $gen, and awaits its assignment.
 joined:
   obtain a member ID:
     JoinGroup:
@@ -75,13 +75,14 @@ joined:
       rebalanceTimeoutMs: 60000
       protocolType: consumer
       protocols: [{name: range, metadata: {subscription: $t}}]
+    save: {gen: generationId}
 
 # After `joined`: the group is stable.
 synced:
   assign:
     SyncGroup:
       groupId: $g
-      generationId: 1
+      generationId: $gen
       memberId: $m
       protocolType: consumer
       protocolName: range

@@ -70,7 +70,6 @@
     - "DescribeConfigs v# | broker | results[1].configs[*].configSource: 5 -> 4"
     - "DescribeConfigs v# | loggers | results[1].errorCode: NONE -> INVALID_REQUEST"
     - "DescribeConfigs v# | group | results[g].errorCode: NONE -> INVALID_REQUEST"
-    - "AlterConfigs v# | broker | responses[''].errorCode: NONE -> INVALID_CONFIG"
     - "IncrementalAlterConfigs v# | broker | responses[''].errorCode: NONE -> INVALID_CONFIG"
     - "IncrementalAlterConfigs v# | group | responses[g].errorCode: NONE -> INVALID_REQUEST"
 
@@ -156,6 +155,10 @@
     - "ListOffsets v# | * | topics[t].partitions[#].leaderEpoch: 0 -> #"
     - "OffsetForLeaderEpoch v# | * | topics[t].partitions[0].leaderEpoch: 0 -> #"
 
+- reason: A client that sends a version below 10 cannot decode zstd, so Thalweg decompresses the batch for it.
+  differences:
+    - "Fetch v# | zstd | *.batch[5].codec: zstd -> none"
+
 - reason: Thalweg responds when the topic exists, which saves the client a retry.
   differences:
     - "Metadata v# | automatic creation | topics[new].errorCode: UNKNOWN_TOPIC_OR_PARTITION -> NONE"
@@ -193,6 +196,13 @@
   differences:
     - "Produce v# | unknown producer | *.errorCode: NONE -> UNKNOWN_PRODUCER_ID"
     - "Produce v# | new epoch with a sequence other than 0 | *: OUT_OF_ORDER_SEQUENCE_NUMBER -> UNKNOWN_PRODUCER_ID"
+
+- reason: >
+    KafkaJS, which sends version 7 or earlier, cannot recover from UNKNOWN_PRODUCER_ID. It gets a retriable error
+    instead; see docs/kafka.md.
+  differences:
+    - "Produce v# | unknown producer | *.errorCode: NONE -> NOT_ENOUGH_REPLICAS"
+    - "Produce v# | new epoch with a sequence other than 0 | *: OUT_OF_ORDER_SEQUENCE_NUMBER -> NOT_ENOUGH_REPLICAS"
 
 - reason: >
     The protocol defines -1 for a topic with CreateTime, and Kafka returns that for the original batch. For its

@@ -109,7 +109,7 @@
 
 - given: [topic, coordinator, joined]
   assign nothing:
-    SyncGroup: {groupId: $g, generationId: 1, memberId: $m, protocolType: consumer, protocolName: range}
+    SyncGroup: {groupId: $g, generationId: $gen, memberId: $m, protocolType: consumer, protocolName: range}
   classic group:
     ConsumerGroupHeartbeat:
       {groupId: $g, memberId: $n, rebalanceTimeoutMs: 60000, subscribedTopicNames: [$t], topicPartitions: []}

@@ -13,7 +13,7 @@
   before the assignment:
     DescribeGroups: {groups: [$g]}
   assign nothing:
-    SyncGroup: {groupId: $g, generationId: 1, memberId: $m, protocolType: consumer, protocolName: range}
+    SyncGroup: {groupId: $g, generationId: $gen, memberId: $m, protocolType: consumer, protocolName: range}
   stable group:
     DescribeGroups: {groups: [$g]}
   leave:

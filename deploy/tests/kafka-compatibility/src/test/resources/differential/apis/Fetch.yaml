@@ -43,13 +43,25 @@
   without permission:
     as: guest
     Fetch: {topics: [{topic: $t, topicId: $id, partitions: [{partitionMaxBytes: 100000}]}]}
-  wait for a record:
+  # If the write overlaps the first read, Kafka may return the record with the earlier high watermark.
+  wait for a record by name:
+    versions: 0-12
     on: second
     response: later
     Fetch:
       maxWaitMs: 30000
       minBytes: 1
       topics: [{topic: $t, topicId: $id, partitions: [{partition: 1, partitionMaxBytes: 100000}]}]
+    until: {"responses[t].partitions[1].highWatermark": 1}
+  wait for a record by ID:
+    versions: 13+
+    on: second
+    response: later
+    Fetch:
+      maxWaitMs: 30000
+      minBytes: 1
+      topics: [{topic: $t, topicId: $id, partitions: [{partition: 1, partitionMaxBytes: 100000}]}]
+    until: {"responses[0].partitions[1].highWatermark": 1}
   write the awaited record:
     Produce:
       acks: -1

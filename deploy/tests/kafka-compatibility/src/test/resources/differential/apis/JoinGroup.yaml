@@ -102,7 +102,7 @@
       protocolType: consumer
       protocols: [{name: range, metadata: {subscription: $t}}]
   notice the rebalance:
-    Heartbeat: {groupId: $g, generationId: 1, memberId: $m}
+    Heartbeat: {groupId: $g, generationId: $gen, memberId: $m}
     until: {errorCode: REBALANCE_IN_PROGRESS}
   rejoin:
     JoinGroup:
@@ -123,10 +123,10 @@
       rebalanceTimeoutMs: 60000
       protocolType: consumer
       protocols: [{name: range, metadata: {subscription: $t}}]
-    save: {m: memberId}
+    save: {m: memberId, gen: generationId}
   assign to the static member:
     versions: 5+
-    SyncGroup: {groupId: $g, generationId: 1, memberId: $m, protocolType: consumer, protocolName: range}
+    SyncGroup: {groupId: $g, generationId: $gen, memberId: $m, protocolType: consumer, protocolName: range}
   static member returns:
     versions: 5+
     JoinGroup:

@@ -43,27 +43,27 @@
     OffsetCommit:
       groupId: $g
       memberId: $m
-      generationIdOrMemberEpoch: 1
+      generationIdOrMemberEpoch: $gen
       topics: [{name: $t, topicId: $id, partitions: [{committedOffset: 1}]}]
   assign nothing:
-    SyncGroup: {groupId: $g, generationId: 1, memberId: $m, protocolType: consumer, protocolName: range}
+    SyncGroup: {groupId: $g, generationId: $gen, memberId: $m, protocolType: consumer, protocolName: range}
   classic member:
     OffsetCommit:
       groupId: $g
       memberId: $m
-      generationIdOrMemberEpoch: 1
+      generationIdOrMemberEpoch: $gen
       topics: [{name: $t, topicId: $id, partitions: [{committedOffset: 2}]}]
   wrong generation:
     OffsetCommit:
       groupId: $g
       memberId: $m
-      generationIdOrMemberEpoch: 2
+      generationIdOrMemberEpoch: $gen+1
       topics: [{name: $t, topicId: $id, partitions: [{committedOffset: 3}]}]
   unknown member:
     OffsetCommit:
       groupId: $g
       memberId: stranger
-      generationIdOrMemberEpoch: 1
+      generationIdOrMemberEpoch: $gen
       topics: [{name: $t, topicId: $id, partitions: [{committedOffset: 4}]}]
   outsider of a classic group:
     OffsetCommit: {groupId: $g, topics: [{name: $t, topicId: $id, partitions: [{committedOffset: 5}]}]}

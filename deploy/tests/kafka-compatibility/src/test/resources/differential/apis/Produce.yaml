@@ -129,6 +129,7 @@
       maxWaitMs: 30000
       minBytes: 1
       topics: [{topic: $t, topicId: $id, partitions: [{partitionMaxBytes: 100000}]}]
+    until: {"responses[0].partitions[0].highWatermark": 1}
   error with acks 0:
     Produce: {acks: 0, topicData: [{name: $t, topicId: $id, partitionData: [{index: 2, records: [{values: [a]}]}]}]}
 

@@ -149,6 +149,7 @@ final class ResponseView {
             case "topicId" -> variables.placeholder("topic", text);
             case "clusterId" -> variables.placeholder("cluster", text);
             case "producerId" -> variables.placeholder("producer", text);
+            case "generationId" -> variables.placeholder("generation", text);
             case "memberId", "leader" -> variables.placeholder("member", text);
             default -> MEASURED.contains(name) && !text.equals("0") ? "<positive>" : variables.withoutSuffix(text);
         };
