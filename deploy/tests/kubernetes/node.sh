@@ -256,11 +256,16 @@ if [ $$ != 1 ] || [ -z "${NODE_STATE:-}" ]; then
   NODE_STATE=$(mktemp -d -t thalweg-node.XXXXXX)
   export NODE_STATE
   status=0
-  unshare --net --mount --pid --cgroup --uts --ipc --fork --kill-child --mount-proc bash "$script" "${arguments[@]}" || status=$?
+  unshare --net --mount --pid --cgroup --uts --ipc --fork --kill-child --mount-proc bash "$script" "${arguments[@]}" <&0 &
+  # unshare ignores SIGTERM, and its death ends all processes of the node.
+  node=$!
+  trap 'kill -KILL $node' INT TERM
+  wait $node || status=$?
   if [ $status = 0 ]; then
     rm -rf "$NODE_STATE"
   else
-    rm -rf "${NODE_STATE:?}"/{var/lib,etcd}
+    wait
+    rm -rf "${NODE_STATE:?}"/{var/lib,etcd} || true
     echo "node: the logs are in $NODE_STATE/log, and those of the pods in $NODE_STATE/var/log/pods" >&2
   fi
   exit $status

@@ -11,7 +11,8 @@ metadata:
   name: {{ $name }}
   labels: {{- include "thalweg.jobLabels" $job | nindent 4 }}
 data:
-  document.yaml: {{ kindIs "string" $document | ternary $document (toYaml $document) | toJson }}
+  {{- /* --prune requires the end marker "...". Text is passed unchanged, so that a truncated file is detected. */}}
+  document.yaml: {{ kindIs "string" $document | ternary $document (printf "%s\n...\n" (toYaml $document)) | toJson }}
 ---
 apiVersion: batch/v1
 kind: Job

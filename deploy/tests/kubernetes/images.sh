@@ -1,0 +1,34 @@
+# shellcheck shell=bash disable=SC2034,SC2154  # The files of this directory share their variables.
+# Builds the images of kcat and of the releases, without a registry.
+
+image_name() { tar -xOf "$1" manifest.json | sed -n 's/.*"RepoTags": *\[ *"\([^"]*\)".*/\1/p'; }
+
+# Prints the directory in which deploy/compatibility.sh builds a release.
+released() { # VERSION
+  local commit
+  commit=$(awk -v version="$1" '$1 == version { print $2 }' "$home/deploy/compatibility/releases.txt")
+  echo "$home/.thalweg/released/$(git -C "$home" rev-parse "$commit")"
+}
+
+build_kcat_image() { # FILE
+  local root=$1.root programs library
+  programs=("$(type -P kcat)" "$(type -P sleep)") && [ -n "${programs[0]}" ] || fail "kcat is not installed"
+  mkdir -p "$root/bin"
+  ln -s -t "$root/bin" "${programs[@]}"
+  for library in $(ldd "${programs[@]}" | grep -o '/[^ ]*\.so[^ ]*' | sort -u); do
+    mkdir -p "$root${library%/*}"
+    ln -s "$library" "$root$library"
+  done
+  "$here/pack-image.sh" "$root" local/kcat:1 /bin/kcat "$1"
+}
+
+# The image script of 0.2.0 packs both releases, because 0.1.0 has none.
+build_released_image() { # VERSION FILE
+  local root=$2.root release java_home
+  "$home/deploy/compatibility.sh" --prepare "$1" 0.2.0
+  release=$(released "$1")
+  mkdir "$root"
+  cp -R "$release"/deploy/{bin,local} "$(released 0.2.0)/deploy/package" "$root"
+  java_home=${JAVA_HOME:-$(dirname "$(realpath "$(command -v java)")")/..}
+  "$root/package/image.sh" "$java_home" "$release/client-sdk/cli/target/thalweg/lib" "$1" 2000-01-01T00:00:00Z "$2" >/dev/null
+}

@@ -1,0 +1,139 @@
+# shellcheck shell=bash disable=SC2034,SC2154  # The files of this directory share their variables.
+# The procedures of docs/operations/kubernetes*.md. The load runs throughout.
+
+scenario_install() {
+  deploy
+  start_client_pod
+  start_thalweg_load
+  start_kafka_load
+  [ -z "$tls" ] || [ "$(thalweg broker list | grep -c zone-a)" = 3 ] || fail "the brokers do not use the zone as their rack"
+}
+
+# The manifests of the releases have no Kafka port, so kcat starts after the upgrade.
+scenario_upgrade() { # VERSION
+  release=$1
+  # The addresses that 0.1.0 advertises resolve only in its own namespace.
+  [ "$1" != 0.1.0 ] || client_namespace=$namespace
+  deploy
+  start_client_pod
+  start_thalweg_load
+  await_progress
+  release=
+  deploy
+  [ "$(k get pods thalweg-{1,2,3} -o 'jsonpath={.items[*].spec.containers[0].image}')" = "$image $image $image" ] ||
+    fail "not all pods run the new image"
+  quietly thalweg cluster features --finalise 3
+  start_kafka_load
+}
+
+scenario_restart() {
+  local before id
+  before=$(pod_ids 1 2 3)
+  quietly k rollout restart statefulset/thalweg
+  await_rollout
+  for id in $(pod_ids 1 2 3); do
+    [[ $before != *$id* ]] || fail "a pod was not replaced"
+  done
+}
+
+evict() { # BROKER
+  k create --raw "/api/v1/namespaces/$namespace/pods/thalweg-$1/eviction" -f - \
+    <<<'{"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": "thalweg-'"$1"'"}}'
+}
+
+pod_has() { [ "$(k get pod "thalweg-$1" -o "jsonpath={$2}")" = "$3" ]; } # BROKER FIELD VALUE
+
+# Evicts a broker as soon as the budget allows it, as a drain does, and keeps it Pending. The other brokers must then accept
+# records and metadata changes, and the budget must protect them.
+drain() { # BROKER
+  quietly kubectl cordon node1
+  await "permission to evict broker $1" evict "$1"
+  await "broker $1 to stop" pod_has "$1" .status.phase Pending
+  ! evict 1 >"$work/output" 2>&1 && grep -q 'disruption budget' "$work/output" || fail "the budget allows a second eviction"
+  await_progress
+  quietly thalweg topic create "drained-$SECONDS" --replicas 2
+  quietly kubectl uncordon node1
+  await "broker $1 to be scheduled" pod_has "$1" .spec.nodeName node1
+}
+
+scenario_eviction() {
+  drain 3
+  drain 2
+  await_rollout
+}
+
+# Broker 3 becomes unreachable without closing its connections, and returns with an empty volume. No Thalweg command repairs it.
+scenario_lost_volume() {
+  local container process volume
+  container=$(k get pod thalweg-3 -o 'jsonpath={.status.containerStatuses[0].containerID}')
+  process=$(ctr -n k8s.io tasks list | awk -v id="${container#*//}" '$1 == id { print $2 }')
+  volume=$(k get pvc data-thalweg-3 -o 'jsonpath={.spec.volumeName}')
+  nsenter --target "$process" --net ip link set eth0 down
+  await_progress
+  quietly k delete pvc data-thalweg-3 --wait=false
+  quietly k delete pod thalweg-3 --grace-period=1
+  await "broker 3 to be scheduled" pod_has 3 .spec.nodeName node1
+  [ "$(k get pvc data-thalweg-3 -o 'jsonpath={.spec.volumeName}')" != "$volume" ] || fail "broker 3 has its old volume"
+  drain 2
+  await_rollout
+}
+
+scenario_scale() {
+  local before
+  before=$(pod_ids 1 2 3)
+  replicas=4
+  deploy
+  quietly thalweg cluster rebalance
+  await_progress
+  quietly thalweg broker decommission 4
+  grep -Eq '[1-9][0-9]* replicas? moved' "$work/output" || fail "broker 4 had no replicas" "$(cat "$work/output")"
+  replicas=3
+  deploy
+  quietly k delete pvc data-thalweg-4 --timeout=5m
+  [ "$(pod_ids 1 2 3)" = "$before" ] || fail "scaling restarted a broker"
+}
+
+# The running kcat processes move to the external addresses. Further reads start from the external bootstrap addresses.
+scenario_external() {
+  external='tls-routes'
+  [ "$tool" = kustomize ] || external=load-balancers
+  deploy
+  bootstrap=$external_bootstrap kafka_bootstrap=$external_kafka_bootstrap
+  quietly kafka_client -L </dev/null
+  [ "$(grep -c "broker [0-9] at .*\.$domain:" "$work/output")" = 3 ] || fail "wrong Kafka addresses" "$(cat "$work/output")"
+  start_reader external thalweg_client consume load --group external
+}
+
+scenario_chart() {
+  quietly k create -f - <<END
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: backups},
+ spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+END
+  chart=yes
+  deploy
+  quietly k create job backup --from=cronjob/thalweg-backup
+  thalweg topic describe declared --output json | grep -q 604800001 || fail "the Job did not create the declared topic"
+  quietly helm --namespace "$namespace" test thalweg --logs
+  await "the backup" k wait --for=condition=Complete job/backup --timeout=5s
+  k logs job/backup | grep -q verified || fail "the backup was not verified"
+  await "the console" console_responds
+}
+
+console_responds() {
+  local address
+  if [ -n "$tls" ]; then
+    curl -fsS --insecure --resolve "console.$domain:443:$node_address" "https://console.$domain/"
+  else
+    address=$(k get service thalweg-console -o 'jsonpath={.spec.clusterIP}')
+    curl -fsS --resolve "thalweg-console.$namespace:7480:$address" "http://thalweg-console.$namespace:7480/"
+  fi | grep -i '<title>.*thalweg'
+}
+
+scenario_second_cluster() {
+  printf '%s\n' "namespace: $namespace" "namePrefix: billing-" "resources: [overlays/one-broker]" \
+    "images: [{name: thalweg/thalweg, newTag: ${image##*:}}]" >"$work/kubernetes/kustomization.yaml"
+  quietly k apply -k "$work/kubernetes"
+  quietly k rollout status statefulset/billing-thalweg --timeout=5m
+  await "the second cluster" k exec billing-thalweg-1 -- thalweg topic list --bootstrap billing-thalweg:7400
+  ! grep -qw load "$work/output" || fail "the Service of the second cluster leads to the first cluster"
+}
