@@ -47,7 +47,7 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
-    <!-- For `mirror --from-kafka`. Not relocated, so that Kafka's properties files and login plugins work. -->
+    <!-- For the mirror from Kafka. Not relocated, so that Kafka's properties files and login plugins work. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
