@@ -46,7 +46,8 @@ final class FailurePageTest {
 
         assertThat(named)
                 .hasSizeGreaterThan(5)
-                .allSatisfy(rule -> assertThat(SOURCES.getOrDefault("RuleMutationTest.java", ""))
+                .allSatisfy(rule -> assertThat(
+                                SOURCES.get("RuleMutationTest.java") + SOURCES.get("EpochScenariosTest.java"))
                         .contains(rule.group(1)));
     }
 
