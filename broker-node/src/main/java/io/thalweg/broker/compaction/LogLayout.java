@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * What the committed part of a stored log means to clients, at one moment. Immutable.
  *
  * @param storedStart the log start of replication and store: the first batch that is kept
- * @param trimmedTo the highest offset that a trim has named
+ * @param trimmedTo the highest offset that a trim has named; above the high watermark on a replica that is behind
  * @param cleanSection the newest one; null if there is none, or if retention has passed its cut and so deleted it
  * @param controlFrom from here to the high watermark there are only control batches
  * @param withheldEnd from here on nothing is withheld from clients
@@ -19,16 +19,21 @@ public record LogLayout(
         long controlFrom,
         long withheldEnd) {
 
-    /** The same layout with a trim that is stored outside the log. It takes effect up to the high watermark. */
+    /** The same layout with a trim that is stored outside the log. */
     public LogLayout trimmed(long offset) {
-        long bounded = Math.min(offset, highWatermark);
-        return bounded <= trimmedTo
+        return offset <= trimmedTo
                 ? this
-                : new LogLayout(storedStart, highWatermark, bounded, cleanSection, controlFrom, withheldEnd);
+                : new LogLayout(storedStart, highWatermark, offset, cleanSection, controlFrom, withheldEnd);
     }
 
     /** The log start that clients see. It may lie inside a batch, and below the stored one. */
     public long logStart() {
+        return Math.max(
+                Math.min(trimmedTo, highWatermark), cleanSection == null ? storedStart : cleanSection.logStart());
+    }
+
+    /** The log start once the high watermark has reached every trim. */
+    public long earliest() {
         return Math.max(trimmedTo, cleanSection == null ? storedStart : cleanSection.logStart());
     }
 

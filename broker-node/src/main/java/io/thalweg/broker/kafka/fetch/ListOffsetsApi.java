@@ -119,7 +119,7 @@ final class ListOffsetsApi implements ApiTable.Handler<ListOffsetsRequestData> {
         PartitionId partition = positions.partition();
         // As in Kafka without tiered storage, all records are local.
         if (timestamp == EARLIEST || timestamp == EARLIEST_LOCAL) {
-            return new Found(positions.logStart(), -1);
+            return new Found(positions.earliest(), -1);
         }
         if (timestamp == LATEST_TIERED || timestamp == EARLIEST_PENDING_UPLOAD) {
             return Found.NOTHING;

@@ -52,7 +52,7 @@ public final class OffsetLookup {
     private ListOffsetsResponse position(PartitionId partition, ListOffsetsRequest request) throws RejectedException {
         PartitionPositions positions = leading(partition);
         return switch (request.getPositionCase()) {
-            case EARLIEST -> at(positions, positions.logStart(), -1);
+            case EARLIEST -> at(positions, positions.earliest(), -1);
             case LATEST -> latest(partition, withCommittedEpoch(positions));
             case TIME_MILLIS -> byTime(partition, withCommittedEpoch(positions), request.getTimeMillis());
             case POSITION_NOT_SET ->

@@ -12,12 +12,13 @@ import io.thalweg.metadata.model.PartitionId;
  * @param highWatermark everything below is committed
  * @param durableEnd everything below survives what the durability mode promises
  * @param logEnd offset that the next record gets
- * @param epochCommitted on the leader: whether its own first record is committed, and it gives its leadership to nobody
+ * @param epochCommitted on the leader: whether it is established, and it gives its leadership to nobody
  * @param leased on the leader: whether nobody else led when these positions were looked at; with
  *     {@code epochCommitted}, "latest" is trustworthy
  * @param recordsEnd end of the last batch of a client below the high watermark, or the log start if that is higher:
  *     behind it are only control batches. It grows with the high watermark, and like that it may be behind what an
  *     earlier leader has said until {@code epochCommitted}
+ * @param earliest where a consumer begins: the log start, or a trim that a new leader's high watermark has not reached
  */
 public record PartitionPositions(
         PartitionId partition,
@@ -29,7 +30,8 @@ public record PartitionPositions(
         long logEnd,
         boolean epochCommitted,
         boolean leased,
-        long recordsEnd) {
+        long recordsEnd,
+        long earliest) {
 
     /** Of a log whose committed batches end with one of a client. */
     public PartitionPositions(
@@ -52,6 +54,7 @@ public record PartitionPositions(
                 logEnd,
                 epochCommitted,
                 leased,
-                highWatermark);
+                highWatermark,
+                logStart);
     }
 }

@@ -65,6 +65,7 @@ record Published(
                 positions.logEnd(),
                 leading() && positions.servesLatest(),
                 leading() && leased,
-                layout.recordsEnd());
+                layout.recordsEnd(),
+                layout.earliest());
     }
 }

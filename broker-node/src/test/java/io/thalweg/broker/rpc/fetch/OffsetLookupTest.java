@@ -17,8 +17,10 @@ import io.thalweg.broker.runtime.testing.DirectMetadata;
 import io.thalweg.broker.runtime.testing.LocalBroker;
 import io.thalweg.codec.compression.Codec;
 import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.command.TrimProposal;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.proto.v1.ListOffsetsRequest;
@@ -26,6 +28,7 @@ import io.thalweg.proto.v1.ListOffsetsResponse;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32C;
@@ -33,7 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Looking up offsets by time among batches that cannot be unpacked, or should not be. */
+/** Looking up the earliest offset, and offsets by time among batches that cannot be unpacked, or should not be. */
 final class OffsetLookupTest {
     private static final PartitionId PARTITION = new PartitionId(new TopicId(new UUID(7, 7)), 0);
     private static final BatchSeed SEED = new BatchSeed(7, 7, 0);
@@ -80,11 +83,27 @@ final class OffsetLookupTest {
         assertThat(at(1_001).getOffset()).isEqualTo(base);
     }
 
+    @Test
+    void shouldNotNameAnEarliestOffsetBelowATrim() throws RejectedException {
+        // given: what a new leader finds if the last high watermark has not reached it
+        append(batch(Codec.NONE, 10, 1_000));
+        Partition partition = Objects.requireNonNull(metadata.image().partition(PARTITION));
+        var trim = new TrimProposal(partition.uid(), partition.leaderEpoch(), 3);
+        metadata.apply(new Command.TrimPartitions(broker.identity(), List.of(trim)));
+        Appends.awaitPositions(broker.access(), PARTITION, positions -> positions.logStart() > 0);
+
+        // then
+        assertThat(lookUp(ListOffsetsRequest.newBuilder().setEarliest(true)).getOffset())
+                .isEqualTo(3);
+    }
+
     private ListOffsetsResponse at(long timeMillis) throws RejectedException {
+        return lookUp(ListOffsetsRequest.newBuilder().setTimeMillis(timeMillis));
+    }
+
+    private ListOffsetsResponse lookUp(ListOffsetsRequest.Builder request) throws RejectedException {
         LeaderHints hints = new LeaderHints(new ImageView(metadata.image()), "client");
-        ListOffsetsRequest request =
-                ListOffsetsRequest.newBuilder().setTimeMillis(timeMillis).build();
-        return new OffsetLookup(broker.access(), hints).answer(PARTITION, request);
+        return new OffsetLookup(broker.access(), hints).answer(PARTITION, request.build());
     }
 
     private long append(RecordBatch batch) {

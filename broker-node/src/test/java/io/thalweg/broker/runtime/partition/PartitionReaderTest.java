@@ -22,6 +22,7 @@ import io.thalweg.broker.rpc.peer.PeerSettings;
 import io.thalweg.broker.rpc.peer.PeerStreams;
 import io.thalweg.broker.runtime.access.CommittedBatches;
 import io.thalweg.broker.runtime.access.Outcome;
+import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.broker.runtime.link.PeerDisks;
@@ -150,6 +151,24 @@ final class PartitionReaderTest {
 
         // then
         assertThat(outcome).isEqualTo(new Outcome.Refused<>(new Refusal.OffsetOutOfRange(1, 3, 4)));
+    }
+
+    @Test
+    void shouldBeginAtATrimThatTheHighWatermarkHasNotReached() {
+        // given
+        Published behind = published(ReplicaRole.LEADER_STARTING, 5, 0, 1);
+        LogLayout trimmed = behind.layout().trimmed(3);
+        looks.add(new Published(LOG, behind.positions(), behind.epochs(), trimmed, behind.offer(), null));
+        looks.addAll(List.of(looks.getLast(), looks.getLast()));
+
+        // then
+        assertThat(reader.positions())
+                .extracting(PartitionPositions::earliest, PartitionPositions::logStart)
+                .containsExactly(3L, 1L);
+        assertThat(reader.read(0, OptionalLong.empty(), 1 << 20, HEAP))
+                .isEqualTo(new Outcome.Refused<>(new Refusal.OffsetOutOfRange(0, 1, 1)));
+        assertThat(reader.read(3, OptionalLong.empty(), 1 << 20, HEAP))
+                .isEqualTo(new Outcome.Refused<>(new Refusal.OffsetNotYetAvailable(3, 1)));
     }
 
     @Test
