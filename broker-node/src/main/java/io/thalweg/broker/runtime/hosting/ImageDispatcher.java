@@ -29,6 +29,7 @@ public final class ImageDispatcher {
     private final RuntimeListener listener;
     private final AppliedImages applied;
     private @Nullable BrokerIdentity registered;
+    private int featureLevel;
 
     /** Who this broker is, in this process life. */
     public record Identity(BrokerId self, UUID incarnation) {}
@@ -62,7 +63,10 @@ public final class ImageDispatcher {
         }
         boolean first = !identity.equals(registered);
         registered = identity;
-        ImageChanges seen = first ? ImageChanges.all(image.index()) : changes;
+        // The feature level concerns every partition, and the changes do not list it.
+        boolean otherLevel = image.counters().featureLevel() != featureLevel;
+        featureLevel = image.counters().featureLevel();
+        ImageChanges seen = first || otherLevel ? ImageChanges.all(image.index()) : changes;
         if (seen.empty()) {
             applied.begin(image.index(), 0);
             return;

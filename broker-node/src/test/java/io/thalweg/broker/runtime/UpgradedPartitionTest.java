@@ -1,0 +1,83 @@
+package io.thalweg.broker.runtime;
+
+import static io.thalweg.broker.runtime.testing.Appends.append;
+import static io.thalweg.broker.runtime.testing.ReplicatedPartition.ID;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.broker.log.testing.MemoryLogStore;
+import io.thalweg.broker.replication.action.Acks;
+import io.thalweg.broker.runtime.access.Outcome;
+import io.thalweg.broker.runtime.testing.ReplicatedPartition;
+import io.thalweg.metadata.model.FeatureLevel;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A partition that was written below the feature level of dense offsets, on three data planes. */
+final class UpgradedPartitionTest {
+
+    private final ReplicatedPartition partition = new ReplicatedPartition(
+            Map.of("retention.ms", "-1"), id -> new MemoryLogStore(), FeatureLevel.DENSE_OFFSETS - 1);
+
+    @AfterEach
+    void stop() {
+        partition.close();
+    }
+
+    @Test
+    void shouldLeaveNoGapAtTheFirstTrimAfterTheLevelIsFinalised() {
+        // given: an EpochStart at 0
+        assertThat(write("a", "b")).isEqualTo(1);
+
+        // when
+        partition.finalise(FeatureLevel.DENSE_OFFSETS);
+        trim(2);
+
+        // then
+        assertThat(write("c")).isEqualTo(3);
+    }
+
+    @Test
+    void shouldKeepTheBeginningBeforeOldGapsAndAddNoNewOnes() {
+        // given: a Trim at 3, and an EpochStart at 4
+        write("a", "b");
+        trim(3);
+        restartLeader();
+        assertThat(write("c")).isEqualTo(5);
+
+        // when
+        partition.finalise(FeatureLevel.DENSE_OFFSETS);
+        restartLeader();
+        assertThat(write("d")).isEqualTo(6);
+        restartLeader();
+
+        // then
+        assertThat(partition.positions().earliest()).isEqualTo(3);
+        assertThat(partition.positions().recordsEnd()).isEqualTo(7);
+        assertThat(partition.leader().recordsFrom(ID, 4)).hasValue(2);
+    }
+
+    private void restartLeader() {
+        int leader = partition.leaderId();
+        partition.stop(leader);
+        partition.start(leader, partition.store(leader));
+    }
+
+    /** Returns the offset of the first value. */
+    private long write(String... values) {
+        return append(partition.leader(), ID, Acks.ALL, values)
+                .orTimeout(1, TimeUnit.MINUTES)
+                .join()
+                .baseOffset();
+    }
+
+    private void trim(long offset) {
+        Outcome<Long> outcome = partition
+                .leader()
+                .trim(ID, offset)
+                .orTimeout(1, TimeUnit.MINUTES)
+                .join();
+        assertThat(outcome).isEqualTo(new Outcome.Found<>(offset));
+    }
+}
