@@ -3,9 +3,12 @@ package io.thalweg.broker.app.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.thalweg.broker.app.RawClient;
 import io.thalweg.broker.app.TestCluster;
 import io.thalweg.harness.Smoke;
+import io.thalweg.proto.v1.CopyBatchesRequest;
+import io.thalweg.proto.v1.ProduceServiceGrpc;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -92,11 +96,12 @@ final class KafkaPortIT {
         TopicPartition partition = new TopicPartition("ends", 0);
         List<TopicPartition> all = List.of(partition);
         try (var consumer = cluster.consumer("auto.offset.reset", "none")) {
-            assertThat(consumer.endOffsets(all)).isEqualTo(consumer.beginningOffsets(all));
+            assertThat(consumer.endOffsets(all)).containsEntry(partition, 0L);
+            assertThat(consumer.beginningOffsets(all)).containsEntry(partition, 0L);
             ownLeader("ends").produce("ends", 0, "a", "b");
             consumer.assign(all);
             consumer.seekToBeginning(all);
-            assertThat(poll(consumer, 2)).containsExactly("1:a", "2:b");
+            assertThat(poll(consumer, 2)).containsExactly("0:a", "1:b");
 
             int first = leader("ends");
             int firstEpoch = metadata("ends", false).partitions().get(0).leaderEpoch();
@@ -104,17 +109,68 @@ final class KafkaPortIT {
             cluster.brokers().startAgain(first);
             cluster.brokers().awaitServed("ends");
 
-            assertThat(consumer.endOffsets(all)).containsEntry(partition, 3L);
-            assertThat(consumer.beginningOffsets(all)).containsEntry(partition, 1L);
+            assertThat(consumer.endOffsets(all)).containsEntry(partition, 2L);
+            assertThat(consumer.beginningOffsets(all)).containsEntry(partition, 0L);
             TestCluster.soon(() -> ownLeader("ends").produce("ends", 0, "c"));
-            assertThat(poll(consumer, 1)).singleElement().asString().matches("[4-9]:c");
+            assertThat(poll(consumer, 1)).containsExactly("2:c");
             assertThat(consumer.endOffsets(all)).containsEntry(partition, consumer.position(partition));
 
-            assertThat(endOfEpoch("ends", firstEpoch)).isEqualTo(3);
+            assertThat(endOfEpoch("ends", firstEpoch)).isEqualTo(2);
 
             consumer.seek(partition, 1_000);
             assertThatThrownBy(() -> consumer.poll(Duration.ofMinutes(1)))
                     .isInstanceOf(OffsetOutOfRangeException.class);
+        }
+    }
+
+    @Test
+    void shouldLeaveNoGapAtATrim() throws Exception {
+        cluster.createTopic("trimmed", 1, Map.of());
+        TopicPartition partition = new TopicPartition("trimmed", 0);
+        ownLeader("trimmed").produce("trimmed", 0, "a", "b");
+
+        trim(partition, 1);
+        ownLeader("trimmed").produce("trimmed", 0, "c");
+
+        try (var consumer = cluster.consumer()) {
+            consumer.assign(List.of(partition));
+            assertThat(poll(consumer, 2)).containsExactly("1:b", "2:c");
+        }
+    }
+
+    /** Sarama sends a group whose position is below the beginning to the end. */
+    @Test
+    void shouldNotBeginAboveAValidPositionInALogWithGaps() throws Exception {
+        cluster.createTopic("gaps", 1, Map.of());
+        TopicPartition partition = new TopicPartition("gaps", 0);
+        RawClient leader = ownLeader("gaps");
+        leader.produce("gaps", 0, "a", "b");
+        trim(partition, 2);
+
+        // A control batch at the log start, as elections and trims leave one below feature level 3.
+        ByteString topicId = leader.metadata("gaps").getTopics(0).getTopicId();
+        ProduceServiceGrpc.newBlockingStub(cluster.brokers().channel(leader("gaps")))
+                .copyBatches(CopyBatchesRequest.newBuilder()
+                        .setTopicId(topicId)
+                        .setSourceTopicId(topicId)
+                        .setExpectedLogEnd(2)
+                        .setFillTo(4)
+                        .build());
+        leader.produce("gaps", 0, "c");
+
+        try (var consumer = cluster.consumer("auto.offset.reset", "none")) {
+            assertThat(consumer.beginningOffsets(List.of(partition))).containsEntry(partition, 2L);
+            consumer.assign(List.of(partition));
+            consumer.seek(partition, 2);
+            assertThat(poll(consumer, 1)).containsExactly("4:c");
+        }
+    }
+
+    private static void trim(TopicPartition partition, long offset) throws Exception {
+        try (var admin = cluster.admin()) {
+            admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(offset)))
+                    .all()
+                    .get();
         }
     }
 
