@@ -310,11 +310,12 @@ test("a browser that calls by another name than loopback reads, and changes noth
   await user.sees("UNKNOWN_HOST");
 });
 
-test("a broker is drained, and let back", async () => {
+test("a broker is drained and undrained", async () => {
   await user.open("");
   await user.submit("Drain broker 2", {}, "Drain");
   await user.seesIn("Brokers", /draining0/);
   await user.submit("Undrain broker 2", {}, "Undrain");
+  await user.sees("Broker 2 is undrained");
 
   await user.page.getByRole("button", { name: "Drain broker 2", exact: true }).waitFor();
 });
@@ -377,6 +378,7 @@ test("a move that cannot end is cancelled", async () => {
   await user.seesIn("Moves", "3 → 1");
   await user.submit(`Cancel move of single-${partition}`, {}, "Cancel move");
   await user.sees("is cancelled");
+  await user.seesIn("Moves", "reverting");
 
   await soon(async () =>
     assert.ok((await cluster.call("AdminService/ListReassignments")).reassignments.every(({ cancelled }) => cancelled)),

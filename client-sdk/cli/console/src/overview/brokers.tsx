@@ -100,7 +100,7 @@ function Drain({ brokerId, state, leaders }: Broker) {
         "the drain continues; check the cluster health if it stalls",
       );
     }
-    return `Broker ${brokerId} ${drain ? "leads no partitions" : "may lead again"}`;
+    return `Broker ${brokerId} ${drain ? "leads no partitions" : "is undrained"}`;
   };
   return (
     <Change label={label} title={`${label} broker ${brokerId}`} apply={apply}>

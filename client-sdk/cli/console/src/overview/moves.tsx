@@ -29,7 +29,7 @@ const COLUMNS: Column<Move>[] = [
   {
     title: "Changes",
     kind: "controls",
-    cell: (row) => (row.cancelled ? <Badge tone="warn">going back</Badge> : <Cancel {...row} />),
+    cell: (row) => (row.cancelled ? <Badge tone="warn">reverting</Badge> : <Cancel {...row} />),
   },
 ];
 
