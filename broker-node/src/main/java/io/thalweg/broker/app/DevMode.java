@@ -30,9 +30,6 @@ final class DevMode {
     /** Set by the image. The marker files of container engines also exist in development containers. */
     private static final String IMAGE_VARIABLE = "THALWEG_CONTAINER";
 
-    /** An empty file that marks a data directory as created by this mode. */
-    private static final String MARKER = "dev";
-
     private final Map<String, String> environment;
     private final Path interfaces;
 
@@ -63,7 +60,7 @@ final class DevMode {
                 .node()
                 .dataDirectory();
         UUID storedId = DataFolder.clusterOf(directory);
-        if (storedId != null && !Files.exists(directory.resolve(MARKER))) {
+        if (storedId != null && !Files.exists(marker(directory, storedId))) {
             throw new SettingsException(
                     "--dev cannot use the data directory " + directory,
                     "It belongs to a broker of cluster " + storedId + " that was started without --dev.",
@@ -74,17 +71,25 @@ final class DevMode {
     }
 
     /** Creates and marks the data directory, before the broker first opens it. */
-    static void claim(Path directory) throws StartRefusal {
+    static void claim(Path directory, UUID clusterId) throws StartRefusal {
         try {
             DurableFiles.createPrivateFolder(directory);
             // The broker syncs the directory, and with it this name, when it stores its identity.
-            Files.write(directory.resolve(MARKER), new byte[0]);
+            Files.write(marker(directory, clusterId), new byte[0]);
         } catch (IOException e) {
             throw new StartRefusal(
                     "Cannot write to the data directory " + directory,
                     e.toString(),
                     "Make it writable for this user, or choose another directory with --set data.dir=DIR.");
         }
+    }
+
+    /**
+     * An empty file that marks a cluster as created by this mode. It is named after the cluster, so that it is none of
+     * the user's files, and does not apply to a cluster that uses the directory after a failed start.
+     */
+    private static Path marker(Path directory, UUID clusterId) {
+        return directory.resolve("dev-" + clusterId);
     }
 
     /** Tells the user how to connect. */

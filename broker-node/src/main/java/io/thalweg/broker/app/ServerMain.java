@@ -79,7 +79,7 @@ public final class ServerMain {
         }
         try {
             if (line.dev()) {
-                DevMode.claim(settings.node().dataDirectory());
+                DevMode.claim(settings.node().dataDirectory(), settings.node().clusterId());
             }
             new ServerProcess(settings, line.dev()).run();
             return STOPPED;

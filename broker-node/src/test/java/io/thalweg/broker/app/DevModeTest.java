@@ -104,7 +104,7 @@ final class DevModeTest {
     @Test
     void shouldKeepTheClusterIdOfItsDataDirectory() throws Exception {
         ServerSettings first = settings();
-        DevMode.claim(first.node().dataDirectory());
+        DevMode.claim(first.node().dataDirectory(), first.node().clusterId());
         open(first.node().dataDirectory(), first.node().clusterId());
 
         assertThat(settings().node().clusterId()).isEqualTo(first.node().clusterId());
@@ -122,10 +122,27 @@ final class DevModeTest {
     }
 
     @Test
+    void shouldRefuseAClusterThatUsedTheDirectoryAfterAFailedStart() throws Exception {
+        DevMode.claim(home, UUID.randomUUID());
+        open(home, UUID.randomUUID());
+
+        assertThatThrownBy(() -> settings("data.dir=" + home)).hasMessageContaining("cannot use the data directory");
+    }
+
+    @Test
+    void shouldLeaveAFileNamedDevUnchanged() throws Exception {
+        Path script = Files.writeString(home.resolve("dev"), "make run");
+
+        DevMode.claim(home, UUID.randomUUID());
+
+        assertThat(script).hasContent("make run");
+    }
+
+    @Test
     void shouldRefuseADataDirectoryThatCannotBeCreated() throws IOException {
         Path file = Files.createFile(home.resolve("file"));
 
-        assertThatThrownBy(() -> DevMode.claim(file.resolve("data")))
+        assertThatThrownBy(() -> DevMode.claim(file.resolve("data"), UUID.randomUUID()))
                 .isInstanceOf(StartRefusal.class)
                 .hasMessageContaining("Cannot write to the data directory");
     }
