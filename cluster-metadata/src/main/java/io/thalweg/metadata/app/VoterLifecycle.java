@@ -65,6 +65,7 @@ final class VoterLifecycle implements VoterHost, AutoCloseable {
         return starter;
     });
     private int attempts;
+    private boolean warnedOfSoleVoter;
     private volatile State state = State.DECIDING;
     private volatile String waitingFor = "";
     /** The peer id of the running Raft server; empty if there is none. */
@@ -303,8 +304,21 @@ final class VoterLifecycle implements VoterHost, AutoCloseable {
             if (state == State.VOTING && isRemoved(voters)) {
                 leave("it was removed from the voters");
             }
+            warnIfSoleInitialVoter(voters);
             return true;
         });
+    }
+
+    private void warnIfSoleInitialVoter(VoterSet voters) {
+        if (!warnedOfSoleVoter
+                && settings.firstVoter() != null
+                && FormationRule.wouldFormSecondCluster(settings.self(), settings.otherVoters(), voters)) {
+            warnedOfSoleVoter = true;
+            LOG.warn(
+                    "metadata.voters lists only broker {}, but the cluster has other voters. Add them to that setting:"
+                            + " otherwise, this broker forms a second, empty cluster if it loses its data directory.",
+                    settings.self());
+        }
     }
 
     private boolean isRemoved(VoterSet voters) {

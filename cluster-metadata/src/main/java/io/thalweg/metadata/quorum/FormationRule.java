@@ -61,6 +61,16 @@ public final class FormationRule {
         return new Form(formed.isUnknown() ? first(self, answers) : formed.peers());
     }
 
+    /**
+     * Whether an initial voter that loses its disk would form a second cluster beside these voters, because its
+     * settings name nobody who could tell it about them.
+     *
+     * @param others all other voters of the settings
+     */
+    public static boolean wouldFormSecondCluster(int self, List<Voter> others, VoterSet voters) {
+        return others.isEmpty() && voters.peers().stream().anyMatch(peer -> peer.brokerId() != self);
+    }
+
     private static boolean answered(@Nullable VoterDescription answer) {
         return answer != null
                 && answer.peer() != null

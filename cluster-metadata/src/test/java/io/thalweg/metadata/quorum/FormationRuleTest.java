@@ -45,6 +45,16 @@ final class FormationRuleTest {
     }
 
     @Test
+    void shouldKnowThatTheOnlyInitialVoterWouldFormASecondCluster() {
+        var grown = new VoterSet(9, List.of(SELF, peer(2, "b"), peer(3, "c")));
+
+        assertThat(FormationRule.wouldFormSecondCluster(1, List.of(), grown)).isTrue();
+        assertThat(FormationRule.wouldFormSecondCluster(1, OTHERS, grown)).isFalse();
+        assertThat(FormationRule.wouldFormSecondCluster(1, List.of(), new VoterSet(-1, List.of(SELF))))
+                .isFalse();
+    }
+
+    @Test
     void shouldJoinThoseWhoFormedWithIt() {
         VoterDescription second = formed(peer(2, "b"), -1, SELF, peer(2, "b"), peer(3, "c"));
 
