@@ -35,6 +35,10 @@ final class KafkaMirrorIT {
     private static String kafkaPort;
     private static Path login;
 
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+    private final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
+
     @BeforeAll
     static void start(@TempDir Path temporary) throws IOException {
         directory = temporary;
@@ -101,13 +105,7 @@ final class KafkaMirrorIT {
     @Test
     void shouldFollowUntilATopicIsRecreated() throws InterruptedException {
         source.run("topic create live --partitions 2").ended(0);
-        var out = new ByteArrayOutputStream();
-        var err = new ByteArrayOutputStream();
-        var terminal = Terminal.of(InputStream.nullInputStream(), out, new PrintStream(err, true, UTF_8), false, false);
-        var exitCode = new CompletableFuture<Integer>();
-        var mirror =
-                new Thread(() -> exitCode.complete(Main.run(terminal, Map.of(), arguments("--topic live", login))));
-        mirror.start();
+        Thread mirror = follow("live");
         try {
             await(() -> out.toString(UTF_8).contains("\"lag\":0") || exitCode.isDone());
             source.produce("live", 0, 10, Compression.NONE);
@@ -124,6 +122,28 @@ final class KafkaMirrorIT {
 
             assertThat(err.toString(UTF_8)).contains("was deleted in Kafka", "TOPIC_EXISTS");
             assertThat(target.records("live", 0)).isEqualTo(copied);
+        } finally {
+            mirror.interrupt();
+            mirror.join();
+        }
+    }
+
+    @Test
+    void shouldTrimNoPartitionOfATopicWhoseProducersHaveMoved() throws InterruptedException {
+        source.run("topic create moved --partitions 2").ended(0);
+        source.produce("moved", 0, 10, Compression.NONE);
+        mirror("--topic moved").ended(0);
+        Thread mirror = follow("moved");
+        try {
+            await(() -> out.toString(UTF_8).contains("\"lag\":") || exitCode.isDone());
+
+            // The producers have written to partition 0 only.
+            target.produce("moved", 0, 1, Compression.NONE);
+            source.run("topic trim moved --partition 1 --before latest --yes").ended(0);
+            await(() -> exitCode.isDone() || target.records("moved", 1).isEmpty());
+
+            assertThat(target.records("moved", 1)).hasSize(5);
+            assertThat(err.toString(UTF_8)).contains("TARGET_HAS_RECORDS");
         } finally {
             mirror.interrupt();
             mirror.join();
@@ -160,6 +180,14 @@ final class KafkaMirrorIT {
                 value.deserializer=com.example.Missing
                 interceptor.classes=com.example.Missing
                 """.formatted(directory.resolve("source/security/ca.crt"), password));
+    }
+
+    private Thread follow(String topic) {
+        var terminal = Terminal.of(InputStream.nullInputStream(), out, new PrintStream(err, true, UTF_8), false, false);
+        var mirror =
+                new Thread(() -> exitCode.complete(Main.run(terminal, Map.of(), arguments("--topic " + topic, login))));
+        mirror.start();
+        return mirror;
     }
 
     private static CommandRun mirror(String options) {

@@ -12,6 +12,8 @@ import io.thalweg.client.api.admin.trim.TrimPlan;
 import io.thalweg.client.api.copy.LogName;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,14 +53,26 @@ final class TrimFollower {
             }
         });
         if (!due.isEmpty()) {
+            requireNoProducers(topics, due.keySet());
             Workers.each(due.entrySet(), each -> trim(each.getKey(), each.getValue()));
         }
     }
 
+    /**
+     * Fails if producers have moved to the target, because emptying Kafka afterwards must not affect it. They may not
+     * have written to every partition yet, so all partitions of these topics are checked before any is trimmed.
+     */
+    private static void requireNoProducers(MirroredTopics topics, Set<KafkaLog> due) {
+        Set<UUID> ids = due.stream().map(log -> log.name().topicId()).collect(Collectors.toSet());
+        Workers.each(
+                topics.logs().values().stream()
+                        .filter(log -> ids.contains(log.name().topicId()))
+                        .toList(),
+                log -> log.target().catchUp());
+    }
+
     private void trim(KafkaLog log, long start) {
         TargetLog copy = log.target();
-        // Fails if producers have moved to the target: emptying Kafka afterwards must not affect it.
-        copy.catchUp();
         LogName name = copy.name();
         // Also if the log starts there already, because only a trim is certain to survive a failover.
         var trim = new PartitionTrim(
