@@ -102,7 +102,8 @@ final class BackupIT {
     private static void fill(CopiedCluster old) {
         old.run("topic create orders --partitions 3 --config retention.ms=30d").ended(0);
         LogName aged = old.log("orders", 1);
-        new TargetLog(old.client().copying(), aged, aged.topicId(), Checkpoint.first("none"), false).startAt(LOG_START);
+        new TargetLog(old.client().copying(), aged, aged.topicId(), Checkpoint.first("none"), false, true)
+                .startAt(LOG_START);
         old.produce("orders", 0, 400, Compression.NONE);
         old.run("topic create __timed --partitions 2 --config message.timestamp.type=LogAppendTime"
                         + " --config compression.type=gzip --config segment.ms=600000")

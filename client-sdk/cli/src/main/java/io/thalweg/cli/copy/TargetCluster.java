@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 public final class TargetCluster {
 
     private static final int FEATURE_LEVEL = 2;
+
+    /** From this level on, the target has all topic settings, and gaps with an append time. */
+    private static final int FULL_FEATURE_LEVEL = 3;
 
     /**
      * What tells one copy from another.
@@ -46,17 +50,22 @@ public final class TargetCluster {
     private final Copying copying;
     private final TargetOptions options;
     private final Job job;
+    private final Level2Settings level2Settings;
 
     /** By the partition of the source. */
     private final Map<TopicPartition, TargetLog> logs = new ConcurrentHashMap<>();
 
     private final Map<TopicPartition, CommittedOffset> saved = new HashMap<>();
 
-    public TargetCluster(ThalwegClient client, TargetOptions options, Job job) {
+    /** The target's feature level when it was last asked. */
+    private int featureLevel;
+
+    public TargetCluster(ThalwegClient client, TargetOptions options, Job job, Consumer<String> notes) {
         this.client = client;
         this.copying = client.copying();
         this.options = options;
         this.job = job;
+        this.level2Settings = new Level2Settings(notes);
     }
 
     /** The topics of the wanted names that the target has already. */
@@ -64,11 +73,18 @@ public final class TargetCluster {
 
     /** Fails as {@link #prepare} would, and changes nothing. */
     public void check(List<TopicShape> sources) {
-        inspect(sources);
+        inspect(supported(sources));
+    }
+
+    /** Returns the topics with those of their settings that the target supports. */
+    private List<TopicShape> supported(List<TopicShape> sources) {
+        requireFeatureLevel(FEATURE_LEVEL, "to accept copies");
+        return featureLevel >= FULL_FEATURE_LEVEL
+                ? sources
+                : sources.stream().map(level2Settings::reduce).toList();
     }
 
     private Present inspect(List<TopicShape> sources) {
-        requireFeatureLevel(FEATURE_LEVEL, "to accept copies");
         Set<String> names = copying.topics().stream().map(TopicSummary::name).collect(Collectors.toSet());
         Map<String, TopicShape> existing = new HashMap<>();
         new SourceCluster(client)
@@ -84,7 +100,8 @@ public final class TargetCluster {
     }
 
     /** Creates, grows and alters topics to be like these. If one is in the way, nothing is changed. */
-    public void prepare(List<TopicShape> sources) {
+    public void prepare(List<TopicShape> topics) {
+        List<TopicShape> sources = supported(topics);
         Present present = inspect(sources);
         Workers.each(sources, source -> {
             TopicShape found = present.topics().get(nameOf(source));
@@ -106,7 +123,8 @@ public final class TargetCluster {
 
     /** @param purpose completes the error message */
     public void requireFeatureLevel(int level, String purpose) {
-        if (Workers.await(client.admin().describeFeatures()).finalised() < level) {
+        featureLevel = Workers.await(client.admin().describeFeatures()).finalised();
+        if (featureLevel < level) {
             throw new CommandFailure(
                     ExitCode.REFUSED,
                     "FEATURE_LEVEL_UNSUPPORTED",
@@ -159,7 +177,7 @@ public final class TargetCluster {
 
     private TargetLog open(TopicShape source, LogName name, @Nullable Checkpoint checkpoint) {
         Checkpoint from = checkpoint == null ? Checkpoint.first(source.id().toString()) : checkpoint;
-        return new TargetLog(copying, name, source.id(), from, job.mayShift());
+        return new TargetLog(copying, name, source.id(), from, job.mayShift(), featureLevel >= FULL_FEATURE_LEVEL);
     }
 
     private NewTopic newTopic(TopicShape source) {

@@ -33,16 +33,22 @@ public final class TargetLog {
     private final LogName name;
     private final UUID sourceTopicId;
     private final boolean mayShift;
+    private final boolean timedGaps;
     private volatile Checkpoint state;
     private long sourceStart;
 
-    /** @param mayShift whether a record whose offset is taken may get a higher one */
-    public TargetLog(StoredLogs logs, LogName name, UUID sourceTopicId, Checkpoint from, boolean mayShift) {
+    /**
+     * @param mayShift whether a record whose offset is taken may get a higher one
+     * @param timedGaps whether the target supports gaps with an append time
+     */
+    public TargetLog(
+            StoredLogs logs, LogName name, UUID sourceTopicId, Checkpoint from, boolean mayShift, boolean timedGaps) {
         this.logs = logs;
         this.name = name;
         this.sourceTopicId = sourceTopicId;
         this.state = from;
         this.mayShift = mayShift;
+        this.timedGaps = timedGaps;
     }
 
     public LogName name() {
@@ -114,7 +120,7 @@ public final class TargetLog {
     /** The source has nothing below this offset. A log without records starts there too. */
     public void startAt(long sourceStart) {
         this.sourceStart = sourceStart;
-        fill(List.of(), sourceStart);
+        fill(List.of(), sourceStart, 0);
         int fruitless = 0;
         while (sourceStart > 0 && state.recordsEnd() == 0 && logs.ends(name).logStart() < sourceStart) {
             awaitLeader(fruitless++);
@@ -131,9 +137,21 @@ public final class TargetLog {
         if (!batches.isEmpty()) {
             long end = batches.get(batches.size() - 1).nextOffset();
             // A trim may have left the source's start inside a batch.
-            fill(batches.stream().map(batch -> batch.from(sourceStart)).toList(), end);
+            List<StoredBatch> kept =
+                    batches.stream().map(batch -> batch.from(sourceStart)).toList();
+            // Kafka clients see the end of the log after a final gap with an append time, so the copy needs one too.
+            kept.stream()
+                    .filter(batch -> !batch.control() || isTimedGap(batch))
+                    .reduce((earlier, later) -> later)
+                    .filter(last -> timedGaps && last.control())
+                    .ifPresent(gap -> fill(kept, gap.nextOffset(), gap.appendTime()));
+            fill(kept, end, 0);
             state = state.doneTo(end);
         }
+    }
+
+    private static boolean isTimedGap(StoredBatch batch) {
+        return batch.control() && batch.sourceOffset() >= 0 && batch.appendTime() > 0;
     }
 
     /**
@@ -161,7 +179,7 @@ public final class TargetLog {
         return true;
     }
 
-    private void fill(List<StoredBatch> batches, long end) {
+    private void fill(List<StoredBatch> batches, long end, long fillTimeMillis) {
         int fruitless = 0;
         List<StoredBatch> missing = missing(batches);
         while (!missing.isEmpty() || state.targetEnd() < end) {
@@ -169,7 +187,7 @@ public final class TargetLog {
             long before = state.targetEnd();
             List<StoredBatch> portion = portion(missing);
             long fillTo = portion.size() == missing.size() ? end : 0;
-            attempt(() -> append(portion, fillTo, 0));
+            attempt(() -> append(portion, fillTo, fillTimeMillis));
             fruitless = state.targetEnd() > before ? 0 : fruitless + 1;
             missing = missing(missing);
         }

@@ -143,7 +143,7 @@ public final class MirrorCommand implements Callable<Integer> {
                 TargetAccess.check(writer, access, WITHOUT_ACCESS);
                 TargetAccess.copy(writer, access, terminal);
             }
-            var target = new TargetCluster(writer, options, new TargetCluster.Job("mirror", "", true));
+            var target = new TargetCluster(writer, options, new TargetCluster.Job("mirror", "", true), terminal::note);
             TargetGroups groups =
                     options.withGroups() ? new TargetGroups(writer.copying(), target.logs(), terminal::note) : null;
             var rules = new MirroredLog.Rules(

@@ -42,7 +42,7 @@ final class MirroredLogTest {
     }
 
     private Life start(Checkpoint from) {
-        var copy = new TargetLog(target, MemoryLog.NAME, MemoryLog.NAME.topicId(), from, true);
+        var copy = new TargetLog(target, MemoryLog.NAME, MemoryLog.NAME.topicId(), from, true, false);
         var topic = new TopicShape("orders", MemoryLog.NAME.topicId(), 1, 1, settings);
         var rules = new MirroredLog.Rules(new LossReport(true, losses::add), true, () -> now);
         return new Life(copy, new MirroredLog(source, topic, 0, copy, rules));
@@ -263,7 +263,7 @@ final class MirroredLogTest {
         source.produce(1);
         source.compactAway(2);
         now += 1_000;
-        var copy = new TargetLog(target, MemoryLog.NAME, MemoryLog.NAME.topicId(), saved, true);
+        var copy = new TargetLog(target, MemoryLog.NAME, MemoryLog.NAME.topicId(), saved, true, false);
         var topic = new TopicShape("orders", MemoryLog.NAME.topicId(), 1, 1, settings);
         var strict = new MirroredLog(
                 source, topic, 0, copy, new MirroredLog.Rules(new LossReport(false, losses::add), true, () -> now));
@@ -340,7 +340,8 @@ final class MirroredLogTest {
     void shouldNotShiftWhereThatIsNotAllowed() {
         source.produce(1);
         target.elect();
-        var exact = new TargetLog(target, MemoryLog.NAME, MemoryLog.NAME.topicId(), Checkpoint.first("source"), false);
+        var exact = new TargetLog(
+                target, MemoryLog.NAME, MemoryLog.NAME.topicId(), Checkpoint.first("source"), false, false);
 
         assertThatThrownBy(() -> exact.write(source.read(MemoryLog.NAME, 0, -1)))
                 .hasMessageContaining("used offset 1");

@@ -92,7 +92,7 @@ final class BackupRestore implements Callable<Integer> {
             if (access != null) {
                 TargetAccess.check(client, access, "add --without-access");
             }
-            var target = new TargetCluster(client, options, job(manifest));
+            var target = new TargetCluster(client, options, job(manifest), terminal::note);
             try (Progress progress = terminal.progress("restore", manifest.bytes())) {
                 new Restore(backups, client.copying(), target, progress::to).run(manifest);
             }

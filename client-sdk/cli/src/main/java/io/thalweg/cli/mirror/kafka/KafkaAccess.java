@@ -39,7 +39,7 @@ public final class KafkaAccess {
     /** Says that Kafka has ACLs, if the mirror's user may know. */
     public void reportOmitted() {
         try {
-            if (!source.acls().isEmpty()) {
+            if (!source.acls().orElse(List.of()).isEmpty()) {
                 notes.accept("Kafka has ACLs, which are copied only with --with-access");
             }
         } catch (CommandFailure e) {
@@ -49,12 +49,19 @@ public final class KafkaAccess {
 
     /** @param otherwise how to do without */
     public void copy(String otherwise) {
-        Collection<AclBinding> acls = source.acls();
+        source.acls()
+                .ifPresentOrElse(
+                        acls -> checkAndCopy(acls, target, otherwise, notes),
+                        () -> notes.accept("Kafka has no ACLs to copy"));
+    }
+
+    /** An authorizer without ACLs denies by default, or has its rules elsewhere, so the target must be secured. */
+    static void checkAndCopy(
+            Collection<AclBinding> acls, ThalwegClient target, String otherwise, Consumer<String> notes) {
+        TargetAccess.check(target, AccessMode.ENFORCE, otherwise);
         if (acls.isEmpty()) {
             notes.accept("Kafka has no ACLs to copy");
-            return;
         }
-        TargetAccess.check(target, AccessMode.ENFORCE, otherwise);
         copy(new KafkaAcls(acls), target, notes);
     }
 

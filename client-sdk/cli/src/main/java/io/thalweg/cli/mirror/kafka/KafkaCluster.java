@@ -248,13 +248,12 @@ public final class KafkaCluster implements AutoCloseable {
         return positions;
     }
 
-    /** Empty also if Kafka has no authorizer. */
-    Collection<AclBinding> acls() {
+    /** Empty if Kafka has no authorizer. */
+    Optional<Collection<AclBinding>> acls() {
         return awaitUnless(
-                        SecurityDisabledException.class,
-                        "list the ACLs",
-                        admin.describeAcls(AclBindingFilter.ANY).values())
-                .orElse(List.of());
+                SecurityDisabledException.class,
+                "list the ACLs",
+                admin.describeAcls(AclBindingFilter.ANY).values());
     }
 
     private static <T> T await(String action, KafkaFuture<T> response) {

@@ -69,7 +69,7 @@ public final class KafkaMirror implements AutoCloseable {
     public KafkaMirror(KafkaCluster source, ThalwegClient writer, Rules rules, Terminal terminal) {
         this.source = source;
         this.terminal = terminal;
-        target = new TargetCluster(writer, rules.target(), new TargetCluster.Job("mirror", "", false));
+        target = new TargetCluster(writer, rules.target(), new TargetCluster.Job("mirror", "", false), terminal::note);
         target.requireFeatureLevel(FEATURE_LEVEL, "to keep Kafka's offsets");
         var logRules = new KafkaLog.Rules(
                 rules.losses(), Words.of(rules.compression()), source::countRecords, System::currentTimeMillis);

@@ -18,6 +18,7 @@ import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.StoredBatch;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,7 +57,7 @@ final class KafkaLogIT {
     private static ThalwegClient client;
     private static String kafkaPort;
 
-    private final String topic = "t-" + UUID.randomUUID();
+    private String topic = "t-" + UUID.randomUUID();
     private final List<String> losses = new ArrayList<>();
     private Map<String, String> config = Map.of();
     private String codec = "gzip";
@@ -95,6 +96,22 @@ final class KafkaLogIT {
         assertThat(resumed.write(chunk(20, 19))).isOne();
         assertCopy(20, 3, 4, 6, 7, 19);
         assertThat(resumed.remaining(20)).isZero();
+    }
+
+    @Test
+    void shouldKeepTheEndAfterMarkersWhenTheCopyIsRestoredOrMirrored() {
+        KafkaLog log = located(0, 9);
+        log.write(chunk(6, 3, 4));
+        log.write(chunk(9));
+        LogName original = copy();
+        List<StoredBatch> stored = client.copying().read(original, 0, -1);
+
+        topic += "-restored";
+        client.admin().createTopic(new NewTopic(topic, 1, 1, config)).join();
+        new TargetLog(client.copying(), copy(), original.topicId(), Checkpoint.first("source"), false, true)
+                .write(stored);
+
+        assertCopy(9, 3, 4);
     }
 
     @Test
@@ -187,12 +204,17 @@ final class KafkaLogIT {
     }
 
     /** A mirror that starts with its oldest checkpoint. */
+    @Test
+    void shouldRejectAnOpenTargetIfKafkaHasAnAuthorizerWithoutAcls() {
+        assertFails("TARGET_NOT_SECURED", () -> KafkaAccess.checkAndCopy(List.of(), client, "omit it", losses::add));
+    }
+
     private KafkaLog located(long start, long end) {
         if (client.copying().topics().stream().noneMatch(each -> each.name().equals(topic))) {
             client.admin().createTopic(new NewTopic(topic, 1, 1, config)).join();
         }
         var source = new TopicShape(topic, new UUID(1, 2), 1, 1, config);
-        var target = new TargetLog(client.copying(), copy(), source.id(), Checkpoint.first("source"), false);
+        var target = new TargetLog(client.copying(), copy(), source.id(), Checkpoint.first("source"), false, true);
         var rules = new KafkaLog.Rules(new Recorded(), codec, (log, from, to) -> countInKafka, () -> now);
         var log = new KafkaLog(source, 0, target, rules);
         log.locate(new Bounds(start, end, end));

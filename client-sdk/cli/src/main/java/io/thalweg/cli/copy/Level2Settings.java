@@ -1,0 +1,71 @@
+package io.thalweg.cli.copy;
+
+import io.thalweg.cli.terminal.CommandFailure;
+import io.thalweg.cli.terminal.ExitCode;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Reduces the settings of a topic to those that a target at feature level 2 accepts, and reports each difference once.
+ * For one thread.
+ */
+final class Level2Settings {
+    private static final String MAX_MESSAGE_BYTES = "max.message.bytes";
+    private static final long MAX_BATCH_BYTES = 8 << 20;
+
+    private static final Set<String> KNOWN = Set.of(
+            "retention.ms",
+            "retention.bytes",
+            "min.insync.replicas",
+            "cleanup.policy",
+            MAX_MESSAGE_BYTES,
+            "durability",
+            "delete.retention.ms",
+            "min.compaction.lag.ms",
+            "max.compaction.lag.ms",
+            "min.cleanable.dirty.ratio");
+
+    private final Consumer<String> notes;
+    private final Set<String> reported = new HashSet<>();
+
+    Level2Settings(Consumer<String> notes) {
+        this.notes = notes;
+    }
+
+    /** Fails if the target could not store the topic's records. */
+    TopicShape reduce(TopicShape topic) {
+        if ("LogAppendTime".equals(topic.config().get("message.timestamp.type"))) {
+            throw new CommandFailure(
+                    ExitCode.REFUSED,
+                    "FEATURE_LEVEL_UNSUPPORTED",
+                    "the target requires feature level 3 to store the records of topic " + topic.name()
+                            + ", which has message.timestamp.type=LogAppendTime",
+                    "upgrade its brokers, then run `thalweg cluster features --finalise 3` there; or skip the topic"
+                            + " with --exclude");
+        }
+        Map<String, String> kept = new HashMap<>();
+        new TreeMap<>(topic.config()).forEach((name, value) -> {
+            if (!KNOWN.contains(name)) {
+                report(topic, name + "=" + value + " is not copied");
+            } else if (name.equals(MAX_MESSAGE_BYTES) && Long.parseLong(value) > MAX_BATCH_BYTES) {
+                report(topic, name + "=" + value + " is lowered to 8 MiB");
+                kept.put(name, Long.toString(MAX_BATCH_BYTES));
+            } else {
+                kept.put(name, value);
+            }
+        });
+        return new TopicShape(topic.name(), topic.id(), topic.partitions(), topic.replicas(), kept);
+    }
+
+    private void report(TopicShape topic, String change) {
+        String note =
+                "topic " + topic.name() + ": the setting " + change + ", because the target is below feature level 3";
+        if (reported.add(note)) {
+            notes.accept(note);
+        }
+    }
+}

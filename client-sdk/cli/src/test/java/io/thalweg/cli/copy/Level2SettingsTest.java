@@ -1,0 +1,64 @@
+package io.thalweg.cli.copy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.thalweg.cli.terminal.CommandFailure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+final class Level2SettingsTest {
+    private final List<String> notes = new ArrayList<>();
+    private final Level2Settings settings = new Level2Settings(notes::add);
+
+    @Test
+    void shouldLeaveOutWhatTheTargetRejectsAndReportItOnce() {
+        TopicShape topic = topic(Map.of(
+                "segment.ms", "60000",
+                "compression.type", "zstd",
+                "max.message.bytes", "10485760",
+                "retention.ms", "-1"));
+
+        assertThat(settings.reduce(topic))
+                .isEqualTo(topic(Map.of("max.message.bytes", "8388608", "retention.ms", "-1")));
+        settings.reduce(topic);
+
+        assertThat(notes)
+                .satisfiesExactly(
+                        note -> assertThat(note).contains("topic orders", "compression.type=zstd is not copied"),
+                        note -> assertThat(note).contains("max.message.bytes=10485760 is lowered"),
+                        note -> assertThat(note).contains("segment.ms=60000 is not copied"));
+    }
+
+    @Test
+    void shouldKeepEverySettingOfLevel2() {
+        TopicShape topic = topic(Map.of(
+                "retention.ms", "1",
+                "retention.bytes", "2",
+                "min.insync.replicas", "3",
+                "cleanup.policy", "compact",
+                "max.message.bytes", "8388608",
+                "durability", "os",
+                "delete.retention.ms", "4",
+                "min.compaction.lag.ms", "5",
+                "max.compaction.lag.ms", "6",
+                "min.cleanable.dirty.ratio", "0.7"));
+
+        assertThat(settings.reduce(topic)).isEqualTo(topic);
+        assertThat(notes).isEmpty();
+    }
+
+    @Test
+    void shouldRejectATopicWhoseRecordsTheTargetCannotStore() {
+        assertThatThrownBy(() -> settings.reduce(topic(Map.of("message.timestamp.type", "LogAppendTime"))))
+                .isInstanceOfSatisfying(
+                        CommandFailure.class, e -> assertThat(e.reason()).isEqualTo("FEATURE_LEVEL_UNSUPPORTED"));
+    }
+
+    private static TopicShape topic(Map<String, String> config) {
+        return new TopicShape("orders", new UUID(1, 2), 3, 2, config);
+    }
+}
