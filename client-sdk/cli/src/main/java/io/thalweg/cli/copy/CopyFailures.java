@@ -62,8 +62,10 @@ public final class CopyFailures {
         return new CommandFailure(
                 ExitCode.FAILED,
                 "OFFSET_TAKEN",
-                log + " changed leader, and the new leader used offset " + offset + ", which a copied record needs",
-                "delete the topic and restore again to keep exact offsets, or continue with --allow-shift");
+                log + " has used offset " + offset + ", which a copied record needs; below feature level 3, each"
+                        + " leader uses an offset, including the first",
+                "to keep exact offsets, raise the target to feature level 3, delete the topic and restore again;"
+                        + " or continue with --allow-shift");
     }
 
     public static CommandFailure groupsInUse(List<String> groups) {
