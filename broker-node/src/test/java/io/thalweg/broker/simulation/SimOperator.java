@@ -39,6 +39,10 @@ final class SimOperator {
     private void act() {
         ClusterImage image = simulation.metadata().image();
         List<Partition> partitions = List.copyOf(image.partitions());
+        if (partitions.isEmpty()) {
+            // The topics were rejected, because no replica was active when they were created.
+            return;
+        }
         Partition partition = partitions.get(clock.pick(partitions.size()));
         Reassignment move = partition.reassignment();
         if (move == null) {

@@ -12,7 +12,6 @@ final class ArchitectureTest implements ArchitectureRules {
         return ImportTable.of("io.thalweg.cli")
                 .row(
                         REST,
-                        "io.thalweg.cli.apply",
                         "io.thalweg.client",
                         "io.thalweg.client.api..",
                         "io.thalweg.broker.app",
@@ -32,6 +31,14 @@ final class ArchitectureTest implements ArchitectureRules {
                         "io.thalweg.codec.hash",
                         "io.thalweg.metadata.model..",
                         "io.thalweg.proto..")
+                .row(
+                        ImportTable.ROOT,
+                        REST,
+                        "apply",
+                        "io.thalweg.client",
+                        "io.thalweg.client.api..",
+                        "io.thalweg.broker.app",
+                        "io.thalweg.broker.config")
                 // It speaks the wire protocol for browsers, and unpacks batches within a broker's bounds.
                 .row(
                         "console",

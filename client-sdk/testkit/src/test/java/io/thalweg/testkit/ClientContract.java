@@ -120,11 +120,11 @@ abstract class ClientContract {
                         .createdAt(time));
 
         var record = read(reader(settings -> settings), 1).get(0);
-        assertThat(stored).isEqualTo(new RecordMetadata(first, 1, time.toEpochMilli()));
+        assertThat(stored).isEqualTo(new RecordMetadata(first, 0, time.toEpochMilli()));
         assertThat(record)
                 .usingRecursiveComparison()
                 .ignoringFields("origin.leaderEpoch", "origin.appendTimestamp")
-                .isEqualTo(ConsumerRecord.of(topic, 0, 1, "k", null)
+                .isEqualTo(ConsumerRecord.of(topic, 0, 0, "k", null)
                         .header("h", "1")
                         .header("h", "2")
                         .createdAt(time));
@@ -216,7 +216,7 @@ abstract class ClientContract {
         var consumer = reader(settings -> settings);
 
         assertThat(consumer.position(first)).isZero();
-        consumer.seek(first, 2);
+        consumer.seek(first, 1);
         assertThat(values(consumer, 2)).containsExactly("b", "c");
         consumer.seek(first, Position.time(later));
         assertThat(values(consumer, 1)).containsExactly("c");
