@@ -38,7 +38,8 @@ final class ArchitectureTest implements ArchitectureRules {
                         "io.thalweg.client",
                         "io.thalweg.client.api..",
                         "io.thalweg.broker.app",
-                        "io.thalweg.broker.config")
+                        "io.thalweg.broker.config",
+                        "io.thalweg.broker.net")
                 // It speaks the wire protocol for browsers, and unpacks batches within a broker's bounds.
                 .row(
                         "console",
