@@ -13,7 +13,7 @@ public final class KafkaBatchValidator {
     private static final int ALLOWANCE_BYTES = KafkaHeader.LEADER_EPOCH_OFFSET;
 
     /** By that much a stored batch with Kafka records may be longer than the topic's bound. */
-    public static final int MOST_EXCESS_BYTES = ALLOWANCE_BYTES + BatchHeader.BYTES - KafkaHeader.BYTES;
+    public static final int MAX_EXCESS_BYTES = ALLOWANCE_BYTES + BatchHeader.BYTES - KafkaHeader.BYTES;
 
     private KafkaBatchValidator() {}
 

@@ -20,7 +20,7 @@ public final class StatusMapper {
     private static final String CRC_MISMATCH = "CRC_MISMATCH";
 
     // A status travels in HTTP/2 headers, of which clients take 8 KiB; they give up the whole connection beyond that.
-    private static final int MOST_MESSAGE_CHARS = 400;
+    private static final int MAX_MESSAGE_CHARS = 400;
     private static final int MOST_DETAIL_CHARS = 200;
 
     private StatusMapper() {}
@@ -34,7 +34,7 @@ public final class StatusMapper {
                 .build();
         return Status.newBuilder()
                 .setCode(code(failure).getNumber())
-                .setMessage(shortened(failure.message(), MOST_MESSAGE_CHARS))
+                .setMessage(shortened(failure.message(), MAX_MESSAGE_CHARS))
                 .addDetails(Any.pack(info))
                 .build();
     }

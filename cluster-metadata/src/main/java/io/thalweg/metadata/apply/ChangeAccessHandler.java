@@ -210,8 +210,8 @@ final class ChangeAccessHandler implements AccessChange.Handler<CommandReply> {
         if (access.tokens().size() > AccessLimits.MOST_TOKENS) {
             return tooMany("a cluster", AccessLimits.MOST_TOKENS, "tokens");
         }
-        if (access.ruleCount() > AccessLimits.MOST_RULES) {
-            return tooMany("a cluster", AccessLimits.MOST_RULES, "ACLs");
+        if (access.ruleCount() > AccessLimits.MAX_RULES) {
+            return tooMany("a cluster", AccessLimits.MAX_RULES, "ACLs");
         }
         if (access.quotas().size() > AccessLimits.MOST_QUOTAS) {
             return tooMany("a cluster", AccessLimits.MOST_QUOTAS, "quotas");

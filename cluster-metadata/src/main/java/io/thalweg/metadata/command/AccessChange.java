@@ -154,9 +154,9 @@ public sealed interface AccessChange {
     }
 
     private static List<AccessRule> bounded(List<AccessRule> rules) {
-        if (rules.isEmpty() || rules.size() > AccessLimits.MOST_RULES_AT_ONCE) {
+        if (rules.isEmpty() || rules.size() > AccessLimits.MAX_RULES_AT_ONCE) {
             throw new IllegalArgumentException(
-                    "specify 1 to " + AccessLimits.MOST_RULES_AT_ONCE + " ACLs per request, not " + rules.size());
+                    "specify 1 to " + AccessLimits.MAX_RULES_AT_ONCE + " ACLs per request, not " + rules.size());
         }
         return rules.stream().distinct().toList();
     }

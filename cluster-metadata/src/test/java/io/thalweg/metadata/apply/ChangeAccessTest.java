@@ -217,7 +217,7 @@ final class ChangeAccessTest {
                 .forEach(at -> full.put(new User("u" + at, false, false, List.of(), 1)));
         IntStream.range(0, AccessLimits.MOST_QUOTAS).forEach(at -> full.put(new Quota("u" + at, 1, 0, 0)));
         IntStream.range(0, AccessLimits.MOST_TOKENS).forEach(at -> full.put(token(at, "u" + at / 10, 0, 0)));
-        IntStream.range(0, AccessLimits.MOST_RULES)
+        IntStream.range(0, AccessLimits.MAX_RULES)
                 .forEach(at -> full.put(rule("u" + at / 10, "t" + at, Permission.ALLOW)));
         ImageEdit edit = new ImageEdit(cluster.image(), 100);
         edit.access(full.image(100));

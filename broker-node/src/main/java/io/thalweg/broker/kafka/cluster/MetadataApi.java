@@ -30,7 +30,7 @@ final class MetadataApi implements ApiTable.Handler<MetadataRequestData> {
     /** Without a metadata leader the old image has to do; clients ask again. */
     private static final long FRESH_IMAGE_MILLIS = 1_000;
     /** Of one request; the client asks again for the others. */
-    private static final int MOST_CREATIONS = 20;
+    private static final int MAX_CREATIONS = 20;
 
     private final KafkaParts parts;
     private final NewTopics newTopics;
@@ -59,7 +59,7 @@ final class MetadataApi implements ApiTable.Handler<MetadataRequestData> {
                 .orTimeout(FRESH_IMAGE_MILLIS, TimeUnit.MILLISECONDS)
                 .handle((image, problem) -> null)
                 .thenCompose(fresh -> CompletableFuture.allOf(missing(request, call).stream()
-                        .limit(newTopics.autoCreate() && request.allowAutoTopicCreation() ? MOST_CREATIONS : 0)
+                        .limit(newTopics.autoCreate() && request.allowAutoTopicCreation() ? MAX_CREATIONS : 0)
                         .map(name -> create(name, call, whyMissing))
                         .toArray(CompletableFuture<?>[]::new)));
     }

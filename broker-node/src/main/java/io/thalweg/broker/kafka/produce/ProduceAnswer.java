@@ -42,7 +42,7 @@ final class ProduceAnswer {
     private static final int LAST_VERSION_OF_KAFKAJS = 7;
     private static final int FIRST_VERSION_WITH_STORAGE_ERROR = 4;
     private static final int FIRST_VERSION_WITH_LEADERS = 10;
-    private static final int MOST_MESSAGE_CHARS = 400;
+    private static final int MAX_MESSAGE_CHARS = 400;
     private static final long NO_OFFSET = -1;
 
     private final KafkaParts parts;
@@ -223,7 +223,7 @@ final class ProduceAnswer {
         }
 
         void refuse(Errors error, String message) {
-            heldBytes.addAndGet(Math.min(message.length(), MOST_MESSAGE_CHARS));
+            heldBytes.addAndGet(Math.min(message.length(), MAX_MESSAGE_CHARS));
             if (sequence != null) {
                 rejected.onRejected(topicName, result.index(), sequence);
             }
@@ -232,7 +232,7 @@ final class ProduceAnswer {
                 call.closeAfterAnswer();
             }
             result.setErrorCode(error.code())
-                    .setErrorMessage(message.substring(0, Math.min(message.length(), MOST_MESSAGE_CHARS)))
+                    .setErrorMessage(message.substring(0, Math.min(message.length(), MAX_MESSAGE_CHARS)))
                     .setBaseOffset(NO_OFFSET);
             closeOne();
         }

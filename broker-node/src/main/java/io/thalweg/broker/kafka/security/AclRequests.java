@@ -76,7 +76,7 @@ final class AclRequests {
 
     CompletableFuture<CreateAclsResponseData> create(CreateAclsRequestData request, KafkaCall call)
             throws RejectedException {
-        AccessCalls.requireFew(request.creations().size(), AccessLimits.MOST_RULES);
+        AccessCalls.requireFew(request.creations().size(), AccessLimits.MAX_RULES);
         Map<Integer, AccessRule> valid = new LinkedHashMap<>();
         Map<Integer, ApiError> invalid = new HashMap<>();
         boolean lacksDenial = false;
@@ -147,7 +147,7 @@ final class AclRequests {
                     .toList();
             matches.add(matched);
             count += matched.size();
-            if (count > AccessLimits.MOST_RULES) {
+            if (count > AccessLimits.MAX_RULES) {
                 throw Errors.INVALID_REQUEST.exception(
                         "The filters match too many ACLs in total; send fewer filters per request.");
             }
@@ -193,8 +193,8 @@ final class AclRequests {
                 .toList();
         Map<AccessRule, ApiError> outcomes = new HashMap<>();
         CompletableFuture<?> done = CompletableFuture.completedFuture(null);
-        for (int from = 0; from < rules.size(); from += AccessLimits.MOST_RULES_AT_ONCE) {
-            List<AccessRule> part = rules.subList(from, Math.min(rules.size(), from + AccessLimits.MOST_RULES_AT_ONCE));
+        for (int from = 0; from < rules.size(); from += AccessLimits.MAX_RULES_AT_ONCE) {
+            List<AccessRule> part = rules.subList(from, Math.min(rules.size(), from + AccessLimits.MAX_RULES_AT_ONCE));
             done = done.thenCompose(before -> calls.call(
                             call,
                             method,

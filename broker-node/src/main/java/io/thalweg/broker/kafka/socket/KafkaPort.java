@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
 public final class KafkaPort {
 
     /** What half requests may hold, and again what unsent answers may. */
-    public static final long MOST_HELD_BYTES = 64L << 20;
+    public static final long MAX_HELD_BYTES = 64L << 20;
 
     /** What streamed requests may hold besides their batches: unread bytes, and the responses so far. */
     private static final long MAX_STREAM_BYTES = 32L << 20;
 
     /** The limit of {@link #heldBytes}. */
-    public static final long MAX_TOTAL_BYTES = 2 * MOST_HELD_BYTES + MAX_STREAM_BYTES + BatchMemory.MAX_BYTES;
+    public static final long MAX_TOTAL_BYTES = 2 * MAX_HELD_BYTES + MAX_STREAM_BYTES + BatchMemory.MAX_BYTES;
 
     private static final long IDLE_MINUTES = 10;
     private static final int LEAST_READ_BYTES = 512;
@@ -58,8 +58,8 @@ public final class KafkaPort {
             @Nullable TlsAcceptor tls)
             throws IOException {
         this.service = service;
-        this.requests = new HeldBytes(MOST_HELD_BYTES, System::nanoTime);
-        this.answers = new HeldBytes(MOST_HELD_BYTES, System::nanoTime);
+        this.requests = new HeldBytes(MAX_HELD_BYTES, System::nanoTime);
+        this.answers = new HeldBytes(MAX_HELD_BYTES, System::nanoTime);
         this.tls = tls;
         this.connections = connections;
         ChannelFuture bound = new ServerBootstrap()

@@ -109,7 +109,7 @@ public final class LoginEndpoint extends AuthServiceGrpc.AuthServiceImplBase {
         @Override
         public void onNext(LoginRequest request) {
             step(() -> {
-                if (proof != null || request.getMessageBytes().size() > ScramServer.MOST_MESSAGE_CHARS) {
+                if (proof != null || request.getMessageBytes().size() > ScramServer.MAX_MESSAGE_CHARS) {
                     close(MALFORMED);
                 } else if (exchange == null) {
                     begin(request);

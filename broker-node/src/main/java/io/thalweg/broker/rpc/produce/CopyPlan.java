@@ -28,8 +28,8 @@ final class CopyPlan {
 
     static final int MOST_APPENDS = 2_048;
 
-    private static final int MOST_BATCH_BYTES =
-            TopicConfig.MAX_MESSAGE_BYTES_LIMIT + KafkaBatchValidator.MOST_EXCESS_BYTES;
+    private static final int MAX_BATCH_BYTES =
+            TopicConfig.MAX_MESSAGE_BYTES_LIMIT + KafkaBatchValidator.MAX_EXCESS_BYTES;
     private static final int TIMEOUT_MILLIS = 30_000;
 
     private final PartitionId partition;
@@ -69,7 +69,7 @@ final class CopyPlan {
     private void copy(RecordBatches originals, BatchSeed source, long fromOffset) throws RejectedException {
         long sourceEnd = 0;
         for (RecordBatch original : originals) {
-            if (BatchValidator.validateFetched(original, source, MOST_BATCH_BYTES) instanceof BatchProblem problem) {
+            if (BatchValidator.validateFetched(original, source, MAX_BATCH_BYTES) instanceof BatchProblem problem) {
                 throw corrupt(problem);
             }
             if (original.baseOffset() < sourceEnd) {

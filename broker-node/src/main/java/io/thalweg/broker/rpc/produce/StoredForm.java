@@ -27,7 +27,7 @@ final class StoredForm {
     /** Whether only a cluster at {@code FeatureLevel.KAFKA_TOPICS} may store the batch. */
     static boolean needsKafkaTopicsLevel(RecordBatch batch) {
         return batch.hasLogAppendTime()
-                || batch.length() > TopicConfig.SMALL_MESSAGE_BYTES_LIMIT + KafkaBatchValidator.MOST_EXCESS_BYTES;
+                || batch.length() > TopicConfig.SMALL_MESSAGE_BYTES_LIMIT + KafkaBatchValidator.MAX_EXCESS_BYTES;
     }
 
     /** Whether {@link #of} has to decode the records, which takes too long for an event loop. */

@@ -133,7 +133,7 @@ final class KafkaBadInputIT {
                 clients.get(client).write(beginning(16 << 20, 16 << 20));
             }
 
-            TestCluster.soon(() -> assertThat(heldBytes()).isGreaterThanOrEqualTo(KafkaPort.MOST_HELD_BYTES / 2));
+            TestCluster.soon(() -> assertThat(heldBytes()).isGreaterThanOrEqualTo(KafkaPort.MAX_HELD_BYTES / 2));
             var large = new ApiVersionsRequestData();
             large.unknownTaggedFields().add(new RawTaggedField(99, new byte[1 << 20]));
 
@@ -142,7 +142,7 @@ final class KafkaBadInputIT {
                         .isNotEmpty();
             }
             assertThat(clients.get(0).awaitEnd()).isEmpty();
-            assertThat(heldBytes()).isLessThanOrEqualTo(KafkaPort.MOST_HELD_BYTES);
+            assertThat(heldBytes()).isLessThanOrEqualTo(KafkaPort.MAX_HELD_BYTES);
             assertServes();
         } finally {
             clients.forEach(RawKafka::close);
@@ -162,7 +162,7 @@ final class KafkaBadInputIT {
             }
 
             assertServes();
-            assertThat(heldBytes()).isLessThanOrEqualTo(KafkaPort.MOST_HELD_BYTES);
+            assertThat(heldBytes()).isLessThanOrEqualTo(KafkaPort.MAX_HELD_BYTES);
         } finally {
             deaf.forEach(RawKafka::close);
         }

@@ -64,9 +64,8 @@ final class PlanRun {
                 request -> await(
                         request.send().apply(client), step.action() + " " + step.kind() + " " + request.name(), 1));
         boolean adds = step == Step.ADD_ALLOW_ACL || step == Step.ADD_DENY_ACL;
-        for (int from = 0; from < rules.size(); from += AccessLimits.MOST_RULES_AT_ONCE) {
-            List<AccessRule> batch =
-                    rules.subList(from, Math.min(rules.size(), from + AccessLimits.MOST_RULES_AT_ONCE));
+        for (int from = 0; from < rules.size(); from += AccessLimits.MAX_RULES_AT_ONCE) {
+            List<AccessRule> batch = rules.subList(from, Math.min(rules.size(), from + AccessLimits.MAX_RULES_AT_ONCE));
             await(
                     adds ? client.access().addRules(batch) : client.access().removeRules(batch),
                     step.action() + " ACLs",

@@ -6,8 +6,8 @@ public final class AccessLimits {
     public static final int MOST_USERS = 10_000;
     public static final int MOST_TOKENS_OF_USER = 20;
     public static final int MOST_TOKENS = 50_000;
-    public static final int MOST_RULES = 50_000;
-    public static final int MOST_RULES_AT_ONCE = 500;
+    public static final int MAX_RULES = 50_000;
+    public static final int MAX_RULES_AT_ONCE = 500;
     public static final int MOST_QUOTAS = 10_000;
 
     /** Of names and descriptions. */

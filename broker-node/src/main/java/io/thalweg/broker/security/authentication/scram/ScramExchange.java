@@ -59,7 +59,7 @@ public final class ScramExchange {
     public Result finish(String clientFinal, AccessImage access, long nowMillis) {
         User user = access.user(first.user());
         Matcher parts = CLIENT_FINAL.matcher(clientFinal);
-        if (finished.getAndSet(true) || clientFinal.length() > ScramServer.MOST_MESSAGE_CHARS || !parts.matches()) {
+        if (finished.getAndSet(true) || clientFinal.length() > ScramServer.MAX_MESSAGE_CHARS || !parts.matches()) {
             return refused(user, "a malformed SCRAM message");
         }
         if (!isOwnNonce(parts.group("nonce"))

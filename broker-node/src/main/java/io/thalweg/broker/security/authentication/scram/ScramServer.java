@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class ScramServer {
 
     /** The longest message of a client. */
-    public static final int MOST_MESSAGE_CHARS = 4 << 10;
+    public static final int MAX_MESSAGE_CHARS = 4 << 10;
 
     private static final Pattern CLIENT_FIRST = Pattern.compile("(?<header>[ny],(?:a=(?<actAs>[^,]+))?,)"
             + "(?<bare>n=(?<user>[^,]+),r=(?<nonce>[!-~&&[^,]]{1,512})(?:,[A-Za-z]+=.*)?)");
@@ -37,7 +37,7 @@ public final class ScramServer {
     /** Takes the client's first message; null if it is malformed, binds a channel or wants to act as another user. */
     public @Nullable ScramExchange begin(ScramMechanism mechanism, String clientFirst, AccessImage access) {
         Matcher parts = CLIENT_FIRST.matcher(clientFirst);
-        if (clientFirst.length() > MOST_MESSAGE_CHARS || !parts.matches()) {
+        if (clientFirst.length() > MAX_MESSAGE_CHARS || !parts.matches()) {
             return null;
         }
         String escaped = parts.group("user");

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 public final class WireCalls {
     private static final int MOST_ANSWER_BYTES = 4 << 20;
     /** The largest batch, and what stands around it. */
-    private static final int MOST_FETCHED_BYTES = 16 << 20;
+    private static final int MAX_FETCHED_BYTES = 16 << 20;
 
     private final ClientCore core;
 
@@ -44,7 +44,7 @@ public final class WireCalls {
     }
 
     public CompletableFuture<byte[]> askLeader(TopicPartition partition, String method, byte[] request) {
-        return core.onLeader(partition, broker -> call(broker, method, request, MOST_FETCHED_BYTES));
+        return core.onLeader(partition, broker -> call(broker, method, request, MAX_FETCHED_BYTES));
     }
 
     public CompletableFuture<byte[]> askCoordinator(String group, String method, byte[] request) {
