@@ -21,7 +21,7 @@ final class EpochOracle {
     private record Offered(long chain, long epoch) {}
 
     private final Oracle oracle;
-    private final Map<RecoveryEvidence, Offered> offers = new IdentityHashMap<>();
+    private final IdentityHashMap<RecoveryEvidence, Offered> offers = new IdentityHashMap<>();
     /** By partition and leader epoch: the chain hash of the leader's log when it was established. */
     private final Map<PartitionUid, TreeMap<Long, Long>> established = new HashMap<>();
 
