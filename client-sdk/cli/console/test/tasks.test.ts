@@ -74,7 +74,7 @@ test("the settings of any broker are shown beside those of the others", async ()
   await user.seesIn("Settings", "broker.id2file1, 3");
   await user.fill({ "Filter settings": "timeout" });
 
-  await user.seesColumn("Settings", 2, ["2s", "30s", "10s"]);
+  await user.seesColumn("Settings", 2, ["45s", "2s", "30s", "10s"]);
   await user.seesColumn("Settings", 3, ["environment", "environment", "file"]);
   await user.findsAccessible();
 });
