@@ -75,7 +75,7 @@ test("the settings of any broker are shown beside those of the others", async ()
   await user.fill({ "Filter settings": "timeout" });
 
   await user.seesColumn("Settings", 2, ["45s", "2s", "30s", "10s"]);
-  await user.seesColumn("Settings", 3, ["environment", "environment", "file"]);
+  await user.seesColumn("Settings", 3, ["default", "environment", "environment", "file"]);
   await user.findsAccessible();
 });
 

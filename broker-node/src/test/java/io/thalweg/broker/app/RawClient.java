@@ -15,6 +15,7 @@ import io.thalweg.broker.record.RecordBatches;
 import io.thalweg.proto.v1.Acks;
 import io.thalweg.proto.v1.AdminServiceGrpc;
 import io.thalweg.proto.v1.ClusterServiceGrpc;
+import io.thalweg.proto.v1.CopyBatchesRequest;
 import io.thalweg.proto.v1.CreateTopicRequest;
 import io.thalweg.proto.v1.CreateTopicResponse;
 import io.thalweg.proto.v1.FetchRequest;
@@ -107,6 +108,18 @@ public record RawClient(Channel channel) {
         return value == null
                 ? ""
                 : StandardCharsets.UTF_8.decode(value.duplicate()).toString();
+    }
+
+    /** Appends a control batch to partition 0, as elections and trims do below feature level 3. */
+    public void leaveGap(String topic, long from, long to) {
+        var topicId = metadata(topic).getTopics(0).getTopicId();
+        produces()
+                .copyBatches(CopyBatchesRequest.newBuilder()
+                        .setTopicId(topicId)
+                        .setSourceTopicId(topicId)
+                        .setExpectedLogEnd(from)
+                        .setFillTo(to)
+                        .build());
     }
 
     public FetchResponse fetch(String topic, int partition, long offset) {

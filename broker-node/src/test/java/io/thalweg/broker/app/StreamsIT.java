@@ -134,7 +134,7 @@ class StreamsIT {
 
         assertThat(first.getSubscription()).isEqualTo(1);
         client.produce(topic, 1, "y");
-        assertThat(endOfData(events, 2, 3)).isGreaterThanOrEqualTo(3);
+        assertThat(endOfData(events, 2, 2)).isGreaterThanOrEqualTo(2);
     }
 
     @Test

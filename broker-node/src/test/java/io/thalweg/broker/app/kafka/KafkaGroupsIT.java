@@ -32,7 +32,6 @@ import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.MemberDescription;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -159,13 +158,10 @@ class KafkaGroupsIT {
                 .isEqualTo(first + 3);
     }
 
-    /** A new partition holds the first record of its leader, which Kafka's clients do not see. */
     @Test
     void shouldShowNoNegativeLagBehindControlRecords() throws Exception {
-        long end = admin.listOffsets(Map.of(partition(0), OffsetSpec.latest()))
-                .partitionResult(partition(0))
-                .get()
-                .offset();
+        long end = nativeClient().produce(name, 0, "a").getBaseOffset() + 1;
+        nativeClient().leaveGap(name, end, end + 1);
         commitNatively(0, end + 1, 5);
         commitNatively(1, 100, 1L << 40);
 

@@ -3,12 +3,9 @@ package io.thalweg.broker.app.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.protobuf.ByteString;
 import io.thalweg.broker.app.RawClient;
 import io.thalweg.broker.app.TestCluster;
 import io.thalweg.harness.Smoke;
-import io.thalweg.proto.v1.CopyBatchesRequest;
-import io.thalweg.proto.v1.ProduceServiceGrpc;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -147,15 +144,7 @@ final class KafkaPortIT {
         leader.produce("gaps", 0, "a", "b");
         trim(partition, 2);
 
-        // A control batch at the log start, as elections and trims leave one below feature level 3.
-        ByteString topicId = leader.metadata("gaps").getTopics(0).getTopicId();
-        ProduceServiceGrpc.newBlockingStub(cluster.brokers().channel(leader("gaps")))
-                .copyBatches(CopyBatchesRequest.newBuilder()
-                        .setTopicId(topicId)
-                        .setSourceTopicId(topicId)
-                        .setExpectedLogEnd(2)
-                        .setFillTo(4)
-                        .build());
+        leader.leaveGap("gaps", 2, 4);
         leader.produce("gaps", 0, "c");
 
         try (var consumer = cluster.consumer("auto.offset.reset", "none")) {
