@@ -322,7 +322,7 @@ final class BackupIT {
         Duration wait = Duration.ofMillis(100);
         long began = System.nanoTime();
 
-        fresh.client().copying().awaitCommit(empty, 1, wait);
+        fresh.client().copying().awaitCommit(empty, 0, wait);
 
         assertThat(System.nanoTime() - began).isGreaterThanOrEqualTo(wait.toNanos());
     }
