@@ -19,15 +19,15 @@ machines=(template workstation "${hosts[@]}" b4.example)
 mount -t tmpfs tmpfs "$MACHINES"
 mount -t tmpfs tmpfs /run
 cd "$MACHINES"
-trap '[ $? = 0 ] || tail -n 30 "$MACHINES"/*/root/var/log/thalweg.log' EXIT
+trap '[ $? = 0 ] || tail -n 30 "$MACHINES"/*/fs/var/log/thalweg.log' EXIT
 ip link add switch type bridge
 ip link set switch up
 for number in "${!machines[@]}"; do echo "10.77.0.$((number + 1)) ${machines[number]}"; done >addresses
 
 boot() { # NAME [LAYER]
-  local root=$1/root address
+  local root=$1/fs address
   address=$(awk -v name="$1" '$2 == name { print $1 }' addresses)
-  mkdir -p "$1"/{root,changes,work}
+  mkdir -p "$1"/{fs,changes,work}
   mount -t overlay overlay -o "lowerdir=${2:+$2:}/,upperdir=$1/changes,workdir=$1/work" "$root"
   mount -t proc proc "$root/proc"
   mount --rbind /dev "$root/dev"
@@ -47,7 +47,7 @@ boot() { # NAME [LAYER]
 
 # The operator has a strict umask, and a home directory that the broker's user cannot enter.
 on() { # MACHINE COMMANDS
-  timeout 300 nsenter --net="/run/netns/$1" unshare --uts chroot "$1/root" env -i HOME=/home/operator \
+  timeout 300 nsenter --net="/run/netns/$1" unshare --uts chroot "$1/fs" env -i HOME=/home/operator \
     PATH=/usr/local/sbin:/usr/sbin:/usr/bin:/sbin:/bin bash -eo pipefail -c "hostname $1; umask 077; cd; $2" </dev/null
 }
 
@@ -71,13 +71,13 @@ start=$(documented install.md 'Start a cluster' 1)
 
 step "the first command runs on a template, of which the workstation and the hosts are copies"
 boot template
-cp "$(package 'thalweg_*_all.deb')" template/root/home/operator
+cp "$(package 'thalweg_*_all.deb')" template/fs/home/operator
 on template "$(sed -n 2p <<<"$start")"
-umount --lazy template/root
+umount --lazy template/fs
 for machine in workstation "${hosts[@]}"; do boot "$machine" template/changes; done
 boot b4.example
 for machine in "${hosts[@]}" b4.example; do
-  mount --bind --mkdir "$machine/root/home/operator" "workstation/root/run/homes/$machine"
+  mount --bind --mkdir "$machine/fs/home/operator" "workstation/fs/run/homes/$machine"
 done
 follow "$(tail -n +3 <<<"$start")"
 
@@ -104,7 +104,7 @@ expect 0 unchanged on b2.example 'sudo thalweg cluster install bundle.zip --star
 [ "$(on b2.example 'sha256sum /etc/thalweg/*')" = "$before" ] || fail "the files of b2.example have changed"
 
 step "a fourth host joins from the archive, once its client port is free"
-cp "$(package 'thalweg-*.tar.gz')" b4.example/root/home/operator
+cp "$(package 'thalweg-*.tar.gz')" b4.example/fs/home/operator
 on b4.example "$(documented install.md 'The archive' 1)"
 nsenter --net=/run/netns/b4.example socat TCP-LISTEN:7400 /dev/null &
 join=$(documented scale.md 'Add brokers' 1)
