@@ -108,6 +108,11 @@ public final class RefusalMapper implements Refusal.Handler<Failure>, Rejection.
     }
 
     @Override
+    public Failure byTransaction(Rejection.ByTransaction rejection) {
+        return TransactionFailures.of(rejection.error(), rejection.message());
+    }
+
+    @Override
     public Failure logEndMismatch(Rejection.LogEndMismatch rejection) {
         return new Failure(
                 ErrorReason.ERROR_REASON_LOG_END_MISMATCH,

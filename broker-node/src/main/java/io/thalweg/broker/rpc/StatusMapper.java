@@ -90,10 +90,12 @@ public final class StatusMapper {
             case ERROR_REASON_TOPIC_NOT_FOUND,
                     ERROR_REASON_BROKER_NOT_FOUND,
                     ERROR_REASON_GROUP_NOT_FOUND,
+                    ERROR_REASON_TRANSACTION_NOT_FOUND,
                     ERROR_REASON_USER_NOT_FOUND -> Code.NOT_FOUND;
             case ERROR_REASON_PARTITION_OUT_OF_RANGE, ERROR_REASON_OFFSET_OUT_OF_RANGE -> Code.OUT_OF_RANGE;
             case ERROR_REASON_STALE_LEADER_EPOCH,
                     ERROR_REASON_STALE_VERSION,
+                    ERROR_REASON_TRANSACTION_ABORTED,
                     ERROR_REASON_STALE_BROKER_EPOCH,
                     ERROR_REASON_VOTER_CHANGE_IN_PROGRESS -> Code.ABORTED;
             case ERROR_REASON_NOT_LEADER,
@@ -107,6 +109,8 @@ public final class StatusMapper {
                     ERROR_REASON_LEADERSHIP_LOST -> Code.UNAVAILABLE;
             case ERROR_REASON_OUT_OF_ORDER_SEQUENCE,
                     ERROR_REASON_PRODUCER_FENCED,
+                    ERROR_REASON_INVALID_TRANSACTION_STATE,
+                    ERROR_REASON_TRANSACTION_LIMIT_REACHED,
                     ERROR_REASON_LOG_END_MISMATCH,
                     ERROR_REASON_NOT_ENOUGH_BROKERS,
                     ERROR_REASON_GROUP_NOT_EMPTY,

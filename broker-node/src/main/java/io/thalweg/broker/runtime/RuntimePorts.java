@@ -7,6 +7,7 @@ import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.broker.runtime.link.MetadataLink;
 import io.thalweg.broker.runtime.link.PeerLinks;
 import io.thalweg.broker.runtime.link.RuntimeListener;
+import io.thalweg.broker.runtime.link.TransactionCoordinators;
 import io.thalweg.broker.runtime.loop.LoopClock;
 import java.util.Map;
 
@@ -21,6 +22,7 @@ import java.util.Map;
  * @param listener hears what metrics want to know
  * @param clock wall and monotonic time
  * @param appliers by name of the internal topic
+ * @param coordinators the way to the coordinators of transactions
  */
 public record RuntimePorts(
         LogStore store,
@@ -30,7 +32,21 @@ public record RuntimePorts(
         DiskSpace disk,
         RuntimeListener listener,
         LoopClock clock,
-        Map<String, CommittedApplierFactory> appliers) {
+        Map<String, CommittedApplierFactory> appliers,
+        TransactionCoordinators coordinators) {
+    /** For a runtime that refuses transactional batches. */
+    public RuntimePorts(
+            LogStore store,
+            LogQuarantine quarantine,
+            MetadataLink metadata,
+            PeerLinks peers,
+            DiskSpace disk,
+            RuntimeListener listener,
+            LoopClock clock,
+            Map<String, CommittedApplierFactory> appliers) {
+        this(store, quarantine, metadata, peers, disk, listener, clock, appliers, TransactionCoordinators.NONE);
+    }
+
     public RuntimePorts {
         appliers = Map.copyOf(appliers);
     }

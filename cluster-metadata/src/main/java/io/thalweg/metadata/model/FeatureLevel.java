@@ -46,6 +46,9 @@ public final class FeatureLevel {
     /** Brokers ask each other for the sizes and traffic of topics. */
     public static final int TOPIC_USAGE = 3;
 
+    /** Transactional batches, markers, and the rows and peer calls of transaction coordinators. */
+    public static final int TRANSACTIONS = 3;
+
     /** The highest level that this software supports. A new cluster starts at it. */
     public static final int SUPPORTED = 3;
 

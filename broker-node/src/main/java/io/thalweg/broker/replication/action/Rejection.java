@@ -1,5 +1,6 @@
 package io.thalweg.broker.replication.action;
 
+import io.thalweg.broker.transaction.TransactionError;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.LeaderEpoch;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,8 @@ public sealed interface Rejection {
         R outOfOrderSequence(OutOfOrderSequence rejection);
 
         R producerFenced(ProducerFenced rejection);
+
+        R byTransaction(ByTransaction rejection);
 
         R logEndMismatch(LogEndMismatch rejection);
 
@@ -104,6 +107,19 @@ public sealed interface Rejection {
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.producerFenced(this);
+        }
+    }
+
+    /** The batch does not fit its producer's transaction, or the transaction's coordinator is not available. */
+    record ByTransaction(TransactionError error, String message) implements Rejection {
+        @Override
+        public boolean definite() {
+            return true;
+        }
+
+        @Override
+        public <R> R dispatch(Handler<R> handler) {
+            return handler.byTransaction(this);
         }
     }
 

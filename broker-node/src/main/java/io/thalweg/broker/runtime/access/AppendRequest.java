@@ -2,6 +2,7 @@ package io.thalweg.broker.runtime.access;
 
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.Acks;
+import io.thalweg.broker.transaction.TransactionalWrite;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param predecessor refuse the append unless the log ends with this batch; null for any
  * @param mayUseReserve whether the batch serves to free space, and is therefore accepted on a nearly full disk for as
  *     long as followers would accept it
+ * @param transaction required for a transactional batch, and null for any other
  */
 public record AppendRequest(
         PartitionId partition,
@@ -26,11 +28,24 @@ public record AppendRequest(
         OptionalLong expectedLogEnd,
         int timeoutMillis,
         @Nullable RecordBatch predecessor,
-        boolean mayUseReserve) {
+        boolean mayUseReserve,
+        @Nullable TransactionalWrite transaction) {
     public AppendRequest {
         if (timeoutMillis <= 0) {
             throw new IllegalArgumentException("timeoutMillis must be above 0: " + timeoutMillis);
         }
+    }
+
+    /** A batch outside transactions. */
+    public AppendRequest(
+            PartitionId partition,
+            RecordBatch batch,
+            Acks acks,
+            OptionalLong expectedLogEnd,
+            int timeoutMillis,
+            @Nullable RecordBatch predecessor,
+            boolean mayUseReserve) {
+        this(partition, batch, acks, expectedLogEnd, timeoutMillis, predecessor, mayUseReserve, null);
     }
 
     /** A batch that a nearly full disk refuses. */
@@ -46,7 +61,14 @@ public record AppendRequest(
 
     /** The same request for another form of its batch. */
     public AppendRequest withBatch(RecordBatch other) {
-        return new AppendRequest(partition, other, acks, expectedLogEnd, timeoutMillis, predecessor, mayUseReserve);
+        return new AppendRequest(
+                partition, other, acks, expectedLogEnd, timeoutMillis, predecessor, mayUseReserve, transaction);
+    }
+
+    /** The same request as part of a transaction. */
+    public AppendRequest in(TransactionalWrite write) {
+        return new AppendRequest(
+                partition, batch, acks, expectedLogEnd, timeoutMillis, predecessor, mayUseReserve, write);
     }
 
     /** After whatever batch. */

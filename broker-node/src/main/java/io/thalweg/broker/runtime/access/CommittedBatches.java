@@ -11,11 +11,29 @@ import java.util.List;
  * @param batches whole batches in offset order; the first may begin below the wanted offset; empty if nothing is
  *     committed there yet. In a compacted log offsets may be missing before, between and inside them
  * @param nextOffset where to read on
+ * @param lastStableOffset as {@link PartitionPositions#lastStableOffset}
  */
 public record CommittedBatches(
-        List<ByteBuffer> batches, long nextOffset, long highWatermark, long logStart, long leaderEpoch) {
+        List<ByteBuffer> batches,
+        long nextOffset,
+        long highWatermark,
+        long logStart,
+        long leaderEpoch,
+        long lastStableOffset) {
     public CommittedBatches {
         batches = List.copyOf(batches);
+    }
+
+    /** Of a partition without open transactions. */
+    public CommittedBatches(
+            List<ByteBuffer> batches, long nextOffset, long highWatermark, long logStart, long leaderEpoch) {
+        this(batches, nextOffset, highWatermark, logStart, leaderEpoch, highWatermark);
+    }
+
+    /** Other batches, with the same positions of the partition. */
+    public CommittedBatches with(List<ByteBuffer> otherBatches, long otherNextOffset) {
+        return new CommittedBatches(
+                otherBatches, otherNextOffset, highWatermark, logStart, leaderEpoch, lastStableOffset);
     }
 
     /** Bytes in all buffers. */

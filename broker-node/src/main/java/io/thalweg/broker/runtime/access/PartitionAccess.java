@@ -1,8 +1,10 @@
 package io.thalweg.broker.runtime.access;
 
 import io.thalweg.broker.producer.ActiveProducer;
+import io.thalweg.broker.record.TransactionMarker;
 import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.runtime.link.DiskSpace;
+import io.thalweg.broker.transaction.OpenTransaction;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.PartitionUid;
 import java.nio.ByteBuffer;
@@ -50,6 +52,33 @@ public interface PartitionAccess {
             OptionalLong positionEpoch,
             int maxBytes,
             IntFunction<ByteBuffer> memory);
+
+    /**
+     * As the others, which read in {@link ReadMode#COMMITTED}. If the mode hides open transactions, the data is also
+     * empty from the last stable offset to the high watermark.
+     */
+    default Outcome<CommittedBatches> read(
+            PartitionId partition,
+            long offset,
+            OptionalLong positionEpoch,
+            int maxBytes,
+            IntFunction<ByteBuffer> memory,
+            ReadMode mode) {
+        return read(partition, offset, positionEpoch, maxBytes, memory);
+    }
+
+    /**
+     * Appends a transaction's marker to a partition that this broker leads, even on a nearly full disk, and whether or
+     * not the transaction is open there. The listener is called as for {@link #append} with {@link Acks#ALL}.
+     */
+    default void endTransaction(PartitionId partition, TransactionMarker marker, AppendListener listener) {
+        listener.refused(new Refusal.NotReady());
+    }
+
+    /** The transactions that are open below the high watermark of this broker's replica, oldest first. */
+    default List<OpenTransaction> openTransactions(PartitionId partition) {
+        return List.of();
+    }
 
     /**
      * First offset below the high watermark of a batch whose latest create time is at or after a time; the high

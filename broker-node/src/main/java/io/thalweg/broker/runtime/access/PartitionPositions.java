@@ -1,6 +1,8 @@
 package io.thalweg.broker.runtime.access;
 
+import io.thalweg.broker.transaction.OpenTransaction;
 import io.thalweg.metadata.model.PartitionId;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where one replica stands; {@code logStart <= highWatermark <= logEnd} and {@code durableEnd <= logEnd}.
@@ -19,6 +21,7 @@ import io.thalweg.metadata.model.PartitionId;
  *     behind it are only control batches. It grows with the high watermark, and like that it may be behind what an
  *     earlier leader has said until {@code epochCommitted}
  * @param earliest where a consumer begins: the log start, or a trim that a new leader's high watermark has not reached
+ * @param blocking the oldest transaction that begins below the high watermark and has no marker below it; null if none
  */
 public record PartitionPositions(
         PartitionId partition,
@@ -31,7 +34,12 @@ public record PartitionPositions(
         boolean epochCommitted,
         boolean leased,
         long recordsEnd,
-        long earliest) {
+        long earliest,
+        @Nullable OpenTransaction blocking) {
+    /** Readers of committed transactions stop here. It is at least the log start and at most the high watermark. */
+    public long lastStableOffset() {
+        return blocking == null ? highWatermark : Math.max(logStart, blocking.firstOffset());
+    }
 
     /** Of a log whose committed batches end with one of a client. */
     public PartitionPositions(
@@ -55,6 +63,7 @@ public record PartitionPositions(
                 epochCommitted,
                 leased,
                 highWatermark,
-                logStart);
+                logStart,
+                null);
     }
 }

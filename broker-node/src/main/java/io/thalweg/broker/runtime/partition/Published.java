@@ -66,6 +66,7 @@ record Published(
                 leading() && positions.servesLatest(),
                 leading() && leased,
                 layout.recordsEnd(),
-                layout.earliest());
+                layout.earliest(),
+                null);
     }
 }

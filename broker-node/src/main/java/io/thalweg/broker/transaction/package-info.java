@@ -1,0 +1,5 @@
+/** The terms that partition leaders and transaction coordinators share. Pure; see docs/design/transactions.md. */
+@NullMarked
+package io.thalweg.broker.transaction;
+
+import org.jspecify.annotations.NullMarked;
