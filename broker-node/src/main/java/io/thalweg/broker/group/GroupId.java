@@ -1,6 +1,6 @@
 package io.thalweg.broker.group;
 
-import java.nio.charset.StandardCharsets;
+import io.thalweg.broker.transaction.CoordinatorHash;
 import java.util.Objects;
 
 /** Name of a consumer group: 1 to 249 bytes of UTF-8 without control characters. */
@@ -25,11 +25,7 @@ public record GroupId(String value) implements Comparable<GroupId> {
      * @param partitions number of partitions of the coordinator topic, above zero
      */
     public int coordinatorPartition(int partitions) {
-        int hash = 0x811c9dc5;
-        for (byte octet : value.getBytes(StandardCharsets.UTF_8)) {
-            hash = (hash ^ (octet & 0xff)) * 0x01000193;
-        }
-        return Integer.remainderUnsigned(hash, partitions);
+        return CoordinatorHash.partition(value, partitions);
     }
 
     @Override

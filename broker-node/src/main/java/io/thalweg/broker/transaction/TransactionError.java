@@ -21,6 +21,8 @@ public enum TransactionError {
     LIMIT_REACHED,
     /** An earlier transaction of the id has not ended in all its partitions yet. The request may be repeated. */
     CONCURRENT,
+    /** A version 1 request came on a connection that the client may have abandoned. The port closes the connection. */
+    STALE_CONNECTION,
     /** The coordinator did not respond, or responded from outdated state. The request may be repeated. */
     COORDINATOR_UNAVAILABLE
 }

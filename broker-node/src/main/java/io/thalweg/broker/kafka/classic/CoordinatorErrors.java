@@ -35,6 +35,12 @@ public final class CoordinatorErrors implements GroupRefusal.Handler<Errors> {
         return Errors.NOT_COORDINATOR;
     }
 
+    /** The requests of classic members are not part of transactions, so they never get this refusal. */
+    @Override
+    public Errors byTransaction(GroupRefusal.ByTransaction refusal) {
+        return Errors.COORDINATOR_NOT_AVAILABLE;
+    }
+
     @Override
     public Errors byPartition(GroupRefusal.ByPartition refusal) {
         boolean moved = refusal.refusal() instanceof Refusal.ByReplica replica

@@ -5,6 +5,7 @@ import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.LeaderHints;
 import io.thalweg.broker.rpc.RefusalMapper;
 import io.thalweg.broker.rpc.StatusMapper;
+import io.thalweg.broker.rpc.TransactionFailures;
 import io.thalweg.broker.runtime.group.GroupRefusal;
 import io.thalweg.proto.v1.ErrorReason;
 import java.util.HashMap;
@@ -38,6 +39,11 @@ final class GroupFailures implements GroupRefusal.Handler<Failure> {
                         ? "The group currently has no coordinator."
                         : "Broker " + leader + " coordinates the group.",
                 details);
+    }
+
+    @Override
+    public Failure byTransaction(GroupRefusal.ByTransaction refusal) {
+        return TransactionFailures.of(refusal.error(), refusal.message());
     }
 
     @Override

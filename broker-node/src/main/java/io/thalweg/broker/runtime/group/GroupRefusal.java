@@ -2,6 +2,7 @@ package io.thalweg.broker.runtime.group;
 
 import io.thalweg.broker.group.GroupRejection;
 import io.thalweg.broker.runtime.access.Refusal;
+import io.thalweg.broker.transaction.TransactionError;
 import io.thalweg.metadata.model.PartitionId;
 
 /** Why a group request was not done. */
@@ -15,6 +16,8 @@ public sealed interface GroupRefusal {
         R notCoordinator(NotCoordinator refusal);
 
         R byPartition(ByPartition refusal);
+
+        R byTransaction(ByTransaction refusal);
     }
 
     /** The group's own rules say no. */
@@ -22,6 +25,14 @@ public sealed interface GroupRefusal {
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.byGroup(this);
+        }
+    }
+
+    /** The rules of transactions refuse the request. */
+    record ByTransaction(TransactionError error, String message) implements GroupRefusal {
+        @Override
+        public <R> R dispatch(Handler<R> handler) {
+            return handler.byTransaction(this);
         }
     }
 

@@ -1,0 +1,5 @@
+/** Offsets that are committed in transactions (KIP-447). Pure; see docs/design/transactions.md. */
+@NullMarked
+package io.thalweg.broker.group.transactional;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,7 @@
+package io.thalweg.broker.transaction.coordinator;
+
+import org.jspecify.annotations.Nullable;
+
+/** One change of the coordinator's table: the key of a row, and its new value, or null to remove the row. */
+@SuppressWarnings("ArrayRecordComponent")
+public record TransactionRow(byte[] key, byte @Nullable [] value) {}
