@@ -27,6 +27,16 @@ import tools.jackson.databind.JsonNode;
 /**
  * Runs the scenarios of every API that Thalweg advertises on Kafka and on Thalweg, in every version that both support.
  * The responses must be equal except as {@code intended-differences.yaml} lists.
+ *
+ * <p>All response fields are compared, except for error messages, the order of arrays, and the values of generated IDs,
+ * generations, ports, times and disk sizes. The test fails in these cases:
+ *
+ * <ul>
+ *   <li>A difference is not in {@code intended-differences.yaml}, which gives the reason for each, or a listed
+ *       difference is gone.
+ *   <li>An advertised API has no scenario, or a version lacks a successful or an erroneous request.
+ *   <li>The broker logs an error.
+ * </ul>
  */
 @ReleaseOnly("runs Kafka, which is an outside program")
 final class DifferentialIT {

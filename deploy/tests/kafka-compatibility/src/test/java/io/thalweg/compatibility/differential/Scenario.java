@@ -13,7 +13,36 @@ import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/** A sequence of requests that tests one API. docs/testing.md describes the file format. */
+/**
+ * A sequence of requests that tests one API.
+ *
+ * <p>To add an API, write {@code src/test/resources/differential/apis/API.yaml}. The file is a list of scenarios. Each
+ * maps step titles to requests, with the field names of Kafka's message definitions:
+ *
+ * <pre>
+ * - given: [topic, coordinator]
+ *   commit:
+ *     OffsetCommit: {groupId: $g, topics: [{name: $t, partitions: [{committedOffset: 7}]}]}
+ *   without permission:
+ *     as: guest
+ *     OffsetCommit: {groupId: $g, topics: [{name: $t, partitions: [{committedOffset: 8}]}]}
+ * </pre>
+ *
+ * <p>Requests of other APIs use the newest version. A field that a version lacks is omitted. {@code $x} is a saved
+ * value, or else a name that is unique to the run.
+ *
+ * <ul>
+ *   <li>{@code given}: includes steps from {@code fixtures.yaml}.
+ *   <li>{@code versions: 4+}: runs the step only for these versions of the tested API.
+ *   <li>{@code as: guest}, {@code as: nobody}: sends it as a user without ACLs, or before authentication, instead of as
+ *       a super user.
+ *   <li>{@code on: second}: sends it on another connection.
+ *   <li>{@code save: {m: memberId}}: saves a response field as {@code $m}.
+ *   <li>{@code until: {errorCode: NONE}}: repeats the request until the response has this value.
+ *   <li>{@code response: later}, {@code response: none}: reads the response at the connection's next use or the
+ *       scenario's end, or not at all.
+ * </ul>
+ */
 record Scenario(List<Step> steps) {
     static final Path DIRECTORY = Path.of("src/test/resources/differential");
 
