@@ -8,6 +8,7 @@ import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerBuilder;
 import io.thalweg.client.api.consumer.ConsumerSettings;
+import io.thalweg.client.api.consumer.Isolation;
 import io.thalweg.client.api.copy.Copying;
 import io.thalweg.client.api.listener.Listener;
 import io.thalweg.client.api.listener.ListenerBuilder;
@@ -185,12 +186,12 @@ public final class ThalwegClient implements AutoCloseable {
      */
     public <K, V> ConsumerBuilder<K, V> consumer(
             Deserializer<? extends K> keyDeserializer, Deserializer<? extends V> valueDeserializer) {
-        return new ConsumerBuilder<>(keyDeserializer, valueDeserializer, this::start);
+        return new ConsumerBuilder<>(keyDeserializer, valueDeserializer, Isolation.READ_COMMITTED, this::startConsumer);
     }
 
-    private <K, V> Consumer<K, V> start(ConsumerSettings<K, V> settings) {
+    private <K, V> Consumer<K, V> startConsumer(ConsumerSettings<K, V> settings, Isolation isolation) {
         requireOpen();
-        PollConsumer<K, V> consumer = new PollConsumer<>(core, settings);
+        PollConsumer<K, V> consumer = new PollConsumer<>(core, settings, isolation);
         consumers.add(consumer);
         consumer.ended().thenRun(() -> consumers.remove(consumer));
         return consumer;

@@ -85,7 +85,13 @@ public enum ErrorReason {
     /** TLS between the client and the broker failed. The detail {@code cause} gives the reason. */
     TLS_FAILED(Kind.FATAL, "correct the TLS settings or the certificate that the message names"),
     /** A listener could not handle a record, and stopped without committing it. */
-    HANDLER_FAILED(Kind.FATAL, "fix the cause or set a dead-letter topic, then restart the listener");
+    HANDLER_FAILED(Kind.FATAL, "fix the cause or set a dead-letter topic, then restart the listener"),
+
+    /** The transaction had no effect. The producer can run the next one. */
+    TRANSACTION_ABORTED(Kind.RETRIABLE, "run the transaction again; if it timed out, shorten it or raise its timeout"),
+    INVALID_TRANSACTION_STATE(Kind.REJECTED, "begin a new transaction"),
+    TRANSACTION_NOT_FOUND(Kind.REJECTED, "check the transactional id; ids expire when they are not used"),
+    TRANSACTION_LIMIT_REACHED(Kind.REJECTED, "stay within the limit that the message names");
 
     /** The category of a failure. Each category has its own exception class. */
     public enum Kind {

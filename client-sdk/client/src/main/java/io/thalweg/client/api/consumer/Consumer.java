@@ -143,8 +143,8 @@ public interface Consumer<K, V> extends AutoCloseable {
 
     /**
      * Returns the number of records that no poll has returned yet for each assigned partition, including paused ones.
-     * This method queries the leaders, so it counts every record that was committed before the call. Any thread may
-     * call it.
+     * This method queries the leaders, so it counts every record that was committed before the call. Records of open
+     * transactions count until they are aborted. Any thread may call it.
      *
      * @throws ThalwegException if a broker does not respond within the request timeout
      */

@@ -2,13 +2,16 @@ package io.thalweg.client.api.consumer;
 
 import io.thalweg.client.api.serde.Deserializer;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Builds a consumer. Not thread-safe. */
 public final class ConsumerBuilder<K, V> {
     private final Deserializer<? extends K> keyDeserializer;
     private final Deserializer<? extends V> valueDeserializer;
-    private final Function<ConsumerSettings<K, V>, Consumer<K, V>> factory;
+    private final BiFunction<ConsumerSettings<K, V>, Isolation, Consumer<K, V>> factory;
+    private Isolation isolation;
     private int maxPollRecords = 1_000;
     private long bufferMemory = 32L << 20;
     private OffsetReset reset = OffsetReset.EARLIEST;
@@ -18,11 +21,26 @@ public final class ConsumerBuilder<K, V> {
     private Assignor assignor = Assignor.UNIFORM_STICKY;
     private Duration autoCommitInterval = Duration.ZERO;
 
-    /** Called by the client; get a builder from {@code ThalwegClient.consumer}. */
+    /** Creates a builder that only reads committed records; get a builder from {@code ThalwegClient.consumer}. */
     public ConsumerBuilder(
             Deserializer<? extends K> keyDeserializer,
             Deserializer<? extends V> valueDeserializer,
             Function<ConsumerSettings<K, V>, Consumer<K, V>> factory) {
+        this(keyDeserializer, valueDeserializer, Isolation.READ_COMMITTED, (settings, isolation) -> {
+            if (isolation != Isolation.READ_COMMITTED) {
+                throw new UnsupportedOperationException("this builder does not support " + isolation);
+            }
+            return factory.apply(settings);
+        });
+    }
+
+    /** Called by the client; get a builder from {@code ThalwegClient.consumer}. */
+    public ConsumerBuilder(
+            Deserializer<? extends K> keyDeserializer,
+            Deserializer<? extends V> valueDeserializer,
+            Isolation isolation,
+            BiFunction<ConsumerSettings<K, V>, Isolation, Consumer<K, V>> factory) {
+        this.isolation = isolation;
         this.keyDeserializer = keyDeserializer;
         this.valueDeserializer = valueDeserializer;
         this.factory = factory;
@@ -46,6 +64,12 @@ public final class ConsumerBuilder<K, V> {
      */
     public ConsumerBuilder<K, V> reset(OffsetReset value) {
         reset = value;
+        return this;
+    }
+
+    /** Sets which records of transactions the consumer reads. Default {@link Isolation#READ_COMMITTED}. */
+    public ConsumerBuilder<K, V> isolation(Isolation value) {
+        isolation = Objects.requireNonNull(value, "the isolation must not be null");
         return this;
     }
 
@@ -101,6 +125,6 @@ public final class ConsumerBuilder<K, V> {
                 ? null
                 : new GroupSettings(group, staticId, sessionTimeout, assignor, autoCommitInterval);
         FetchSettings fetch = new FetchSettings(maxPollRecords, bufferMemory, reset);
-        return factory.apply(new ConsumerSettings<>(keyDeserializer, valueDeserializer, fetch, membership));
+        return factory.apply(new ConsumerSettings<>(keyDeserializer, valueDeserializer, fetch, membership), isolation);
     }
 }

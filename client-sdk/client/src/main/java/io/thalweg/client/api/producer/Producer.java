@@ -34,6 +34,18 @@ public interface Producer<K, V> extends AutoCloseable {
     RecordMetadata sendAndWait(ProducerRecord<K, V> record);
 
     /**
+     * Serializes a record without sending it. An exactly-once listener calls this method in place of {@code send}, and
+     * writes the record in its own transaction. A class that wraps a producer must forward the call to support such
+     * listeners; applications have no other use for it.
+     *
+     * @throws ThalwegException if the record cannot be serialized
+     * @throws UnsupportedOperationException if this producer cannot write in a listener's transaction
+     */
+    default PreparedRecord prepare(ProducerRecord<K, V> record) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement Producer.prepare");
+    }
+
+    /**
      * Sends all queued records immediately, without waiting for their batches to fill. The future completes when every
      * record sent before this call has succeeded or failed.
      */

@@ -2,6 +2,7 @@ package io.thalweg.client.api.producer;
 
 import io.thalweg.client.api.serde.Serializer;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,7 @@ public final class ProducerBuilder<K, V> {
     private final Serializer<? super K> keySerializer;
     private final Serializer<? super V> valueSerializer;
     private final Function<ProducerSettings<K, V>, Producer<K, V>> factory;
+    private final TransactionalFactory<K, V> transactionalFactory;
     private Acks acks = Acks.ALL;
     private Compression compression = Compression.NONE;
     private Duration linger = Duration.ZERO;
@@ -20,12 +22,33 @@ public final class ProducerBuilder<K, V> {
     private @Nullable Boolean idempotent;
     private Partitioner partitioner;
 
-    /** Called by the client; get a builder from {@code ThalwegClient.producer}. */
+    /** Creates transactional producers. For the library's own use. */
+    @FunctionalInterface
+    public interface TransactionalFactory<K, V> {
+        /** @param timeout null for the cluster's default */
+        TransactionalProducer<K, V> create(
+                ProducerSettings<K, V> settings, String transactionalId, @Nullable Duration timeout);
+    }
+
+    /** Creates a builder that does not support transactions; get a builder from {@code ThalwegClient.producer}. */
     public ProducerBuilder(
             Serializer<? super K> keySerializer,
             Serializer<? super V> valueSerializer,
             Partitioner partitioner,
             Function<ProducerSettings<K, V>, Producer<K, V>> factory) {
+        this(keySerializer, valueSerializer, partitioner, factory, (settings, id, timeout) -> {
+            throw new UnsupportedOperationException("this builder cannot create transactional producers");
+        });
+    }
+
+    /** Called by the client; get a builder from {@code ThalwegClient.producer}. */
+    public ProducerBuilder(
+            Serializer<? super K> keySerializer,
+            Serializer<? super V> valueSerializer,
+            Partitioner partitioner,
+            Function<ProducerSettings<K, V>, Producer<K, V>> factory,
+            TransactionalFactory<K, V> transactionalFactory) {
+        this.transactionalFactory = transactionalFactory;
         this.keySerializer = keySerializer;
         this.valueSerializer = valueSerializer;
         this.partitioner = partitioner;
@@ -111,12 +134,50 @@ public final class ProducerBuilder<K, V> {
      * @throws IllegalArgumentException if settings contradict each other
      */
     public Producer<K, V> build() {
+        return factory.apply(settings());
+    }
+
+    /**
+     * Builds a transactional producer with a transaction timeout of 60 s. Does not wait for the cluster.
+     *
+     * @param transactionalId a name that is stable across restarts, and that no other running producer has
+     * @throws IllegalArgumentException if settings contradict each other
+     */
+    public TransactionalProducer<K, V> transactional(String transactionalId) {
+        return transactionalFactory.create(transactionalSettings(transactionalId), transactionalId, null);
+    }
+
+    /**
+     * Like {@link #transactional(String)}, with the time after which the cluster aborts an open transaction. The
+     * maximum is the broker setting {@code transaction.max.timeout.ms}.
+     */
+    public TransactionalProducer<K, V> transactional(String transactionalId, Duration timeout) {
+        Objects.requireNonNull(timeout, "the transaction timeout must not be null");
+        if (timeout.compareTo(Duration.ofMillis(1)) < 0
+                || timeout.compareTo(Duration.ofMillis(Integer.MAX_VALUE)) > 0) {
+            throw new IllegalArgumentException("the transaction timeout must be 1 ms to 24 days, but is " + timeout);
+        }
+        return transactionalFactory.create(transactionalSettings(transactionalId), transactionalId, timeout);
+    }
+
+    private ProducerSettings<K, V> transactionalSettings(String transactionalId) {
+        if (Objects.requireNonNull(transactionalId, "the transactional id must not be null")
+                .isBlank()) {
+            throw new IllegalArgumentException("the transactional id must not be blank");
+        }
+        if (acks != Acks.ALL || Boolean.FALSE.equals(idempotent)) {
+            throw new IllegalArgumentException("a transactional producer needs acks ALL and idempotence");
+        }
+        return settings();
+    }
+
+    private ProducerSettings<K, V> settings() {
         boolean exactlyOnce = idempotent != null ? idempotent : acks != Acks.NONE;
-        return factory.apply(new ProducerSettings<>(
+        return new ProducerSettings<>(
                 keySerializer,
                 valueSerializer,
                 partitioner,
                 new BatchingSettings(linger, batchSize, bufferMemory, bufferFull, compression),
-                new DeliverySettings(acks, deliveryTimeout, exactlyOnce)));
+                new DeliverySettings(acks, deliveryTimeout, exactlyOnce));
     }
 }

@@ -6,6 +6,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.stub.ClientCalls;
+import io.thalweg.client.api.consumer.Isolation;
 import io.thalweg.client.internal.retry.BrokerError;
 import io.thalweg.client.internal.runtime.port.FetchStream;
 import io.thalweg.client.internal.runtime.port.FetchedData;
@@ -69,7 +70,8 @@ final class GrpcFetchStream implements FetchStream {
                 .setSubscription(command.subscription())
                 .setTopicId(Ids.toBytes(command.topicId()))
                 .setPartition(command.partition())
-                .setOffset(command.offset());
+                .setOffset(command.offset())
+                .setReadUncommitted(command.isolation() == Isolation.READ_UNCOMMITTED);
         if (command.positionEpoch() >= 0) {
             open.setPositionEpoch(command.positionEpoch());
         }

@@ -7,6 +7,7 @@ import io.thalweg.client.api.Position;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.Backlog;
 import io.thalweg.client.api.admin.ListedOffset;
+import io.thalweg.client.api.consumer.Isolation;
 import io.thalweg.client.api.security.Credentials;
 import io.thalweg.client.api.security.Tls;
 import io.thalweg.client.internal.rpc.security.ChannelSecurity;
@@ -24,6 +25,7 @@ import io.thalweg.client.internal.runtime.port.ProduceCommand;
 import io.thalweg.client.internal.runtime.port.ProduceStream;
 import io.thalweg.client.internal.runtime.port.ProducerIdentity;
 import io.thalweg.client.internal.runtime.port.ReadCalls;
+import io.thalweg.client.internal.runtime.port.TransactionCalls;
 import io.thalweg.proto.v1.ClusterServiceGrpc;
 import io.thalweg.proto.v1.FetchServiceGrpc;
 import io.thalweg.proto.v1.GroupServiceGrpc;
@@ -150,13 +152,18 @@ public final class GrpcNetwork implements Network {
     }
 
     private CompletableFuture<Backlog> listOffset(
-            BrokerAddress leader, @Nullable UUID topicId, TopicPartition partition, Position position) {
+            BrokerAddress leader,
+            @Nullable UUID topicId,
+            TopicPartition partition,
+            Position position,
+            Isolation isolation) {
         FetchServiceGrpc.FetchServiceStub stub =
                 FetchServiceGrpc.newStub(channels.to(leader)).withDeadlineAfter(questionMillis, TimeUnit.MILLISECONDS);
         ListOffsetsRequest.Builder request = ListOffsetsRequest.newBuilder()
                 .setTopic(topicId == null ? partition.topic() : "")
                 .setTopicId(topicId == null ? ByteString.EMPTY : Ids.toBytes(topicId))
-                .setPartition(partition.partition());
+                .setPartition(partition.partition())
+                .setReadUncommitted(isolation == Isolation.READ_UNCOMMITTED);
         long given = position.dispatch(new PositionInto(request));
         request.setCountFrom(given);
         return UnaryCall.<ListOffsetsResponse, Backlog>start(
@@ -200,6 +207,11 @@ public final class GrpcNetwork implements Network {
     @Override
     public GroupCalls groups() {
         return groups;
+    }
+
+    @Override
+    public TransactionCalls transactions() {
+        return new GrpcTransactionCalls(channels, questionMillis);
     }
 
     @Override

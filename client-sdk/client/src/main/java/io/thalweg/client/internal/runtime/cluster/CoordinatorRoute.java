@@ -7,15 +7,16 @@ import io.thalweg.client.internal.retry.Verdict;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way to the coordinator of one group; asks any broker when it is not known or was wrong. Thread-safe; one per
- * group and client user.
+ * The way to the coordinator of one group or transactional id; asks any broker when it is not known or was wrong.
+ * Thread-safe; one per name and client user.
  */
 public final class CoordinatorRoute implements RetriedCall.Route {
     private final ClientCore core;
-    private final String group;
+    private final Function<BrokerAddress, CompletableFuture<BrokerAddress>> lookup;
     private final AtomicInteger detours = new AtomicInteger();
     private volatile @Nullable BrokerAddress known;
     private volatile @Nullable BrokerError problem;
@@ -26,8 +27,17 @@ public final class CoordinatorRoute implements RetriedCall.Route {
     private volatile @Nullable BrokerAddress failed;
 
     public CoordinatorRoute(ClientCore core, String group) {
+        this(core, broker -> core.network().groups().findCoordinator(broker, group));
+    }
+
+    private CoordinatorRoute(ClientCore core, Function<BrokerAddress, CompletableFuture<BrokerAddress>> lookup) {
         this.core = core;
-        this.group = group;
+        this.lookup = lookup;
+    }
+
+    public static CoordinatorRoute ofTransactionalId(ClientCore core, String transactionalId) {
+        return new CoordinatorRoute(
+                core, broker -> core.network().transactions().findCoordinator(broker, transactionalId));
     }
 
     @Override
@@ -68,7 +78,7 @@ public final class CoordinatorRoute implements RetriedCall.Route {
 
     private CompletableFuture<BrokerAddress> find() {
         try {
-            return core.network().groups().findCoordinator(brokerToAsk(), group);
+            return lookup.apply(brokerToAsk());
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }

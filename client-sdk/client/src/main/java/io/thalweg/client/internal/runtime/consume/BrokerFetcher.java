@@ -62,7 +62,8 @@ final class BrokerFetcher {
         }
         int subscription = nextSubscription++;
         subscriptions.put(subscription, fetch);
-        now.stream.open(new OpenCommand(subscription, at.topicId(), at.partition(), at.offset(), at.positionEpoch()));
+        now.stream.open(new OpenCommand(
+                subscription, at.topicId(), at.partition(), at.offset(), at.positionEpoch(), at.isolation()));
         topUp();
         return subscription;
     }

@@ -4,6 +4,7 @@ import io.thalweg.client.api.Position;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.Backlog;
 import io.thalweg.client.api.consumer.CommittedOffset;
+import io.thalweg.client.api.consumer.Isolation;
 import io.thalweg.client.api.consumer.OffsetReset;
 import io.thalweg.client.internal.routing.TopicRoute;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
@@ -24,11 +25,13 @@ import org.jspecify.annotations.Nullable;
 final class ConsumerLag {
     private final ClientCore core;
     private final OffsetReset reset;
+    private final Isolation isolation;
     private final @Nullable GroupOffsets group;
 
-    ConsumerLag(ClientCore core, OffsetReset reset, @Nullable GroupOffsets group) {
+    ConsumerLag(ClientCore core, OffsetReset reset, Isolation isolation, @Nullable GroupOffsets group) {
         this.core = core;
         this.reset = reset;
+        this.isolation = isolation;
         this.group = group;
     }
 
@@ -44,7 +47,8 @@ final class ConsumerLag {
         TopicPartition partition = cursor.partition();
         return position(cursor)
                 .thenCompose(from -> core.onLeader(
-                        partition, leader -> core.network().reads().listOffset(leader, partition, from)))
+                        partition,
+                        leader -> core.network().reads().listOffset(leader, null, partition, from, isolation)))
                 .thenApply(Backlog::records);
     }
 

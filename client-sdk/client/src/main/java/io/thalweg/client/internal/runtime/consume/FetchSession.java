@@ -7,6 +7,7 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.Backlog;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.consumer.FetchSettings;
+import io.thalweg.client.api.consumer.Isolation;
 import io.thalweg.client.api.consumer.OffsetReset;
 import io.thalweg.client.internal.retry.BrokerError;
 import io.thalweg.client.internal.routing.ClusterView;
@@ -34,6 +35,7 @@ final class FetchSession {
 
     private final ClientCore core;
     private final FetchSettings settings;
+    private final Isolation isolation;
     private final FetchBuffer buffer;
     private final @Nullable GroupOffsets group;
     private final Map<TopicPartition, PartitionFetch> fetches = new HashMap<>();
@@ -45,9 +47,15 @@ final class FetchSession {
     private volatile boolean subscribed;
     private boolean closed;
 
-    FetchSession(ClientCore core, FetchSettings settings, FetchBuffer buffer, @Nullable GroupOffsets group) {
+    FetchSession(
+            ClientCore core,
+            FetchSettings settings,
+            Isolation isolation,
+            FetchBuffer buffer,
+            @Nullable GroupOffsets group) {
         this.core = core;
         this.settings = settings;
+        this.isolation = isolation;
         this.buffer = buffer;
         this.group = group;
         core.watch().addListener(viewListener);
@@ -167,6 +175,10 @@ final class FetchSession {
         return subscribed;
     }
 
+    Isolation isolation() {
+        return isolation;
+    }
+
     OffsetReset resetPolicy() {
         return settings.reset();
     }
@@ -188,7 +200,8 @@ final class FetchSession {
 
     CompletableFuture<Backlog> locate(TopicPartition partition, UUID topicId, Position position) {
         return core.onLeader(
-                partition, leader -> core.network().reads().listOffset(leader, topicId, partition, position));
+                partition,
+                leader -> core.network().reads().listOffset(leader, topicId, partition, position, isolation));
     }
 
     /** The group's offset, or null if it has none or there is no group. */

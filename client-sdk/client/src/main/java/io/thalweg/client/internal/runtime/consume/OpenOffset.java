@@ -1,5 +1,6 @@
 package io.thalweg.client.internal.runtime.consume;
 
+import io.thalweg.client.api.consumer.Isolation;
 import java.util.UUID;
 
 /**
@@ -9,5 +10,6 @@ import java.util.UUID;
  * @param partition the partition
  * @param offset the next offset wanted
  * @param positionEpoch leader epoch of the record before it, -1 if unknown
+ * @param isolation which records of transactions are wanted
  */
-record OpenOffset(UUID topicId, int partition, long offset, long positionEpoch) {}
+record OpenOffset(UUID topicId, int partition, long offset, long positionEpoch, Isolation isolation) {}

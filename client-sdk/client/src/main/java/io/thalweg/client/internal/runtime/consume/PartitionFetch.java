@@ -226,7 +226,8 @@ final class PartitionFetch {
         BrokerFetcher to = session.fetcher(route.address());
         fetcher = to;
         wantedNanos = session.nowNanos();
-        subscription = to.open(this, new OpenOffset(id, partition.partition(), nextOffset, positionEpoch));
+        subscription = to.open(
+                this, new OpenOffset(id, partition.partition(), nextOffset, positionEpoch, session.isolation()));
     }
 
     /** The cluster has changed. */

@@ -10,6 +10,7 @@ import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerRecords;
 import io.thalweg.client.api.consumer.ConsumerSettings;
 import io.thalweg.client.api.consumer.GroupSettings;
+import io.thalweg.client.api.consumer.Isolation;
 import io.thalweg.client.api.consumer.RebalanceListener;
 import io.thalweg.client.internal.runtime.cluster.Answers;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
@@ -58,14 +59,14 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
 
     private volatile boolean closed;
 
-    public PollConsumer(ClientCore core, ConsumerSettings<K, V> settings) {
+    public PollConsumer(ClientCore core, ConsumerSettings<K, V> settings, Isolation isolation) {
         this.core = core;
         GroupSettings membership = settings.group();
         this.group = membership == null ? null : new GroupCoordination(core, membership, buffer::wake);
         GroupOffsets offsets = group == null ? null : group.offsets();
-        this.session = new FetchSession(core, settings.fetch(), buffer, offsets);
+        this.session = new FetchSession(core, settings.fetch(), isolation, buffer, offsets);
         this.reader = new RecordReader<>(session, buffer, settings);
-        this.lag = new ConsumerLag(core, settings.fetch().reset(), offsets);
+        this.lag = new ConsumerLag(core, settings.fetch().reset(), isolation, offsets);
         this.gauges = new ConsumerGauges(core, session.groupName(), reader, session, lag);
         if (group != null) {
             group.attach(reader);

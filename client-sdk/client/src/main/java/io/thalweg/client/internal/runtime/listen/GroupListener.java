@@ -5,6 +5,7 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.consumer.ConsumerSettings;
 import io.thalweg.client.api.consumer.FetchSettings;
+import io.thalweg.client.api.consumer.Isolation;
 import io.thalweg.client.api.listener.Listener;
 import io.thalweg.client.api.listener.ListenerHealth;
 import io.thalweg.client.api.producer.Producer;
@@ -63,7 +64,9 @@ public final class GroupListener implements Listener {
         deadLetters = topic == null ? null : new DeadLetterTopic(topic, producers.get(), admin);
         FetchSettings fetch = new FetchSettings(POLL_RECORDS, FETCH_BYTES, settings.reset());
         consumer = new PollConsumer<>(
-                core, new ConsumerSettings<>(Serdes.bytes(), Serdes.bytes(), fetch, settings.membership()));
+                core,
+                new ConsumerSettings<>(Serdes.bytes(), Serdes.bytes(), fetch, settings.membership()),
+                Isolation.READ_COMMITTED);
         BooleanSupplier surelyMember = consumer.control()::isSurelyMember;
         queue = new WorkQueue(settings, core.clocks(), surelyMember, consumer::wakeup);
         status = new ListenerStatus(core, settings, queue, surelyMember);

@@ -28,6 +28,8 @@ public interface Network extends ProduceConnections {
 
     GroupCalls groups();
 
+    TransactionCalls transactions();
+
     AdminCalls admin();
 
     AccessCalls access();

@@ -1,5 +1,6 @@
 package io.thalweg.client.internal.runtime.port;
 
+import io.thalweg.client.api.consumer.Isolation;
 import java.util.UUID;
 
 /**
@@ -10,5 +11,7 @@ import java.util.UUID;
  * @param partition the partition
  * @param offset the first offset wanted
  * @param positionEpoch leader epoch of the record before it, -1 if unknown
+ * @param isolation which records of transactions are wanted
  */
-public record OpenCommand(int subscription, UUID topicId, int partition, long offset, long positionEpoch) {}
+public record OpenCommand(
+        int subscription, UUID topicId, int partition, long offset, long positionEpoch, Isolation isolation) {}

@@ -4,6 +4,7 @@ import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.Position;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.Backlog;
+import io.thalweg.client.api.consumer.Isolation;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,17 @@ public interface ReadCalls {
      * @param topicId the topic that is meant, or null for the one that has the name now
      */
     CompletableFuture<Backlog> listOffset(
-            BrokerAddress leader, @Nullable UUID topicId, TopicPartition partition, Position position);
+            BrokerAddress leader,
+            @Nullable UUID topicId,
+            TopicPartition partition,
+            Position position,
+            Isolation isolation);
+
+    /** Resolves the position for a reader of committed records. */
+    default CompletableFuture<Backlog> listOffset(
+            BrokerAddress leader, @Nullable UUID topicId, TopicPartition partition, Position position) {
+        return listOffset(leader, topicId, partition, position, Isolation.READ_COMMITTED);
+    }
 
     /** As the other, in the topic that has the name now. */
     default CompletableFuture<Backlog> listOffset(BrokerAddress leader, TopicPartition partition, Position position) {
