@@ -30,7 +30,7 @@ final class ArchitectureTest implements ArchitectureRules {
                 .row("replication", "record", "producer", "transaction", MODEL)
                 .row("group", "record", "transaction", MODEL)
                 .row("security", HASH, MODEL, IMAGE)
-                .row("compaction", "record", "log", MODEL)
+                .row("compaction", "record", "log", "transaction", MODEL)
                 .row("runtime", ABOVE, MODEL, COMMAND, IMAGE)
                 .shell("storage", "record", "log")
                 .shell("rpc", ABOVE, COMPRESSION, MODEL, COMMAND, IMAGE, APPLY, PLANNING, CODEC, PROTO, STREAM)

@@ -123,8 +123,8 @@ final class SyncObservingStore implements LogStore {
     }
 
     @Override
-    public void scan(LogId log, byte table, byte[] keyPrefix, RowVisitor visitor) {
-        store.scan(log, table, keyPrefix, visitor);
+    public void scan(LogId log, byte table, byte[] keyPrefix, byte[] firstKey, RowVisitor visitor) {
+        store.scan(log, table, keyPrefix, firstKey, visitor);
     }
 
     @Override

@@ -68,7 +68,8 @@ public final class Backlog {
         }
         if (!young) {
             long recordsEnd = log.layout().recordsEnd();
-            log.outline(scannedTo, batch -> scan(batch, recordsEnd, rules));
+            long end = log.cleanableEnd();
+            log.outline(scannedTo, batch -> batch.baseOffset() < end && scan(batch, recordsEnd, rules));
             oldestMillis = Math.min(oldestMillis, firstDirtyMillis);
         }
         long garbage = directory.bytesFrom(0) - liveBytes + garbageBytes;
@@ -85,7 +86,8 @@ public final class Backlog {
         boolean due = (gain > 0 && worth && ratio >= leastRatio)
                 || dirtyMillis >= rules.config().maxLagMillis()
                 || hasOnlyExpiredTombstones(directory, copyBytes, rules);
-        return new Finding(due && (requested || !endsWithCopy(log)), gain, ratio, Math.max(0, dirtyMillis), copyBytes);
+        boolean possible = due && log.isCleanable() && (requested || !endsWithCopy(log));
+        return new Finding(possible, gain, ratio, Math.max(0, dirtyMillis), copyBytes);
     }
 
     private void restartIfChanged(LogicalLog log, CleaningRules rules) {

@@ -2,6 +2,7 @@ package io.thalweg.broker.compaction;
 
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.record.TransactionalBatches;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -67,10 +68,13 @@ public final class Cleaning {
         this.seed = seed;
         this.rules = rules;
         LogicalLog log = leader.log();
+        if (!log.isCleanable()) {
+            throw new CleaningAborted("a transaction that began before the last cleaning is open or was aborted");
+        }
         this.began = log.layout();
         this.scan = new LogScan(leader, log);
         this.before = scan.directory();
-        this.duplicates = new Deduplication(scan, rules, began.highWatermark(), chance);
+        this.duplicates = new Deduplication(scan, rules, log.cleanableEnd(), chance);
     }
 
     /** @param copyBytes as {@link Backlog.Finding#copyBytes} */
@@ -121,7 +125,7 @@ public final class Cleaning {
         BatchFilter filter =
                 new BatchFilter(seed, duplicates, cleanedTo, began.recordsEnd(), before.tombstones(), rules);
         scan.visit(0, cut, (batch, position) -> {
-            filter.filter(batch, position, scan.logStart(), kept);
+            filter.filter(TransactionalBatches.plain(batch), position, scan.logStart(), kept);
             return true;
         });
         return filter;

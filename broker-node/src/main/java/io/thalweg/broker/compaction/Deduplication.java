@@ -53,14 +53,17 @@ final class Deduplication {
 
     private boolean anyUnreadable;
 
-    /** @param seed any number that producers cannot know */
-    Deduplication(LogScan scan, CleaningRules rules, long highWatermark, long seed) {
+    /**
+     * @param cleanableEnd as {@link LogicalLog#cleanableEnd}
+     * @param seed any number that producers cannot know
+     */
+    Deduplication(LogScan scan, CleaningRules rules, long cleanableEnd, long seed) {
         this.scan = scan;
         this.rules = rules;
         this.seed = seed;
         this.dirtyFrom = scan.directory().cleanedTo();
-        this.limit = highWatermark;
-        this.end = highWatermark;
+        this.limit = cleanableEnd;
+        this.end = cleanableEnd;
         this.slice = KeySlice.all(seed);
         this.newest = new KeyMap(rules.settings().keyMapBytes(), seed);
     }

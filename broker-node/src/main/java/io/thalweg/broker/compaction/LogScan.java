@@ -7,7 +7,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Reads the batches of clients for one cleaning, any number of times, and numbers their records.
+ * Reads the batches of clients for one cleaning, any number of times, and numbers their records. It leaves out
+ * the batches of aborted transactions.
  *
  * <p>The <i>position</i> of a record grows with its offset and is the same in every pass, also when the log start moves
  * in between. Unlike offsets, positions are dense in the clean section, so one bit per position is one bit per record.
@@ -108,7 +109,8 @@ final class LogScan {
         leader.pace(slice.batches().remaining());
         for (RecordBatch batch : RecordBatches.of(slice.batches())) {
             long position = partPositions[partPositions.length - 1] + batch.baseOffset() - cut;
-            if (batch.baseOffset() >= to || (!batch.isControl() && !visitor.visit(batch, position))) {
+            boolean skipped = batch.isControl() || log.transactions().isAborted(batch);
+            if (batch.baseOffset() >= to || (!skipped && !visitor.visit(batch, position))) {
                 return to;
             }
         }

@@ -7,6 +7,7 @@ import io.thalweg.broker.record.CompactionRecords;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
+import io.thalweg.broker.transaction.partition.TransactionView;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -17,18 +18,57 @@ import java.util.function.Predicate;
  * Reads from the disk, on any thread. When a newer layout has let the store drop what this one needs, reads find
  * nothing.
  */
-public record LogicalLog(LogStore store, LogId id, LogLayout layout) {
-
+public record LogicalLog(LogStore store, LogId id, LogLayout layout, TransactionView transactions) {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+
+    /** A log without transactions. */
+    public LogicalLog(LogStore store, LogId id, LogLayout layout) {
+        this(store, id, layout, TransactionView.NONE);
+    }
+
+    /** Below this offset, the outcome of every transaction is known. Retention and compaction stop here. */
+    public long stableEnd() {
+        long floor = Math.min(layout.highWatermark(), Math.max(layout.logStart(), layout.cut()));
+        return Math.max(floor, transactions.stableUpTo(layout.highWatermark()));
+    }
+
+    /**
+     * How far a cleaning may go. An aborted batch at the end of the records stays until other records follow it,
+     * because the end that Kafka's consumers have seen must not go back.
+     */
+    long cleanableEnd() {
+        long last = layout.recordsEnd() - 1;
+        long end = stableEnd();
+        if (last >= end || last < Math.max(layout.logStart(), layout.cut()) || !transactions.hasBatchesFrom(last)) {
+            return end;
+        }
+        LogSlice slice = read(last, 1, ByteBuffer::allocate);
+        return !slice.isEmpty() && transactions.isAborted(RecordBatch.wrap(slice.batches())) ? slice.baseOffset() : end;
+    }
+
+    /** Whether a cleaning could pass the closing batch of the last one, as it must. */
+    boolean isCleanable() {
+        CleanSection last = layout.cleanSection();
+        long end = cleanableEnd();
+        return end == layout.highWatermark() || end > (last == null ? layout.logStart() : last.offset());
+    }
 
     /**
      * As {@link LogStore#readForClients}, below the high watermark. The batches may have holes between them, and the
      * first may begin above the offset. Those of the clean section are not in the caller's memory.
      */
     public LogSlice read(long offset, int maxBytes, IntFunction<ByteBuffer> memory) {
+        return read(offset, layout.highWatermark(), maxBytes, memory);
+    }
+
+    /** As the other, below a batch boundary that lies at or above the cut and the offset. */
+    public LogSlice read(long offset, long end, int maxBytes, IntFunction<ByteBuffer> memory) {
         CleanSection cleanSection = layout.cleanSection();
         if (cleanSection == null || offset >= cleanSection.recordsEnd()) {
-            return store.readForClients(id, Math.max(offset, cutOrZero()), layout.highWatermark(), maxBytes, memory);
+            long from = Math.max(offset, cutOrZero());
+            return from > offset && from == end
+                    ? LogSlice.withheld(offset, end)
+                    : store.readForClients(id, from, end, maxBytes, memory);
         }
         List<Part> parts = directory().partsFrom(offset);
         return parts.isEmpty() ? LogSlice.empty(offset) : slice(batchesOf(parts.get(0)), offset, maxBytes);

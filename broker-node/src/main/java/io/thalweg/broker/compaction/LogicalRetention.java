@@ -67,7 +67,8 @@ final class LogicalRetention {
                 return;
             }
         }
-        log.outline(from, this::passes);
+        long end = log.stableEnd();
+        log.outline(from, batch -> batch.baseOffset() < end && passes(batch));
     }
 
     private boolean passes(Part part) {

@@ -26,7 +26,7 @@ public record RetentionWish(LogLayout basis, long logStart, long cut) {
     public static RetentionWish of(LogicalLog log, RetentionLimits limits, boolean compacted) {
         LogLayout layout = log.layout();
         if (!compacted && !layout.hasWithheld()) {
-            long logStart = recordsEndAt(log, log.store().retentionStart(log.id(), limits, layout.highWatermark()));
+            long logStart = recordsEndAt(log, log.store().retentionStart(log.id(), limits, log.stableEnd()));
             return new RetentionWish(layout, logStart, logStart);
         }
         LogicalRetention walked = LogicalRetention.over(log, limits);

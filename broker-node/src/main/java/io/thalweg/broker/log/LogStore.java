@@ -136,7 +136,12 @@ public interface LogStore extends AutoCloseable {
     byte @Nullable [] value(LogId log, byte table, byte[] key);
 
     /** Visits the rows of a derived table whose keys begin with a prefix, in unsigned byte order of the keys. */
-    void scan(LogId log, byte table, byte[] keyPrefix, RowVisitor visitor);
+    default void scan(LogId log, byte table, byte[] keyPrefix, RowVisitor visitor) {
+        scan(log, table, keyPrefix, keyPrefix, visitor);
+    }
+
+    /** As the other, from a first key on, which must begin with the prefix and need not exist. */
+    void scan(LogId log, byte table, byte[] keyPrefix, byte[] firstKey, RowVisitor visitor);
 
     /**
      * Runs one pass of garbage collection: frees the space below the log starts and of deleted logs, sorts scattered

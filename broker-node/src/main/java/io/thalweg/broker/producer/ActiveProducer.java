@@ -2,6 +2,7 @@ package io.thalweg.broker.producer;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** An idempotent producer that a partition remembers, with its last committed batch. */
 public record ActiveProducer(long id, SequencedBatch last) {
@@ -10,7 +11,8 @@ public record ActiveProducer(long id, SequencedBatch last) {
     public static List<ActiveProducer> of(ProducerRows page) {
         return page.rows().stream()
                 .map(row -> ProducerRow.decode(ByteBuffer.wrap(row)))
-                .map(row -> new ActiveProducer(row.getKey(), row.getValue().last()))
+                .flatMap(row ->
+                        Stream.ofNullable(row.getValue().last()).map(last -> new ActiveProducer(row.getKey(), last)))
                 .toList();
     }
 }

@@ -9,11 +9,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * A row of the stored producer table. Key: producer id (8). Value, big-endian: format (1) = 1, epoch (4), number of
  * batches (1), then per batch first sequence (8), last minus first sequence (4), base offset (8), leader epoch (8),
- * append time (8), oldest first.
- * The arrays are handed out as they are and must not be changed.
+ * append time (8), oldest first. A producer with transactions has format 2: each batch ends with its transaction number
+ * (8), and the row with the highest ended number (8) and the append time of that marker (8).
+ *
+ * <p>The arrays are handed out as they are and must not be changed.
  */
 public final class ProducerRow {
     private static final byte FORMAT = 1;
+    private static final byte TRANSACTIONAL_FORMAT = 2;
     private static final int HEAD_BYTES = 6;
     private static final int BATCH_BYTES = 36;
 
@@ -35,17 +38,32 @@ public final class ProducerRow {
     }
 
     static ProducerRow put(long producerId, ProducerState state) {
-        ByteBuffer value =
-                ByteBuffer.allocate(HEAD_BYTES + BATCH_BYTES * state.batches().size());
-        value.put(FORMAT).putInt(state.epoch()).put((byte) state.batches().size());
+        ProducerState.Ended ended = state.ended();
+        boolean transactional =
+                ended.number() > 0 || state.batches().stream().anyMatch(batch -> batch.transactionNumber() != 0);
+        int count = state.batches().size();
+        ByteBuffer value = ByteBuffer.allocate(HEAD_BYTES + bodyBytes(count, transactional));
+        value.put(transactional ? TRANSACTIONAL_FORMAT : FORMAT)
+                .putInt(state.epoch())
+                .put((byte) count);
         for (SequencedBatch batch : state.batches()) {
             value.putLong(batch.firstSequence())
                     .putInt((int) (batch.lastSequence() - batch.firstSequence()))
                     .putLong(batch.baseOffset())
                     .putLong(batch.leaderEpoch())
                     .putLong(batch.appendTimeMillis());
+            if (transactional) {
+                value.putLong(batch.transactionNumber());
+            }
+        }
+        if (transactional) {
+            value.putLong(ended.number()).putLong(ended.appendTimeMillis());
         }
         return new ProducerRow(key(producerId), value.array());
+    }
+
+    private static int bodyBytes(int batches, boolean transactional) {
+        return batches * BATCH_BYTES + (transactional ? (batches + 2) * Long.BYTES : 0);
     }
 
     static ProducerRow remove(long producerId) {
@@ -70,7 +88,10 @@ public final class ProducerRow {
         byte format = joined.get();
         int epoch = joined.getInt();
         int count = joined.get();
-        if (format != FORMAT || joined.remaining() != count * BATCH_BYTES) {
+        boolean transactional = format == TRANSACTIONAL_FORMAT;
+        if ((format != FORMAT && !transactional)
+                || count < 0
+                || joined.remaining() != bodyBytes(count, transactional)) {
             throw new IllegalArgumentException("producer row of format " + format + " with " + count + " batches and "
                     + joined.remaining() + " bytes");
         }
@@ -83,9 +104,18 @@ public final class ProducerRow {
                 throw new IllegalArgumentException(
                         "producer row of epoch " + epoch + " with sequences from " + first + " and " + more + " more");
             }
-            batches.add(new SequencedBatch(epoch, first, last, joined.getLong(), joined.getLong(), joined.getLong()));
+            batches.add(new SequencedBatch(
+                    epoch,
+                    first,
+                    last,
+                    joined.getLong(),
+                    joined.getLong(),
+                    joined.getLong(),
+                    transactional ? joined.getLong() : 0));
         }
-        return Map.entry(producerId, new ProducerState(epoch, batches));
+        ProducerState.Ended ended =
+                transactional ? new ProducerState.Ended(joined.getLong(), joined.getLong()) : ProducerState.Ended.NONE;
+        return Map.entry(producerId, new ProducerState(epoch, batches, ended));
     }
 
     private static byte[] key(long producerId) {

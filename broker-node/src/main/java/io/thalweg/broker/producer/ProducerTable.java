@@ -2,6 +2,7 @@ package io.thalweg.broker.producer;
 
 import io.thalweg.broker.record.ControlRecords;
 import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.record.TransactionMarker;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -42,6 +43,9 @@ public final class ProducerTable {
     private Map<Long, Deque<SequencedBatch>> overlayByProducer = Map.of();
     private Set<Long> dirty = Set.of();
     private boolean opened;
+
+    /** Null until the first marker. */
+    private @Nullable PendingMarkers markers;
     /** No committed producer's last append is older than this. */
     private long noneOlderThanMillis = Long.MIN_VALUE;
 
@@ -117,11 +121,23 @@ public final class ProducerTable {
      * nothing precedes its batches until some were forgotten.
      */
     private static boolean isOlder(RecordBatch batch, ProducerState state) {
-        long behind = state.batches().get(0).firstSequence() - batch.lastSequence();
+        if (state.batches().isEmpty()) {
+            return false;
+        }
+        SequencedBatch oldest = state.batches().get(0);
+        long behind = oldest.firstSequence() - batch.lastSequence();
         return state.epoch() == batch.producerEpoch()
+                && oldest.transactionNumber() == batch.transactionNumber()
                 && behind > 0
                 && (!batch.hasKafkaRecords()
                         || (behind < KAFKA_SEQUENCES / 2 && state.batches().size() == ProducerState.REMEMBERED));
+    }
+
+    /** The highest number among a producer's transaction markers, committed or not; 0 if there is none. */
+    public long lastEndedNumber(long producerId) {
+        ProducerState state = stable.get(producerId);
+        return Math.max(
+                state == null ? 0 : state.ended().number(), markers == null ? 0 : markers.highestNumber(producerId));
     }
 
     /** A stamped batch was appended to the log. */
@@ -133,7 +149,19 @@ public final class ProducerTable {
             overlayByProducer
                     .computeIfAbsent(batch.producerId(), unused -> new ArrayDeque<>(2))
                     .add(sequenced);
-        } else if (batch.isControl() && opened) {
+        } else if (batch.isControl()) {
+            appendedControl(batch);
+        }
+    }
+
+    private void appendedControl(RecordBatch batch) {
+        TransactionMarker marker = ControlRecords.asTransactionMarker(batch).orElse(null);
+        if (marker != null) {
+            open();
+            markers = markers == null ? new PendingMarkers() : markers;
+            markers.add(new PendingMarkers.Pending(
+                    batch.baseOffset(), marker.producerId(), marker.number(), batch.appendTimeMillis()));
+        } else if (opened) {
             ControlRecords.asProducerExpiry(batch)
                     .ifPresent(expiry -> overlay.add(new Uncommitted(
                             RecordBatch.NO_PRODUCER, null, batch.nextOffset(), expiry.appendedBeforeMillis())));
@@ -142,6 +170,9 @@ public final class ProducerTable {
 
     /** The log was cut: what lies at or above the offset is gone. The offset is at or above the high watermark. */
     public void truncated(long fromOffset) {
+        if (markers != null) {
+            markers.removeFrom(fromOffset);
+        }
         Uncommitted newest = overlay.peekLast();
         while (newest != null && newest.nextOffset > fromOffset) {
             overlay.removeLast();
@@ -168,6 +199,9 @@ public final class ProducerTable {
             }
             oldest = overlay.peekFirst();
         }
+        if (markers != null) {
+            markers.removeBelow(highWatermark, this::commit);
+        }
     }
 
     /**
@@ -185,7 +219,7 @@ public final class ProducerTable {
 
     /** Whether a row holds a batch that ends above the offset. Looks at all rows. */
     public boolean isAbove(long offset) {
-        return stable.values().stream().anyMatch(state -> state.last().nextOffset() > offset);
+        return stable.values().stream().anyMatch(state -> state.end() > offset);
     }
 
     /**
@@ -195,14 +229,14 @@ public final class ProducerTable {
     public void dropAbove(long logEnd) {
         for (Map.Entry<Long, ProducerState> entry : new ArrayList<>(stable.entrySet())) {
             ProducerState state = entry.getValue();
-            if (state.last().nextOffset() > logEnd) {
+            if (state.end() > logEnd) {
                 List<SequencedBatch> kept = state.batches().stream()
                         .filter(batch -> batch.nextOffset() <= logEnd)
                         .toList();
-                if (kept.isEmpty()) {
+                if (kept.isEmpty() && state.ended().number() <= 0) {
                     stable.remove(entry.getKey());
                 } else {
-                    stable.put(entry.getKey(), new ProducerState(state.epoch(), kept));
+                    stable.put(entry.getKey(), new ProducerState(state.epoch(), kept, state.ended()));
                 }
                 dirty.add(entry.getKey());
             }
@@ -213,6 +247,7 @@ public final class ProducerTable {
     public void clear() {
         if (opened) {
             overlay.clear();
+            markers = null;
             stable.clear();
             overlayByProducer.clear();
             dirty.clear();
@@ -262,7 +297,7 @@ public final class ProducerTable {
     public long newestAppendMillis() {
         long newest = 0;
         for (ProducerState state : stable.values()) {
-            newest = Math.max(newest, state.last().appendTimeMillis());
+            newest = Math.max(newest, state.lastAppendMillis());
         }
         return newest;
     }
@@ -273,7 +308,7 @@ public final class ProducerTable {
             return false;
         }
         for (ProducerState state : stable.values()) {
-            if (state.last().appendTimeMillis() < appendedBeforeMillis) {
+            if (state.lastAppendMillis() < appendedBeforeMillis) {
                 return true;
             }
         }
@@ -326,12 +361,20 @@ public final class ProducerTable {
         dirty.add(producerId);
     }
 
+    private void commit(PendingMarkers.Pending marker) {
+        var ended = new ProducerState.Ended(marker.number(), marker.appendTimeMillis());
+        ProducerState state = stable.get(marker.producerId());
+        stable.put(marker.producerId(), state == null ? new ProducerState(0, List.of(), ended) : state.after(ended));
+        noneOlderThanMillis = Math.min(noneOlderThanMillis, marker.appendTimeMillis());
+        dirty.add(marker.producerId());
+    }
+
     /** Forgets the producers whose last committed append is older than the time. */
     public void expire(long appendedBeforeMillis) {
         Iterator<Map.Entry<Long, ProducerState>> states = stable.entrySet().iterator();
         while (states.hasNext()) {
             Map.Entry<Long, ProducerState> entry = states.next();
-            if (entry.getValue().last().appendTimeMillis() < appendedBeforeMillis) {
+            if (entry.getValue().lastAppendMillis() < appendedBeforeMillis) {
                 states.remove();
                 dirty.add(entry.getKey());
             }

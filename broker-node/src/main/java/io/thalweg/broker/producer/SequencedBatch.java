@@ -6,6 +6,7 @@ import io.thalweg.broker.record.RecordBatch;
  * What is remembered of an appended batch of an idempotent producer.
  *
  * @param appendTimeMillis the leader's clock at the append
+ * @param transactionNumber 0 outside transactions
  */
 public record SequencedBatch(
         int producerEpoch,
@@ -13,7 +14,18 @@ public record SequencedBatch(
         long lastSequence,
         long baseOffset,
         long leaderEpoch,
-        long appendTimeMillis) {
+        long appendTimeMillis,
+        long transactionNumber) {
+    /** A batch outside transactions. */
+    public SequencedBatch(
+            int producerEpoch,
+            long firstSequence,
+            long lastSequence,
+            long baseOffset,
+            long leaderEpoch,
+            long appendTimeMillis) {
+        this(producerEpoch, firstSequence, lastSequence, baseOffset, leaderEpoch, appendTimeMillis, 0);
+    }
 
     static SequencedBatch of(RecordBatch batch) {
         return new SequencedBatch(
@@ -22,7 +34,8 @@ public record SequencedBatch(
                 batch.lastSequence(),
                 batch.baseOffset(),
                 batch.leaderEpoch(),
-                batch.appendTimeMillis());
+                batch.appendTimeMillis(),
+                batch.transactionNumber());
     }
 
     /** Offset after the batch's last record. */
@@ -30,8 +43,10 @@ public record SequencedBatch(
         return baseOffset + lastSequence - firstSequence + 1;
     }
 
+    /** A batch of another transaction is no duplicate, because this one may have been aborted. */
     boolean sameSequences(RecordBatch batch) {
         return producerEpoch == batch.producerEpoch()
+                && transactionNumber == batch.transactionNumber()
                 && firstSequence == batch.baseSequence()
                 && lastSequence == batch.lastSequence();
     }

@@ -120,8 +120,10 @@ public final class BatchValidator {
         if (batch.isControl()) {
             return invalidHeader("control batches are written by brokers only");
         }
-        if (batch.isTransactional() || batch.transactionNumber() != 0) {
-            return invalidHeader("transactional batches are not supported by this version");
+        long number = batch.transactionNumber();
+        if (batch.isTransactional() ? number <= 0 || !batch.hasProducer() : number != 0) {
+            return invalidHeader("transaction number " + number + ": a transactional batch needs attribute bit 4, a"
+                    + " positive number and a producer id");
         }
         boolean plain = batch.producerId() == RecordBatch.NO_PRODUCER
                 && batch.producerEpoch() == RecordBatch.NO_PRODUCER

@@ -9,7 +9,12 @@ public final class ControlRecords {
     private static final short EPOCH_START = 1;
     private static final short PRODUCER_EXPIRY = 2;
     private static final short GAP = 3;
+    private static final short TRANSACTION_MARKER = 4;
     private static final byte VERSION = 1;
+    private static final int MARKER_VALUE_BYTES = 2 + 2 * Long.BYTES;
+
+    /** A longer control batch is no marker, and need not be decoded to know that. */
+    private static final int MAX_MARKER_BYTES = 512;
 
     private ControlRecords() {}
 
@@ -47,6 +52,17 @@ public final class ControlRecords {
         return build(seed, PRODUCER_EXPIRY, value, createTimeMillis);
     }
 
+    /** An unstamped control batch that ends a transaction. It has no create time, so searches by time pass it. */
+    public static RecordBatch transactionMarker(BatchSeed seed, TransactionMarker marker) {
+        ByteBuffer value = ByteBuffer.allocate(MARKER_VALUE_BYTES)
+                .put(VERSION)
+                .putLong(marker.producerId())
+                .putLong(marker.number())
+                .put((byte) (marker.committed() ? 1 : 0))
+                .flip();
+        return build(seed, TRANSACTION_MARKER, value, 0);
+    }
+
     /** An unstamped control batch that says nothing. */
     static RecordBatch gap(BatchSeed seed) {
         return build(seed, GAP, ByteBuffer.wrap(new byte[] {VERSION}), 0);
@@ -60,6 +76,15 @@ public final class ControlRecords {
     /** The content of a ProducerExpiry batch; empty for any other batch. */
     public static Optional<ProducerExpiry> asProducerExpiry(RecordBatch batch) {
         return value(batch, PRODUCER_EXPIRY, 9).map(value -> new ProducerExpiry(value.getLong()));
+    }
+
+    /** The content of a transaction marker; empty for any other batch. */
+    public static Optional<TransactionMarker> asTransactionMarker(RecordBatch batch) {
+        if (batch.length() > MAX_MARKER_BYTES) {
+            return Optional.empty();
+        }
+        return value(batch, TRANSACTION_MARKER, MARKER_VALUE_BYTES)
+                .map(value -> new TransactionMarker(value.getLong(), value.getLong(), value.get() != 0));
     }
 
     private static RecordBatch build(BatchSeed seed, short type, ByteBuffer value, long createTimeMillis) {

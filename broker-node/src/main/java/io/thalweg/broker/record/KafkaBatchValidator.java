@@ -86,11 +86,12 @@ public final class KafkaBatchValidator {
         if (Codec.ofId(attributes & BatchHeader.CODEC_MASK) == null) {
             return new BatchProblem(BatchProblem.Cause.UNKNOWN_CODEC, "codec " + (attributes & BatchHeader.CODEC_MASK));
         }
-        if ((attributes & BatchHeader.TRANSACTIONAL_BIT) != 0) {
-            return invalidHeader("transactional batches are not supported by this version");
+        if ((attributes & BatchHeader.TRANSACTIONAL_BIT) != 0 && kafka.getLong(KafkaHeader.PRODUCER_ID_OFFSET) < 0) {
+            return invalidHeader("a transactional batch needs a producer id");
         }
-        if ((attributes & ~BatchHeader.CODEC_MASK) != 0) {
-            return invalidHeader("attributes " + attributes + ": a producer may set only the compression codec");
+        if ((attributes & ~(BatchHeader.CODEC_MASK | BatchHeader.TRANSACTIONAL_BIT)) != 0) {
+            return invalidHeader(
+                    "attributes " + attributes + ": a producer may set only the codec and the transactional bit");
         }
         int count = kafka.getInt(KafkaHeader.RECORD_COUNT_OFFSET);
         int lastOffsetDelta = kafka.getInt(KafkaHeader.LAST_OFFSET_DELTA_OFFSET);

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One batch inside a buffer: header access without copying. The bytes belong to whoever made the buffer and must not
- * change while the batch is in use, except by {@link #stamp} on the leader before anyone else sees them.
+ * change while the batch is in use, except by {@link #joinTransaction} and {@link #stamp} on the leader before anyone
+ * else sees them.
  *
  * <p>Wrapping checks only what makes header access safe (magic, and a length between the header's size and what the
  * buffer holds); bytes from outside go through {@link BatchValidator} first. Not thread-safe while stamping, safe for
@@ -219,11 +220,21 @@ public final class RecordBatch {
         bytes.putLong(start + BatchHeader.LEADER_EPOCH_OFFSET, leaderEpoch);
         bytes.putLong(start + BatchHeader.APPEND_TIME_OFFSET, appendTimeMillis);
         if (hasLogAppendTime() && !isCopy()) {
-            int change = LogAppendTime.write(this, appendTimeMillis);
-            SummedEnd known = summedEnd;
-            if (known != null) {
-                remember(known.before(), known.whole() ^ change);
-            }
+            checksumChanged(LogAppendTime.write(this, appendTimeMillis));
+        }
+    }
+
+    /** Writes the number of its transaction into an unstamped transactional batch, and corrects the checksum. */
+    public void joinTransaction(long number) {
+        if (number != transactionNumber()) {
+            checksumChanged(TransactionalBatches.write(this, attributes(), number));
+        }
+    }
+
+    private void checksumChanged(int change) {
+        SummedEnd known = summedEnd;
+        if (known != null) {
+            remember(known.before(), known.whole() ^ change);
         }
     }
 

@@ -8,12 +8,13 @@ import io.thalweg.broker.replication.action.Appended;
 import io.thalweg.broker.replication.action.ProducerAppend;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.replication.view.PartitionView;
+import io.thalweg.broker.transaction.TransactionError;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Accepts or rejects an append before anything is stored, so that every rejection is definite. The checks run in this
- * order: the lease (if the append needs one), duplicate detection, the append's preconditions, the number of in-sync
- * holders, and the limits on pending appends.
+ * order: the lease (if the append needs one), the end of its transaction, duplicate detection, the append's
+ * preconditions, the number of in-sync holders, and the limits on pending appends.
  *
  * <p>An append that is acknowledged before it is committed also requires enough holders that are actively following. A
  * leader without followers gives up its leadership, and its successor would lack the records that only this leader has.
@@ -33,11 +34,20 @@ final class Admission {
     void admit(ProducerAppend request) {
         if (request.acks() != Acks.ALL && !context.leased()) {
             context.reject(request, new Rejection.LeaseExpired());
+        } else if (followsItsMarker(request.batch())) {
+            // The retry asks the coordinator again, and learns how the transaction ended.
+            String message = "The batch belongs to a transaction that has ended.";
+            context.reject(request, new Rejection.ByTransaction(TransactionError.COORDINATOR_UNAVAILABLE, message));
         } else if (context.rules().keeps(ReplicationRules.Rule.DEDUPLICATE)) {
             context.log().producers().check(request.batch()).dispatch(new BySequence(request));
         } else {
             fresh(request);
         }
+    }
+
+    private boolean followsItsMarker(RecordBatch batch) {
+        return batch.isTransactional()
+                && batch.transactionNumber() <= context.log().producers().lastEndedNumber(batch.producerId());
     }
 
     private void fresh(ProducerAppend request) {

@@ -1,6 +1,7 @@
 package io.thalweg.broker.replication;
 
 import io.thalweg.broker.producer.ProducerRows;
+import io.thalweg.broker.producer.ProducerTable;
 import io.thalweg.broker.record.EpochOffset;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.ProducerAppend;
@@ -334,6 +335,11 @@ public final class PartitionReplica {
     /** The committed rows of the producer table from a producer ID on, up to about that size. */
     public ProducerRows producerRows(long fromProducer, int maxBytes) {
         return context.log().producers().rows(fromProducer, maxBytes);
+    }
+
+    /** As {@link ProducerTable#lastEndedNumber}. */
+    public long lastEndedNumber(long producerId) {
+        return context.log().producers().lastEndedNumber(producerId);
     }
 
     /** The evidence for a recovery. */

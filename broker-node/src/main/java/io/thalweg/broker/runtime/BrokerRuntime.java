@@ -111,7 +111,8 @@ public final class BrokerRuntime implements AutoCloseable {
                         new PeerDisks(),
                         new ColdReaders(
                                 task -> hotReaders.execute(() -> guarded(task, onFatal)),
-                                task -> bulkReader.execute(() -> guarded(task, onFatal)))));
+                                task -> bulkReader.execute(() -> guarded(task, onFatal))),
+                        ports.coordinators()));
         scheduleHeldBackSends(throttle, onFatal);
         images = hosting.imageFollower(
                 new ImageDispatcher.Identity(settings.self(), settings.incarnation()),

@@ -7,4 +7,9 @@ package io.thalweg.broker.transaction;
  * @param startTimeMillis the append time of its first batch
  */
 public record OpenTransaction(
-        long producerId, int producerEpoch, long number, long firstOffset, long records, long startTimeMillis) {}
+        long producerId, int producerEpoch, long number, long firstOffset, long records, long startTimeMillis) {
+    /** The same transaction with another number of records. */
+    public OpenTransaction withRecords(long count) {
+        return new OpenTransaction(producerId, producerEpoch, number, firstOffset, count, startTimeMillis);
+    }
+}

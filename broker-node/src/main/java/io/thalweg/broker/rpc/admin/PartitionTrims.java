@@ -24,7 +24,7 @@ import java.util.concurrent.Executor;
 /** Deletes the oldest records of partitions that this broker leads. Thread-safe, never blocks. */
 final class PartitionTrims {
 
-    /** In place of an offset: all that is committed. */
+    /** In place of an offset: all that is committed, up to the oldest open transaction. */
     private static final long HIGH_WATERMARK = -1;
 
     private final PartitionAccess partitions;
@@ -114,7 +114,18 @@ final class PartitionTrims {
                             "logStart", Long.toString(positions.logStart()),
                             "highWatermark", Long.toString(end))));
         }
-        return wanted == HIGH_WATERMARK ? end : wanted;
+        long stable = positions.lastStableOffset();
+        if (wanted > stable) {
+            throw new RejectedException(new Failure(
+                    ErrorReason.ERROR_REASON_OFFSET_OUT_OF_RANGE,
+                    "An open transaction begins at offset " + stable + ", so the log cannot be trimmed to " + wanted
+                            + ". Wait until it ends, or abort it with `thalweg transaction abort`.",
+                    Map.of(
+                            "offset", Long.toString(wanted),
+                            "logStart", Long.toString(positions.logStart()),
+                            "highWatermark", Long.toString(end))));
+        }
+        return wanted == HIGH_WATERMARK ? stable : wanted;
     }
 
     private <T> T found(Outcome<T> outcome, PartitionId partition) throws RejectedException {

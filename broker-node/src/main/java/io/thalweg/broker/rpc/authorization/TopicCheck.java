@@ -28,6 +28,11 @@ public final class TopicCheck {
         this.operation = operation;
     }
 
+    /** The caller's user name; empty if it is anonymous. */
+    public String user() {
+        return caller.actor().user();
+    }
+
     /** Checks the topic that {@link PartitionLookup#topic} finds: that of the id or, without one, of the name. */
     public void require(ByteString topicId, String name) throws RejectedException {
         if (caller.needsNoRights()) {

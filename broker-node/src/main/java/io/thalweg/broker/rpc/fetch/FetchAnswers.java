@@ -21,10 +21,13 @@ final class FetchAnswers {
     }
 
     static FetchResponse withoutBatches(CommittedBatches data) {
-        return FetchResponse.newBuilder()
+        FetchResponse.Builder response = FetchResponse.newBuilder()
                 .setHighWatermark(data.highWatermark())
                 .setLogStart(data.logStart())
-                .setLeaderEpoch(data.leaderEpoch())
-                .build();
+                .setLeaderEpoch(data.leaderEpoch());
+        if (data.lastStableOffset() < data.highWatermark()) {
+            response.setLastStableOffset(data.lastStableOffset());
+        }
+        return response.build();
     }
 }

@@ -248,7 +248,8 @@ final class FetchStream implements StreamObserver<FetchCommand> {
             }
             OptionalLong epoch =
                     open.hasPositionEpoch() ? OptionalLong.of(open.getPositionEpoch()) : OptionalLong.empty();
-            FetchSubscription subscription = new FetchSubscription(number, partition, open.getOffset(), epoch);
+            FetchSubscription subscription = new FetchSubscription(
+                    number, partition, open.getOffset(), epoch, NativeBatches.mode(open.getReadUncommitted()));
             subscriptions.put(number, subscription);
             subscription.wakeBy(parts.partitions().onCommitted(partition, () -> wake(number)));
             turns.add(subscription);
@@ -276,7 +277,13 @@ final class FetchStream implements StreamObserver<FetchCommand> {
         int bytes = credit.upTo(throttle.portion(MESSAGE_BYTES));
         try (ReadMemory memory = new ReadMemory(parts.memory())) {
             parts.partitions()
-                    .read(subscription.partition(), subscription.offset(), subscription.positionEpoch(), bytes, memory)
+                    .read(
+                            subscription.partition(),
+                            subscription.offset(),
+                            subscription.positionEpoch(),
+                            bytes,
+                            memory,
+                            subscription.mode())
                     .dispatch(
                             stored -> send(subscription, readable(subscription, stored, bytes, memory), memory),
                             refusal -> refuse(subscription, refusal));
@@ -316,7 +323,8 @@ final class FetchStream implements StreamObserver<FetchCommand> {
                         .setData(fromDisk == null ? FetchAnswers.of(data) : FetchAnswers.withoutBatches(data))
                         .build(),
                 fromDisk));
-        if (subscription.offset() < data.highWatermark()) {
+        if (subscription.offset()
+                < (subscription.mode().committed() ? data.lastStableOffset() : data.highWatermark())) {
             turns.add(subscription);
         }
     }

@@ -1,5 +1,6 @@
 package io.thalweg.broker.rpc.fetch;
 
+import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.runtime.access.Subscription;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.OptionalLong;
@@ -10,12 +11,14 @@ final class FetchSubscription {
 
     private final int number;
     private final PartitionId partition;
+    private final ReadMode mode;
     private long offset;
     private OptionalLong positionEpoch;
     private boolean told;
     private @Nullable Subscription wakeUps;
 
-    FetchSubscription(int number, PartitionId partition, long offset, OptionalLong positionEpoch) {
+    FetchSubscription(int number, PartitionId partition, long offset, OptionalLong positionEpoch, ReadMode mode) {
+        this.mode = mode;
         this.number = number;
         this.partition = partition;
         this.offset = offset;
@@ -28,6 +31,10 @@ final class FetchSubscription {
 
     PartitionId partition() {
         return partition;
+    }
+
+    ReadMode mode() {
+        return mode;
     }
 
     long offset() {

@@ -6,6 +6,7 @@ import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
 import io.thalweg.broker.rpc.RequestListener;
 import io.thalweg.broker.runtime.access.CommittedBatches;
+import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.metadata.model.PartitionId;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -18,6 +19,10 @@ import java.util.UUID;
 final class NativeBatches {
 
     private NativeBatches() {}
+
+    static ReadMode mode(boolean readUncommitted) {
+        return readUncommitted ? ReadMode.UNCOMMITTED : ReadMode.COMMITTED;
+    }
 
     static boolean needConversion(CommittedBatches stored) {
         for (ByteBuffer buffer : stored.batches()) {
@@ -40,12 +45,7 @@ final class NativeBatches {
         var conversion = new NativeConversion(seed, offset, maxBytes, stored.bytes());
         addAll(stored, conversion);
         listener.onConverted(conversion.convertedRecords(), false);
-        return new CommittedBatches(
-                List.of(conversion.batches()),
-                conversion.nextOffset(),
-                stored.highWatermark(),
-                stored.logStart(),
-                stored.leaderEpoch());
+        return stored.with(List.of(conversion.batches()), conversion.nextOffset());
     }
 
     private static void addAll(CommittedBatches stored, NativeConversion conversion) {

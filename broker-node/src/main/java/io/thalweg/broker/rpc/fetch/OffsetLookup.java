@@ -12,7 +12,10 @@ import io.thalweg.broker.runtime.access.CommittedBatches;
 import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.access.PartitionPositions;
+import io.thalweg.broker.runtime.access.ReadMode;
+import io.thalweg.broker.transaction.OpenTransaction;
 import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.proto.v1.BlockingTransaction;
 import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.ListOffsetsRequest;
 import io.thalweg.proto.v1.ListOffsetsResponse;
@@ -51,32 +54,46 @@ public final class OffsetLookup {
 
     private ListOffsetsResponse position(PartitionId partition, ListOffsetsRequest request) throws RejectedException {
         PartitionPositions positions = leading(partition);
+        ReadMode mode = request.getReadUncommitted() ? ReadMode.KAFKA_UNCOMMITTED : ReadMode.KAFKA_COMMITTED;
         return switch (request.getPositionCase()) {
             case EARLIEST -> at(positions, positions.earliest(), -1);
-            case LATEST -> latest(partition, withCommittedEpoch(positions));
-            case TIME_MILLIS -> byTime(partition, withCommittedEpoch(positions), request.getTimeMillis());
+            case LATEST -> latest(partition, withCommittedEpoch(positions), mode);
+            case TIME_MILLIS -> byTime(partition, withCommittedEpoch(positions), request.getTimeMillis(), mode);
             case POSITION_NOT_SET ->
                 throw new RejectedException(Failure.invalid("One of earliest, latest and time_millis must be set."));
         };
     }
 
     /** A deposed leader's end is not the end: the lease is looked at after the positions were. */
-    private ListOffsetsResponse latest(PartitionId partition, PartitionPositions positions) throws RejectedException {
+    private ListOffsetsResponse latest(PartitionId partition, PartitionPositions positions, ReadMode mode)
+            throws RejectedException {
         if (!positions.leased()) {
             throw new RejectedException(hints.leaseExpired(partition));
         }
-        return at(positions, positions.highWatermark(), -1);
+        return at(positions, end(positions, mode), -1);
+    }
+
+    private static long end(PartitionPositions positions, ReadMode mode) {
+        return mode.committed() ? positions.lastStableOffset() : positions.highWatermark();
     }
 
     private static ListOffsetsResponse at(PartitionPositions positions, long offset, long timeMillis) {
-        return ListOffsetsResponse.newBuilder()
+        ListOffsetsResponse.Builder response = ListOffsetsResponse.newBuilder()
                 .setOffset(offset)
                 .setTimeMillis(timeMillis)
                 .setLeaderEpoch(positions.leaderEpoch())
                 .setLogStart(positions.logStart())
                 .setHighWatermark(positions.highWatermark())
-                .setLogEnd(positions.logEnd())
-                .build();
+                .setLogEnd(positions.logEnd());
+        OpenTransaction blocking = positions.blocking();
+        if (blocking != null) {
+            response.setBlockingTransaction(BlockingTransaction.newBuilder()
+                    .setProducerId(blocking.producerId())
+                    .setNumber(blocking.number())
+                    .setFirstOffset(positions.lastStableOffset())
+                    .setStartTimeMillis(blocking.startTimeMillis()));
+        }
+        return response.build();
     }
 
     /** A new leader's high watermark may still lie below what its predecessor had told clients. */
@@ -101,23 +118,25 @@ public final class OffsetLookup {
         return outcome.orElseThrow(refusal -> new RejectedException(RefusalMapper.failure(refusal, partition, hints)));
     }
 
-    private ListOffsetsResponse byTime(PartitionId partition, PartitionPositions positions, long timeMillis)
+    private ListOffsetsResponse byTime(
+            PartitionId partition, PartitionPositions positions, long timeMillis, ReadMode mode)
             throws RejectedException {
         long batchOffset = found(partitions.offsetForTime(partition, timeMillis), partition);
-        if (batchOffset >= positions.highWatermark()) {
-            return latest(partition, positions);
+        if (batchOffset >= end(positions, mode)) {
+            return latest(partition, positions, mode);
         }
-        return firstRecordAt(partition, positions, batchOffset, timeMillis);
+        return firstRecordAt(partition, positions, batchOffset, timeMillis, mode);
     }
 
     /** Batches of the broker itself have times too, but no records to answer with: such are passed over. */
     private ListOffsetsResponse firstRecordAt(
-            PartitionId partition, PartitionPositions positions, long batchOffset, long timeMillis)
+            PartitionId partition, PartitionPositions positions, long batchOffset, long timeMillis, ReadMode mode)
             throws RejectedException {
         long offset = batchOffset;
-        while (offset < positions.highWatermark()) {
-            CommittedBatches read =
-                    found(partitions.read(partition, offset, OptionalLong.empty(), READ_BYTES), partition);
+        while (offset < end(positions, mode)) {
+            CommittedBatches read = found(
+                    partitions.read(partition, offset, OptionalLong.empty(), READ_BYTES, ByteBuffer::allocate, mode),
+                    partition);
             for (ByteBuffer buffer : read.batches()) {
                 for (RecordBatch batch : RecordBatches.of(buffer)) {
                     TimedRecord found = find(batch, timeMillis, read.logStart());
@@ -131,7 +150,7 @@ public final class OffsetLookup {
             }
             offset = read.nextOffset();
         }
-        return latest(partition, positions);
+        return latest(partition, positions, mode);
     }
 
     private static @Nullable TimedRecord find(RecordBatch batch, long timeMillis, long logStart) {

@@ -14,6 +14,7 @@ import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.FetchRequest;
 import io.thalweg.proto.v1.FetchResponse;
+import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -109,7 +110,13 @@ final class UnaryFetch {
                 request.hasPositionEpoch() ? OptionalLong.of(request.getPositionEpoch()) : OptionalLong.empty();
         int maxBytes = throttle.portion(maxBytes());
         parts.partitions()
-                .read(partition, request.getOffset(), epoch, maxBytes)
+                .read(
+                        partition,
+                        request.getOffset(),
+                        epoch,
+                        maxBytes,
+                        ByteBuffer::allocate,
+                        NativeBatches.mode(request.getReadUncommitted()))
                 .dispatch(
                         data -> {
                             if (throttled) {

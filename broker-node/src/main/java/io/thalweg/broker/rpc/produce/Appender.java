@@ -1,6 +1,7 @@
 package io.thalweg.broker.rpc.produce;
 
 import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.action.Appended;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RefusalMapper;
@@ -9,6 +10,9 @@ import io.thalweg.broker.rpc.authorization.TopicCheck;
 import io.thalweg.broker.runtime.access.AppendListener;
 import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.broker.runtime.access.Refusal;
+import io.thalweg.broker.transaction.Enlistment;
+import io.thalweg.broker.transaction.TransactionNumbers;
+import io.thalweg.broker.transaction.TransactionalWrite;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Topic;
@@ -57,6 +61,10 @@ public final class Appender {
         try {
             rights.require(call.request().getTopicId(), call.request().getTopic());
             request = intake.read(call);
+            if (request.batch().isTransactional()) {
+                int shard = TransactionNumbers.shard(request.batch().transactionNumber());
+                request = request.in(new TransactionalWrite(Enlistment.Kind.ADD, shard, rights.user()));
+            }
         } catch (RejectedException e) {
             refuse(e.failure(), answer);
             return;
@@ -68,7 +76,11 @@ public final class Appender {
     public void append(AppendRequest request, Consumer<Outcome> answer) {
         RecordBatch batch = request.batch();
         ClusterImage image = parts.view().image();
-        if (StoredForm.needsKafkaTopicsLevel(batch) && image.counters().featureLevel() < FeatureLevel.KAFKA_TOPICS) {
+        Failure misplaced = batch.isTransactional() ? checkTransactional(request, image) : null;
+        if (misplaced != null) {
+            refuse(misplaced, answer);
+        } else if (StoredForm.needsKafkaTopicsLevel(batch)
+                && image.counters().featureLevel() < FeatureLevel.KAFKA_TOPICS) {
             String message = "Copying a batch with a log append time or above 8 MiB needs feature level "
                     + FeatureLevel.KAFKA_TOPICS + ".";
             refuse(Failure.of(ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED, message), answer);
@@ -80,6 +92,21 @@ public final class Appender {
         } else {
             refuse(overloaded(), answer);
         }
+    }
+
+    private static @Nullable Failure checkTransactional(AppendRequest request, ClusterImage image) {
+        int level = FeatureLevel.TRANSACTIONS;
+        if (image.counters().featureLevel() < level) {
+            return new Failure(
+                    ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED,
+                    "Transactions need feature level " + level + ": upgrade all brokers, then run `thalweg cluster"
+                            + " features --finalise " + level + "`.",
+                    Map.of("level", Integer.toString(level)));
+        }
+        if (request.transaction() == null) {
+            return Failure.invalid("A transactional batch needs a transactional id.");
+        }
+        return request.acks() == Acks.ALL ? null : Failure.invalid("A transactional batch needs acks=all.");
     }
 
     /** Answers for a batch that is over its user's quota and cannot wait. */

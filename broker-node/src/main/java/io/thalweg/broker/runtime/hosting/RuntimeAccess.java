@@ -2,6 +2,7 @@ package io.thalweg.broker.runtime.hosting;
 
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.producer.ActiveProducer;
+import io.thalweg.broker.record.TransactionMarker;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.runtime.access.AppendListener;
 import io.thalweg.broker.runtime.access.AppendRequest;
@@ -10,6 +11,7 @@ import io.thalweg.broker.runtime.access.EpochEnd;
 import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.access.PartitionPositions;
+import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.access.ReplicaReport;
 import io.thalweg.broker.runtime.access.Subscription;
@@ -19,6 +21,7 @@ import io.thalweg.broker.runtime.loop.Turn;
 import io.thalweg.broker.runtime.partition.HostedPartition;
 import io.thalweg.broker.runtime.partition.ProducerListing;
 import io.thalweg.broker.runtime.partition.Watchers;
+import io.thalweg.broker.transaction.OpenTransaction;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
@@ -77,12 +80,39 @@ public final class RuntimeAccess implements PartitionAccess {
             OptionalLong positionEpoch,
             int maxBytes,
             IntFunction<ByteBuffer> memory) {
+        return read(partition, offset, positionEpoch, maxBytes, memory, ReadMode.COMMITTED);
+    }
+
+    @Override
+    public void endTransaction(PartitionId partition, TransactionMarker marker, AppendListener listener) {
+        HostedPartition found = hosted.get(partition);
+        if (closed || found == null) {
+            listener.refused(closed ? new Refusal.NotReady() : notHosted(partition));
+        } else if (!found.loop().offer(turn -> found.onMarker(turn, marker, listener))) {
+            listener.refused(new Refusal.ByReplica(new Rejection.Overloaded()));
+        }
+    }
+
+    @Override
+    public List<OpenTransaction> openTransactions(PartitionId partition) {
+        HostedPartition found = hosted.get(partition);
+        return found == null ? List.of() : found.reader().openTransactions();
+    }
+
+    @Override
+    public Outcome<CommittedBatches> read(
+            PartitionId partition,
+            long offset,
+            OptionalLong positionEpoch,
+            int maxBytes,
+            IntFunction<ByteBuffer> memory,
+            ReadMode mode) {
         HostedPartition found = hosted.get(partition);
         if (found == null) {
             return new Outcome.Refused<>(notHosted(partition));
         }
         try {
-            return found.reader().read(offset, positionEpoch, maxBytes, memory);
+            return found.reader().read(offset, positionEpoch, maxBytes, memory, mode);
         } catch (LogDamage damage) {
             return new Outcome.Refused<>(damaged(found, damage));
         }

@@ -101,6 +101,7 @@ final class ActionExecutor implements ReplicaAction.Handler {
                 .truncate(log(), end);
         resources.onTruncate(end);
         resources.tracker().rewound(action.logStart(), end, changes());
+        resources.transactions().rewound(end, changes());
     }
 
     @Override

@@ -36,8 +36,12 @@ final class AppendListeners {
     void complete(long token, Appended result) {
         AppendListener listener = remove(token);
         if (listener != null) {
-            answer(() -> listener.appended(result));
+            complete(listener, result);
         }
+    }
+
+    static void complete(AppendListener listener, Appended result) {
+        answer(() -> listener.appended(result));
     }
 
     void reject(long token, Rejection rejection) {

@@ -4,6 +4,7 @@ import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.StorageFault;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.record.TransactionMarker;
 import io.thalweg.broker.replication.PartitionReplica;
 import io.thalweg.broker.replication.action.ProducerAppend;
 import io.thalweg.broker.replication.action.ProposalOutcome;
@@ -55,6 +56,7 @@ public final class HostedPartition implements TurnMember {
     private final PartitionResources resources;
     private final ActionExecutor executor;
     private final FollowerReads followerReads;
+    private final PartitionTransactions transactions;
     /** What a turn leaves for its end; no list between turns, as there are many partitions that have none. */
     private List<ReplicaAction> deferred = List.of();
 
@@ -83,6 +85,7 @@ public final class HostedPartition implements TurnMember {
         this.resources = resources;
         this.executor = new ActionExecutor(this, environment, resources, proposals);
         this.followerReads = new FollowerReads(this, environment, resources);
+        this.transactions = new PartitionTransactions(this, resources, environment.coordinators());
     }
 
     /** The partition's names; from any thread. */
@@ -159,8 +162,13 @@ public final class HostedPartition implements TurnMember {
             AppendListeners.refuse(listener, new Refusal.DiskFull(disk.freeBytes()));
             leadWhereThereIsSpace(turn);
         } else {
-            onOwnAppend(turn, request, listener);
+            transactions.onAppend(turn, request, listener);
         }
+    }
+
+    /** As {@code PartitionAccess.endTransaction}. */
+    public void onMarker(Turn turn, TransactionMarker marker, AppendListener listener) {
+        transactions.onMarker(turn, marker, listener);
     }
 
     /** A batch that may use the reserve of the disk, as it serves to give space back. */
@@ -239,9 +247,12 @@ public final class HostedPartition implements TurnMember {
         loop.post(turn -> call(turn, () -> event.apply(replica)));
     }
 
-    /** The stored log should begin at this batch boundary. */
+    /** The stored log should begin at this batch boundary, or at the oldest open transaction if that is lower. */
     void onLogStart(Turn turn, long logStart) {
-        call(turn, () -> replica.onLogStart(logStart));
+        call(
+                turn,
+                () -> replica.onLogStart(
+                        resources.transactions(replica.positions()).stableUpTo(logStart)));
     }
 
     /** Producers that were silent for longer may be forgotten. */
@@ -275,6 +286,7 @@ public final class HostedPartition implements TurnMember {
     public void onClose(Turn turn) {
         call(turn, replica::onClose);
         turn.atEnd(() -> resources.pending().rejectAll(lostLeadership()));
+        turn.atEnd(transactions::close);
     }
 
     /** No replica of the partition belongs here any more. */
@@ -298,6 +310,7 @@ public final class HostedPartition implements TurnMember {
         }
         call(turn, () -> {
             resources.tick(turn.monotonicMillis());
+            transactions.onTick(turn);
             return List.of();
         });
         if (report != null && !gone && report.due(turn.monotonicMillis())) {
@@ -313,7 +326,8 @@ public final class HostedPartition implements TurnMember {
     private boolean needsNextTick() {
         boolean reporting = report != null && report.isOpen();
         boolean handsOver = resources.isLeading() && succession.isWanted();
-        return !gone && (reporting || handsOver || !resources.isStable() || replica.awaitsOutcome());
+        boolean waits = replica.awaitsOutcome() || transactions.needsNextTick();
+        return !gone && (reporting || handsOver || !resources.isStable() || waits);
     }
 
     @Override
@@ -326,6 +340,7 @@ public final class HostedPartition implements TurnMember {
     @Override
     public void afterWrite(Turn turn) {
         carryOut(turn);
+        transactions.review();
         requestTickIfNeeded();
     }
 

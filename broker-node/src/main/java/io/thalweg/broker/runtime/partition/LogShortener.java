@@ -60,6 +60,7 @@ public final class LogShortener {
     private void trim(Turn turn, long offset, Answer answer) {
         ReplicaPositions now = partition.replica().positions();
         LogLayout layout = layout();
+        long target = resources.transactions(now).stableUpTo(Math.min(offset, layout.recordsEnd()));
         if (!resources.isLeading() || !now.role().leads()) {
             answer.refused(resources.refusalOfStopped());
         } else if (!now.servesLatest()) {
@@ -69,11 +70,11 @@ public final class LogShortener {
                     environment.leased().getAsBoolean()
                             ? new Refusal.OffsetOutOfRange(offset, layout.logStart(), now.highWatermark())
                             : new Refusal.ByReplica(new Rejection.LeaseExpired()));
-        } else if (Math.min(offset, layout.recordsEnd()) <= layout.loggedStart()) {
+        } else if (target <= layout.loggedStart()) {
             answer.future.complete(new Outcome.Found<>(layout.logStart()));
         } else {
             // What retention has deleted is named too: the answer is a promise, and retention makes none.
-            long logStart = Math.max(Math.min(offset, layout.recordsEnd()), layout.logStart());
+            long logStart = Math.max(target, layout.logStart());
             // Retention trims a clean section in every pass, and such a log has gaps anyway.
             if (resources.trim().isAvailable() && layout.cleanSection() == null) {
                 propose(turn, new TrimProposal(partition.name().uid(), now.leaderEpoch(), logStart), answer);

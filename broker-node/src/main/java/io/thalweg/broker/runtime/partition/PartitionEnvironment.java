@@ -7,6 +7,7 @@ import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.broker.runtime.link.PeerDisks;
 import io.thalweg.broker.runtime.link.PeerLinks;
 import io.thalweg.broker.runtime.link.RuntimeListener;
+import io.thalweg.broker.runtime.link.TransactionCoordinators;
 import io.thalweg.broker.runtime.sending.ColdReaders;
 import io.thalweg.broker.runtime.sending.FollowerSenders;
 import io.thalweg.broker.runtime.tail.TailCache;
@@ -18,6 +19,7 @@ import java.util.function.BooleanSupplier;
  * @param quarantine where records go that a recovery declared lost
  * @param leased whether this broker's lease holds now; asked after what it vouches for was looked at
  * @param readers read batches from the disk for followers
+ * @param coordinators the way to the coordinators of transactions
  */
 public record PartitionEnvironment(
         LogStore store,
@@ -30,7 +32,8 @@ public record PartitionEnvironment(
         BooleanSupplier leased,
         DiskSpace disk,
         PeerDisks peerDisks,
-        ColdReaders readers) {
+        ColdReaders readers,
+        TransactionCoordinators coordinators) {
     /** Times and bounds of replication. */
     public ReplicationSettings replication() {
         return ReplicationSettings.DEFAULTS;

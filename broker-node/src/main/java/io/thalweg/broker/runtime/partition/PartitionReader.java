@@ -10,9 +10,12 @@ import io.thalweg.broker.runtime.access.CommittedBatches;
 import io.thalweg.broker.runtime.access.EpochEnd;
 import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionPositions;
+import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.tail.PartitionTail;
 import io.thalweg.broker.runtime.tail.TailSlice;
+import io.thalweg.broker.transaction.OpenTransaction;
+import io.thalweg.broker.transaction.partition.TransactionFilter;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -41,53 +44,84 @@ public final class PartitionReader {
         this.source = source;
     }
 
-    /** As {@code PartitionAccess.read}. */
+    /** As {@code PartitionAccess.read}, in {@link ReadMode#COMMITTED}. */
     public Outcome<CommittedBatches> read(
             long offset, OptionalLong positionEpoch, int maxBytes, IntFunction<ByteBuffer> memory) {
-        return read(source.get(), offset, positionEpoch, maxBytes, memory);
+        return read(offset, positionEpoch, maxBytes, memory, ReadMode.COMMITTED);
     }
 
-    private Outcome<CommittedBatches> read(
-            Published before, long offset, OptionalLong positionEpoch, int maxBytes, IntFunction<ByteBuffer> memory) {
-        Refusal refusal = refusal(before, offset, positionEpoch);
+    /** As {@code PartitionAccess.read}. */
+    public Outcome<CommittedBatches> read(
+            long offset, OptionalLong positionEpoch, int maxBytes, IntFunction<ByteBuffer> memory, ReadMode mode) {
+        return read(source.get(), new Request(offset, positionEpoch, maxBytes, mode), memory);
+    }
+
+    private record Request(long offset, OptionalLong positionEpoch, int maxBytes, ReadMode mode) {}
+
+    private Outcome<CommittedBatches> read(Published before, Request request, IntFunction<ByteBuffer> memory) {
+        long offset = request.offset();
+        Refusal refusal = refusal(before, offset, request.positionEpoch());
         if (refusal != null) {
             return new Outcome.Refused<>(refusal);
         }
-        if (offset == before.positions().highWatermark()) {
+        long end = request.mode().committed()
+                ? logOf(before).stableEnd()
+                : before.positions().highWatermark();
+        if (offset >= end) {
             return new Outcome.Found<>(data(before, List.of(), offset));
         }
-        TailSlice recent = recent(before.layout(), offset, maxBytes);
-        CommittedBatches found = recent != null
+        TailSlice recent = recent(before.layout(), offset, end, request.maxBytes());
+        CommittedBatches stored = recent != null
                 ? data(before, recent.batches(), recent.nextOffset())
-                : fromStore(before, offset, maxBytes, memory);
-        environment.listener().read(recent != null, found.bytes());
+                : fromStore(before, offset, end, request.maxBytes(), memory);
+        environment.listener().read(recent != null, stored.bytes());
+        CommittedBatches visible = visible(before, request, stored);
         Published after = source.get();
         if (!after.leading() || !sameEpoch(before, after)) {
             return new Outcome.Refused<>(new Refusal.ByReplica(after.notLeader()));
         }
-        if (!found.batches().isEmpty()) {
-            return new Outcome.Found<>(found);
+        boolean empty = stored.batches().isEmpty();
+        if (!empty && !mayHaveMissedAborts(before, after, offset)) {
+            return new Outcome.Found<>(visible == null ? stored : recent == null ? into(memory, visible) : visible);
         }
-        if (!wasCleaned(before, after)) {
+        if (empty && !wasCleaned(before, after)) {
             return emptyBelow(after, offset);
         }
-        Outcome<CommittedBatches> again = read(after, offset, positionEpoch, maxBytes, ByteBuffer::allocate);
+        Outcome<CommittedBatches> again = read(after, request, ByteBuffer::allocate);
         return again instanceof Outcome.Found<CommittedBatches> data
                 ? new Outcome.Found<>(into(memory, data.value()))
                 : again;
+    }
+
+    /** The batches as the reader may see them, in new memory; null if it may see them as stored. */
+    private @Nullable CommittedBatches visible(Published now, Request request, CommittedBatches stored) {
+        ReadMode mode = request.mode();
+        if (mode == ReadMode.KAFKA_UNCOMMITTED || !now.transactions().hasBatchesFrom(request.offset())) {
+            return null;
+        }
+        ByteBuffer filtered = new TransactionFilter(now.transactions(), name.seed(), mode.committed(), mode.plain())
+                .apply(stored.batches());
+        return filtered == null ? null : stored.with(List.of(filtered), stored.nextOffset());
+    }
+
+    /** The record of an abort is removed once the stored start has passed it, perhaps in the middle of a read. */
+    private static boolean mayHaveMissedAborts(Published before, Published after, long offset) {
+        long start = after.layout().storedStart();
+        return start > offset
+                && start > before.layout().storedStart()
+                && before.transactions().hasBatchesFrom(offset);
     }
 
     /** The attempt before may have asked for the caller's memory, and then the data must be there. */
     private static CommittedBatches into(IntFunction<ByteBuffer> memory, CommittedBatches data) {
         ByteBuffer target = memory.apply(data.bytes());
         data.batches().forEach(batches -> target.put(batches.duplicate()));
-        return new CommittedBatches(
-                List.of(target.flip()), data.nextOffset(), data.highWatermark(), data.logStart(), data.leaderEpoch());
+        return data.with(List.of(target.flip()), data.nextOffset());
     }
 
     /** What the tail has from an offset up to the first withheld batch; null if that is nothing. */
-    private @Nullable TailSlice recent(LogLayout layout, long offset, int maxBytes) {
-        TailSlice slice = layout.isInCleanSection(offset) ? null : tail.read(offset, layout.highWatermark(), maxBytes);
+    private @Nullable TailSlice recent(LogLayout layout, long offset, long end, int maxBytes) {
+        TailSlice slice = layout.isInCleanSection(offset) ? null : tail.read(offset, end, maxBytes);
         if (slice == null || offset >= layout.withheldEnd()) {
             return slice;
         }
@@ -127,7 +161,7 @@ public final class PartitionReader {
     }
 
     private LogicalLog logOf(Published now) {
-        return new LogicalLog(environment.store(), now.log(), now.layout());
+        return new LogicalLog(environment.store(), now.log(), now.layout(), now.transactions());
     }
 
     /** Then what was read in between may lack what has moved to the newer clean section. */
@@ -150,6 +184,11 @@ public final class PartitionReader {
         return OptionalLong.of(RecordCount.from(offset, logOf(now), now.epochs(), known, compactedTopic));
     }
 
+    /** As {@code PartitionAccess.openTransactions}. */
+    public List<OpenTransaction> openTransactions() {
+        return source.get().transactions().open();
+    }
+
     /** As {@code PartitionAccess.sizeBytes}. */
     public long sizeBytes() {
         return environment.store().sizeBytes(source.get().log());
@@ -169,8 +208,9 @@ public final class PartitionReader {
         return now.positions(name.id(), leased());
     }
 
-    private CommittedBatches fromStore(Published now, long offset, int maxBytes, IntFunction<ByteBuffer> memory) {
-        LogSlice slice = logOf(now).read(offset, maxBytes, memory);
+    private CommittedBatches fromStore(
+            Published now, long offset, long end, int maxBytes, IntFunction<ByteBuffer> memory) {
+        LogSlice slice = logOf(now).read(offset, end, maxBytes, memory);
         if (slice.isWithheld()) {
             RecordBatch gap = CopiedBatches.gap(slice.baseOffset(), slice.nextOffset(), name.seed());
             gap.stamp(slice.baseOffset(), Math.max(0, now.epochs().epochAt(slice.baseOffset())), 0);
@@ -185,7 +225,10 @@ public final class PartitionReader {
                 nextOffset,
                 now.positions().highWatermark(),
                 now.layout().logStart(),
-                now.positions().leaderEpoch().value());
+                now.positions().leaderEpoch().value(),
+                Math.max(
+                        now.layout().logStart(),
+                        now.transactions().stableUpTo(now.positions().highWatermark())));
     }
 
     /** Nothing was found below the high watermark: the log start went by. */

@@ -14,6 +14,8 @@ import io.thalweg.broker.replication.view.ReplicaPositions;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.tail.PartitionTail;
 import io.thalweg.broker.runtime.tail.TailSlice;
+import io.thalweg.broker.transaction.partition.TransactionTracker;
+import io.thalweg.broker.transaction.partition.TransactionView;
 import io.thalweg.metadata.model.Durability;
 import io.thalweg.metadata.model.LeaderEpoch;
 import io.thalweg.metadata.model.Topic;
@@ -92,6 +94,22 @@ final class PartitionResources {
         return logs.tracker();
     }
 
+    TransactionTracker transactions() {
+        return logs.transactions();
+    }
+
+    /** The transactions of the log when the replica stands there. */
+    TransactionView transactions(ReplicaPositions positions) {
+        transactions().committed(positions.highWatermark());
+        return transactions().view();
+    }
+
+    /** As {@link TransactionTracker#prune}, for the published log start. */
+    boolean pruneMarkers(LogChanges changes) {
+        return published.log().equals(logs.current())
+                && transactions().prune(published.layout().storedStart(), changes);
+    }
+
     ReplicaLogs logs() {
         return logs;
     }
@@ -126,6 +144,7 @@ final class PartitionResources {
                 new EpochHistory(replica.epochs()),
                 layout(positions),
                 replica.offer(),
+                transactions(positions),
                 stopCause);
     }
 
@@ -195,6 +214,7 @@ final class PartitionResources {
         unwritten = unwritten.isEmpty() ? new ArrayList<>(1) : unwritten;
         unwritten.add(batch);
         tracker().appended(batch);
+        transactions().appended(batch);
     }
 
     void onTruncate(long fromOffset) {
@@ -203,6 +223,7 @@ final class PartitionResources {
         }
         tail.truncate(fromOffset);
         tracker().truncated(fromOffset);
+        transactions().truncated(fromOffset);
     }
 
     /** The log begins again here, with nothing in it. */
@@ -211,6 +232,7 @@ final class PartitionResources {
         forgetTail();
         applied.reset(logStart);
         tracker().reset(logStart);
+        transactions().reset();
     }
 
     /**
@@ -219,6 +241,7 @@ final class PartitionResources {
      * @param leads whether the replica leads now, so that others may read them
      */
     void onWritten(int loop, boolean leads) {
+        transactions().written();
         long records = 0;
         long bytes = 0;
         boolean kept = leads || applied.needTail();
@@ -244,11 +267,12 @@ final class PartitionResources {
         applied.applyBelow(highWatermark);
     }
 
-    /** Brings the layout, and the tables of an internal topic, to the high watermark, in the write that stores it. */
+    /** Brings all derived tables to the high watermark, in the write that stores it. */
     void storeApplied(long highWatermark, LogChanges changes) {
         applied.applyBelow(highWatermark);
         applied.storeRows(changes);
         tracker().store(highWatermark, changes);
+        transactions().store(highWatermark, changes);
     }
 
     void onRole(ReplicaRole role, LeaderEpoch epoch, long highWatermark) {

@@ -8,6 +8,7 @@ import io.thalweg.broker.replication.view.LogOffer;
 import io.thalweg.broker.replication.view.ReplicaPositions;
 import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.ReplicaReport;
+import io.thalweg.broker.transaction.partition.TransactionView;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.RecoveryEvidence;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param log the current log, which all else describes
  * @param positions as replication knows them; the log start of clients is in the layout
  * @param offer the evidence for a recovery
+ * @param transactions as of the high watermark
  * @param fault why the replica stopped; null while it did not
  */
 record Published(
@@ -27,10 +29,11 @@ record Published(
         EpochHistory epochs,
         LogLayout layout,
         LogOffer offer,
+        TransactionView transactions,
         @Nullable String fault) {
     /** The same of a replica that has stopped. */
     Published stopped(String cause) {
-        return new Published(log, positions, epochs, layout, offer, cause);
+        return new Published(log, positions, epochs, layout, offer, transactions, cause);
     }
 
     boolean leading() {
@@ -67,6 +70,6 @@ record Published(
                 leading() && leased,
                 layout.recordsEnd(),
                 layout.earliest(),
-                null);
+                transactions.blocking());
     }
 }

@@ -14,8 +14,8 @@ import java.util.List;
 /**
  * Counts the committed records that consumers get. Control records take offsets, too: the epoch history tells where
  * an EpochStart can be, a clean section lists its own, and the layout knows those behind the last record. {@link
- * CopyHoles} knows the unused offsets of a copy. Any other control record between two records counts as a record. For
- * any thread.
+ * CopyHoles} knows the unused offsets of a copy, and the log's transactions know markers and aborted records. Any other
+ * control record between two records counts as a record. For any thread.
  */
 final class RecordCount {
 
@@ -36,7 +36,7 @@ final class RecordCount {
         }
         long controls = epochStarts(from, end, log, epochs.entries());
         long unused = controls + log.offsetsOfCleanSection(from, end) + holes.between(from, end, log, compactedTopic);
-        return compacted + end - from - unused;
+        return compacted + Math.max(0, end - from - unused - log.transactions().hiddenOffsets(from, end));
     }
 
     private static long inCleanSection(long offset, LogicalLog log) {

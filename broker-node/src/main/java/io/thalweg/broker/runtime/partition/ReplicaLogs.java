@@ -10,8 +10,10 @@ import io.thalweg.broker.replication.PartitionReplica;
 import io.thalweg.broker.replication.ReplicationRules;
 import io.thalweg.broker.replication.ReplicationSettings;
 import io.thalweg.broker.replication.action.ReplicaAction;
+import io.thalweg.broker.replication.view.LogCondition;
 import io.thalweg.broker.replication.view.RecoveredLog;
 import io.thalweg.broker.replication.view.ReplicaIdentity;
+import io.thalweg.broker.transaction.partition.TransactionTracker;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -31,8 +33,10 @@ public final class ReplicaLogs {
     private final LogStore store;
     private final BatchSeed seed;
     private LogId current;
-    private LayoutTracker tracker;
-    private @Nullable LayoutTracker previousTracker;
+    private Trackers trackers;
+    private @Nullable Trackers previousTrackers;
+
+    private record Trackers(LayoutTracker layout, TransactionTracker transactions) {}
 
     /** A replica's core with its logs. */
     public record Opened(PartitionReplica replica, ReplicaLogs logs) {}
@@ -41,7 +45,7 @@ public final class ReplicaLogs {
         this.store = store;
         this.seed = seed;
         this.current = current;
-        this.tracker = trackerOf(current, recovered);
+        this.trackers = trackersOf(current, recovered);
     }
 
     /**
@@ -65,7 +69,7 @@ public final class ReplicaLogs {
         for (StoredLog log : stored) {
             if (!log.id().equals(id)) {
                 previous = RecoveredLogReader.of(store, log);
-                logs.previousTracker = logs.trackerOf(log.id(), previous);
+                logs.previousTrackers = logs.trackersOf(log.id(), previous);
             }
         }
         PartitionReplica.Logs both = new PartitionReplica.Logs(
@@ -93,11 +97,15 @@ public final class ReplicaLogs {
         return value == null ? 0 : ByteBuffer.wrap(value).getLong();
     }
 
-    private LayoutTracker trackerOf(LogId log, RecoveredLog recovered) {
-        LayoutTracker made = new LayoutTracker(store, log);
+    private Trackers trackersOf(LogId log, RecoveredLog recovered) {
+        Trackers made = new Trackers(new LayoutTracker(store, log), new TransactionTracker(store, log));
         if (recovered.logEnd() > 0) {
-            made.recover(recovered.logStart(), recovered.highWatermark(), recovered.epochs());
-            recovered.tail().forEach(made::appended);
+            made.layout().recover(recovered.logStart(), recovered.highWatermark(), recovered.epochs());
+            recovered.tail().forEach(made.layout()::appended);
+        }
+        if (recovered.condition() != LogCondition.UNREADABLE) {
+            made.transactions().recover(recovered.highWatermark());
+            recovered.tail().forEach(made.transactions()::appended);
         }
         return made;
     }
@@ -109,12 +117,17 @@ public final class ReplicaLogs {
 
     /** The tracker of the current log. */
     public LayoutTracker tracker() {
-        return tracker;
+        return trackers.layout();
+    }
+
+    /** The transactions of the current log. */
+    public TransactionTracker transactions() {
+        return trackers.transactions();
     }
 
     /** The ids of the logs that exist. */
     public List<LogId> all() {
-        return previousTracker == null ? List.of(current) : List.of(current, current.twin());
+        return previousTrackers == null ? List.of(current) : List.of(current, current.twin());
     }
 
     /** Adds the adopted epoch of the current log to a write. */
@@ -128,25 +141,26 @@ public final class ReplicaLogs {
         switch (step) {
             case SET_ASIDE -> {
                 changes.create(current.twin(), seed);
-                exchangeFor(new LayoutTracker(store, current.twin()), changes);
+                LogId twin = current.twin();
+                exchangeFor(new Trackers(new LayoutTracker(store, twin), new TransactionTracker(store, twin)), changes);
             }
             case RESTORE -> {
                 changes.remove(current.twin(), LayoutTracker.STORE_TABLE, PREVIOUS);
-                exchangeFor(Objects.requireNonNull(previousTracker), changes);
+                exchangeFor(Objects.requireNonNull(previousTrackers), changes);
             }
             case DELETE_PREVIOUS -> {
                 changes.delete(current.twin());
-                previousTracker = null;
+                previousTrackers = null;
             }
             case MARK_INCOMPLETE -> changes.put(current, LayoutTracker.STORE_TABLE, INCOMPLETE, MARK);
             case MARK_COMPLETE -> changes.remove(current, LayoutTracker.STORE_TABLE, INCOMPLETE);
         }
     }
 
-    private void exchangeFor(LayoutTracker next, LogChanges changes) {
+    private void exchangeFor(Trackers next, LogChanges changes) {
         changes.put(current, LayoutTracker.STORE_TABLE, PREVIOUS, MARK);
-        previousTracker = tracker;
-        tracker = next;
+        previousTrackers = trackers;
+        trackers = next;
         current = current.twin();
     }
 }

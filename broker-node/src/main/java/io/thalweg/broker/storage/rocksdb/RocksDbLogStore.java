@@ -218,9 +218,9 @@ public final class RocksDbLogStore implements LogStore {
     }
 
     @Override
-    public void scan(LogId log, byte table, byte[] keyPrefix, RowVisitor visitor) {
+    public void scan(LogId log, byte table, byte[] keyPrefix, byte[] firstKey, RowVisitor visitor) {
         whileOpen(() -> {
-            Tables.scan(database, log, new TableKey(table, keyPrefix), visitor);
+            Tables.scan(database, log, new TableKey(table, keyPrefix), firstKey, visitor);
             return visitor;
         });
     }

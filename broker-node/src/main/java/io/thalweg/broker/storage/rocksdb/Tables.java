@@ -14,11 +14,12 @@ final class Tables {
         return Optional.ofNullable(StateReader.value(database, StateRows.tableKey(log, table, key)));
     }
 
-    static void scan(Database database, LogId log, TableKey from, LogStore.RowVisitor visitor) {
+    static void scan(Database database, LogId log, TableKey prefix, byte[] firstKey, LogStore.RowVisitor visitor) {
         int skip = StateRows.tablePrefixBytes();
         StateReader.scan(
                 database,
-                StateRows.tableKey(log, from.table(), from.key()),
+                StateRows.tableKey(log, prefix.table(), firstKey),
+                StateRows.after(StateRows.tableKey(log, prefix.table(), prefix.key())),
                 (key, value) -> visitor.visit(Arrays.copyOfRange(key, skip, key.length), value));
     }
 }

@@ -340,13 +340,13 @@ public final class MemoryLogStore implements LogStore {
     }
 
     @Override
-    public synchronized void scan(LogId log, byte table, byte[] keyPrefix, RowVisitor visitor) {
+    public synchronized void scan(LogId log, byte table, byte[] keyPrefix, byte[] firstKey, RowVisitor visitor) {
         MemoryLog found = written.logs.get(log);
         if (found == null) {
             return;
         }
         for (Map.Entry<TableKey, byte[]> row :
-                found.rows.tailMap(new TableKey(table, keyPrefix), true).entrySet()) {
+                found.rows.tailMap(new TableKey(table, firstKey), true).entrySet()) {
             byte[] key = row.getKey().key();
             boolean inside = row.getKey().table() == table
                     && key.length >= keyPrefix.length

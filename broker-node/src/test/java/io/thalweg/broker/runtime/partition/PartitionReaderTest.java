@@ -27,12 +27,14 @@ import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.broker.runtime.link.PeerDisks;
 import io.thalweg.broker.runtime.link.RuntimeListener;
+import io.thalweg.broker.runtime.link.TransactionCoordinators;
 import io.thalweg.broker.runtime.sending.BulkThrottle;
 import io.thalweg.broker.runtime.sending.ColdReaders;
 import io.thalweg.broker.runtime.sending.FollowerSenders;
 import io.thalweg.broker.runtime.sending.MoveThrottle;
 import io.thalweg.broker.runtime.tail.PartitionTail;
 import io.thalweg.broker.runtime.tail.TailCache;
+import io.thalweg.broker.transaction.partition.TransactionView;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.LeaderEpoch;
@@ -81,7 +83,8 @@ final class PartitionReaderTest {
                     leased::get,
                     DiskSpace.UNLIMITED,
                     new PeerDisks(),
-                    new ColdReaders(Runnable::run, Runnable::run)),
+                    new ColdReaders(Runnable::run, Runnable::run),
+                    TransactionCoordinators.NONE),
             tail,
             looks::remove);
 
@@ -158,7 +161,8 @@ final class PartitionReaderTest {
         // given
         Published behind = published(ReplicaRole.LEADER_STARTING, 5, 0, 1);
         LogLayout trimmed = behind.layout().trimmed(3);
-        looks.add(new Published(LOG, behind.positions(), behind.epochs(), trimmed, behind.offer(), null));
+        looks.add(new Published(
+                LOG, behind.positions(), behind.epochs(), trimmed, behind.offer(), TransactionView.NONE, null));
         looks.addAll(List.of(looks.getLast(), looks.getLast()));
 
         // then
@@ -177,7 +181,8 @@ final class PartitionReaderTest {
         looks.add(leader(5, 0, 4));
         LogLayout cleaned = CleanedLogs.clean(store, LOG, SEED, 5, 4);
         Published after = leader(5, cleaned.storedStart(), cleaned.highWatermark());
-        looks.add(new Published(LOG, after.positions(), after.epochs(), cleaned, after.offer(), null));
+        looks.add(new Published(
+                LOG, after.positions(), after.epochs(), cleaned, after.offer(), TransactionView.NONE, null));
         looks.add(looks.getLast());
         List<ByteBuffer> given = new ArrayList<>();
 
@@ -244,6 +249,7 @@ final class PartitionReaderTest {
                 new EpochHistory(List.of()),
                 new LogLayout(logStart, highWatermark, 0, null, highWatermark, 0),
                 new LogOffer(epoch, logStart, highWatermark, 4, true, false),
+                TransactionView.NONE,
                 null);
     }
 
