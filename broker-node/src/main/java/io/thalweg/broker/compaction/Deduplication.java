@@ -12,6 +12,8 @@ import java.nio.ByteBuffer;
  * pass over the log and leaves one bit per superseded record. The last slice needs no bits: its map is still there when
  * the survivors are copied. If the bits outgrow their memory too, only the first half of the dirty records is
  * deduplicated, and the next cleaning continues from there. Use once, on one thread.
+ *
+ * <p>With a 512 MiB heap, a slice holds about a million 16-byte keys, and the bits cover 230 million records.
  */
 final class Deduplication {
 

@@ -25,6 +25,17 @@ import thalweg.shaded.kafka.common.protocol.ApiKeys;
  * handlers keep state for the connection; the connection ends with its credential.
  *
  * <p>For the connection's event loop, unless a method says otherwise.
+ *
+ * <p><b>Anonymous connections in {@code enforce}</b> may use {@code ApiVersions} and SASL. Every other request receives
+ * Kafka's authorization error without reaching a handler; if the connection were closed instead, clients would retry
+ * forever. The {@code Metadata} response names the contacted broker, because clients ignore errors in metadata without
+ * brokers.
+ *
+ * <p><b>A connection ends with its credential</b> in every mode, and an anonymous connection ends when the mode becomes
+ * {@code enforce}. The credential is checked before each request and by the timer. Pending requests still get
+ * responses, except {@code Fetch}, {@code JoinGroup} and {@code SyncGroup}. A password login is valid until the
+ * password changes or the user is disabled. For an expiring credential, the broker reports the remaining time (at most
+ * a day), so that the client can re-authenticate on the same connection (KIP-368). Other clients reconnect.
  */
 public final class KafkaAdmission {
 

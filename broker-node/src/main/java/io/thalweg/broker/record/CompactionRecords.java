@@ -4,7 +4,32 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The control batches with which a leader compacts and trims its log. Layouts: docs/design/compaction.md. */
+/**
+ * The control batches with which a leader compacts and trims its log. See docs/design/compaction.md.
+ *
+ * <p>Numbers are big-endian, and times are milliseconds since 1970. The three control batches require feature level 2.
+ * Their values follow a version byte:
+ *
+ * <ul>
+ *   <li><b>Part</b> (type 5): whole, stamped batches.
+ *   <li><b>CleanSection</b> (type 6): log start (8), cut (8), end of its records (8), first dirty offset (8), time (8);
+ *       number of spans (4), spans; number of parts (4), parts.
+ *   <li><b>Trim</b> (type 7): log start (8).
+ *   <li><b>Span</b>: end (8), time (8).
+ *   <li><b>Directory entry</b>: offset of the part (8), first offset and end of its batches (8, 8), their bytes (4) and
+ *       records (4), oldest and newest append time (8, 8), latest create time (8).
+ * </ul>
+ *
+ * <p>Each replica stores these rows in its derived table 2:
+ *
+ * <ul>
+ *   <li><b>Layout</b> (key {@code 00}): format 1 (1), highest trim (8), end of the last withheld batch (8), first
+ *       offset and end of the control batches before the high watermark (8, 8). With a clean section, its offset, log
+ *       start, cut and end of records follow (8 each).
+ *   <li><b>Flags</b> (value {@code 01}): key {@code 01} in an incomplete log, key {@code 02} in a previous log.
+ *   <li><b>Adopted epoch</b> (key {@code 03}): the leader epoch (8).
+ * </ul>
+ */
 public final class CompactionRecords {
 
     private static final byte VERSION = 1;

@@ -29,6 +29,15 @@ class ConfigurationPageTest {
     private static String row(Setting setting) {
         String defaultValue = setting.defaultValue();
         String shown = defaultValue == null ? "must be set" : defaultValue.isEmpty() ? "" : "`" + defaultValue + "`";
-        return "| `" + setting.key() + "` | " + shown + " | " + setting.allowed() + " | " + setting.meaning() + " |";
+        return "| `" + setting.key() + "` | " + shown + " | " + allowed(setting) + " | " + setting.meaning() + " |";
+    }
+
+    /** The page explains the common kinds of values once, above the table. */
+    private static String allowed(Setting setting) {
+        return setting.allowed()
+                .replace(", an IPv6 address in brackets, port 0 to 65535 (0 = any free port)", "")
+                .replace("a whole number from ", "")
+                .replace("a duration such as 500ms, 6s or 5m, from ", "")
+                .replace("the path of a PEM file", "a PEM file");
     }
 }

@@ -11,6 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends records with the application's producer. Inject it with any types: {@link ThalwegSerdes} chooses the format by
  * the class of each key and value. Thread-safe.
+ *
+ * <p>The elements of a generic value such as {@code List<Event>} keep their JSON type ids. A listener takes the element
+ * type from its return type. The template infers it from {@code @JsonTypeInfo} on the elements' classes, and does not
+ * see Jackson mix-ins.
  */
 public final class ThalwegTemplate<K, V> {
     private final Producer<K, V> producer;

@@ -39,6 +39,20 @@ import org.slf4j.LoggerFactory;
  * Changes the voters while this voter leads: one change at a time, on a thread of its own that may wait. A change is
  * judged by {@link VoterChangeRule}, the new voter is made ready, Raft replaces exactly the voters that were judged,
  * and whoever is not needed any more is told. Thread-safe.
+ *
+ * <p>A change has these steps:
+ *
+ * <ol>
+ *   <li>{@code VoterChangeRule} rejects a change if the voters heard from in the last three seconds, plus the new one,
+ *       would not be a majority. It also rejects a replacement among fewer than three voters.
+ *   <li>To remove itself, the leader transfers leadership and responds with {@code NOT_METADATA_LEADER}, and the caller
+ *       retries.
+ *   <li>{@code PrepareVoter} makes the new voter start a Raft server without a group.
+ *   <li>The leader probes the new Raft port, and changes the configuration by compare-and-set. Ratis catches the new
+ *       voter up and uses joint consensus. The change is abandoned if the new voter is silent for ten election
+ *       timeouts, at least five seconds.
+ *   <li>{@code ReleaseVoter} goes to the removed voter, or to the new one if the change failed.
+ * </ol>
  */
 public final class VoterChanges implements AutoCloseable {
 

@@ -24,6 +24,27 @@ import org.jspecify.annotations.Nullable;
  * The first handler of an accepted connection, until the connection is admitted. The first byte distinguishes TLS from
  * plaintext. The handlers after this one, gRPC and direct streams, work as they do without TLS. They receive no data
  * before the handshake has succeeded, and gRPC's startup is deferred until the TLS session is available.
+ *
+ * <ol>
+ *   <li>A first byte of {@code 0x16} starts a TLS handshake.
+ *   <li>Plaintext is counted and accepted, or rejected with the TLS alert {@code 15 03 03 00 02 02 46}. An HTTP/2 error
+ *       could carry a message, but gRPC clients would consider the connection successful and reconnect without backoff.
+ *   <li>The handshake runs on the port's thread pool (CPUs / 2), and must finish within 10 s.
+ *   <li>The first decrypted byte distinguishes gRPC from a direct stream. Both expose the session as
+ *       {@code Grpc.TRANSPORT_ATTR_SSL_SESSION}.
+ * </ol>
+ *
+ * <p>Unfinished handshakes count toward the port's connection limit. Rejections are counted, and each port logs at most
+ * one every 10 s.
+ *
+ * <p>The Kafka port shares the client port's certificate, mode and handshake pool, with two differences:
+ *
+ * <ul>
+ *   <li>It also accepts TLS 1.2 with ECDHE and AES-GCM, for older Kafka Java clients. The JDK fallback does not offer
+ *       TLS 1.2, because a client could renegotiate with another certificate.
+ *   <li>It closes a rejected plaintext connection without an alert. Kafka's Java client would read the alert as a
+ *       response length and try to allocate 336 MiB.
+ * </ul>
  */
 final class TlsNegotiation extends ChannelInboundHandlerAdapter {
     private static final byte TLS_HANDSHAKE = 0x16;

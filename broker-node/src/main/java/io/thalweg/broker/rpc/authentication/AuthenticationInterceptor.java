@@ -24,6 +24,27 @@ import org.jspecify.annotations.Nullable;
  * Determines the principal of each call to the client port, and rejects unauthenticated calls that require one. It may
  * run on an event loop, so a call that waits for signature verification or for a delayed rejection does not block a
  * thread. Thread-safe.
+ *
+ * <p>Three queues of each broker bound the cost of a flood:
+ *
+ * <ul>
+ *   <li>Rejections of invalid credentials are delayed by 1 s. Above 16 per address or 128 in total, they are sent
+ *       immediately.
+ *   <li>Up to 128 calls wait for the verification of a JWT. Further calls get {@code OVERLOADED}.
+ *   <li>Up to 1,000 logins are open, each for up to 30 s and with messages of 4 KiB. Further logins get
+ *       {@code OVERLOADED}.
+ * </ul>
+ *
+ * <p>The first two limits are small because each waiting call can hold 256 KiB of unread data. The last two queues are
+ * served round-robin, and evict from the connection with the most entries, so a flood displaces itself unless it has
+ * more connections than the queue has entries. Other credentials, and cached JWTs, do not wait in any queue.
+ *
+ * <p>Delaying failures does not slow password guessing, because an attacker treats any slow response as a failure. So
+ * while an address is at the first limit, its proofs are checked at 50 per second, a rate that all such addresses
+ * share.
+ *
+ * <p>A token is checked again after the delay. If a new token, key or secret reaches the client before the broker, the
+ * call therefore takes a second longer instead of failing.
  */
 public final class AuthenticationInterceptor implements ServerInterceptor {
 

@@ -26,6 +26,11 @@ import org.slf4j.LoggerFactory;
 /**
  * {@code AuthService}: a SCRAM exchange that ends in a session token. It needs {@link AuthenticationInterceptor}.
  * Thread-safe.
+ *
+ * <p>An unknown user receives a salt derived from the name and a seed in the metadata. Like a real salt, it is the same
+ * on all brokers, and the exchange fails only at the proof. The password must still be current when the proof is
+ * checked. The final message must repeat the nonce; the form of old librdkafka versions, with the client nonce twice,
+ * is accepted.
  */
 public final class LoginEndpoint extends AuthServiceGrpc.AuthServiceImplBase {
 

@@ -18,6 +18,13 @@ import org.jspecify.annotations.Nullable;
  * Ends calls whose credential no longer gives the principal with which they began. Streams are judged by a timer, so
  * their messages cost nothing. A unary call is judged again when its request is complete, or a client could open calls
  * in advance and use them after a revocation. Thread-safe.
+ *
+ * <p>A {@code ProduceStream} stops accepting requests, responds to pending ones (for up to 30 s after an expiry,
+ * otherwise 1 s), and closes. Other streams, and a waiting {@code Fetch}, are closed immediately; a group member has
+ * its session timeout to reconnect.
+ *
+ * <p>The detail {@code unanswered=0} guarantees that no request without a response was stored. A user who gains or
+ * loses super-user status receives {@code expired} and only has to call again.
  */
 final class OpenCalls {
 

@@ -31,6 +31,20 @@ import org.slf4j.LoggerFactory;
  * One pass over the compacted partitions that are led here. It cleans those that are due: first those for which a
  * mirror waits, then the dirtiest. Called by one thread at a time; reads from the disk, and takes as long as its
  * cleanings.
+ *
+ * <p>A cleaning is due in these cases:
+ *
+ * <ul>
+ *   <li>The dirty ratio is reached, unless the gain is below 1 MiB and no dirty record is a minute old.
+ *   <li>The oldest dirty record is {@code max.compaction.lag.ms} old.
+ *   <li>Tombstones remain, and the last cleaning was {@code delete.retention.ms} ago, and at least one second for each
+ *       megabyte of log.
+ * </ul>
+ *
+ * <p>The dirty ratio is the possible gain (eligible dirty records and unreferenced bytes) divided by that gain plus
+ * everything else that would be copied. While a replica is catching up, the required ratio is at least 0.5, because a
+ * replica that the cut overtakes must start again. Control batches after the last record have no age, so an idle log is
+ * not cleaned repeatedly.
  */
 public final class Cleaner {
 

@@ -15,6 +15,13 @@ import java.util.List;
  * again when it is back, when another broker's clock agrees, or when it has gone on evenly for a day and the metadata
  * leader's clock does not contradict it: a cluster that was off for a month needs no operator. The day may have stops
  * in it, for a broker that is off every night. {@link #look} is for one thread, the rest for any.
+ *
+ * <p>Another broker's clock must agree in three retention passes. Each run of the process counts toward the day only
+ * after its first hour, and a stop of more than three days resets the count.
+ *
+ * <p>If no time has been recorded, the newest batch provides a lower bound, unless it is in the future. The broker logs
+ * a warning with both times while the doubt alone retains records. Sessions and request timeouts use the monotonic
+ * clock, and retention by size is not affected.
  */
 public final class TimeBounds {
     /** What a clock may be away from what is known without being in doubt. */

@@ -16,6 +16,29 @@ import org.jspecify.annotations.Nullable;
 /**
  * The usage of all users of this broker. A user is remembered while it has a call or a debt, so that a new connection
  * gains it nothing. Anonymous callers and the admin secret have no quota. Thread-safe, never blocks.
+ *
+ * <p>All calls of a user share one token bucket per direction, with a burst of 250 ms. Batches are never split, so the
+ * bucket can go into debt, and each open call can be one batch ahead of the rate. Calls wait in the order in which they
+ * were charged, and a debt outlives its connection. A quota change reaches waiting calls within 500 ms.
+ *
+ * <p>Above the quota, calls are slowed as follows:
+ *
+ * <ul>
+ *   <li>{@code ProduceStream}: is read one batch at a time; responses are not delayed, and carry
+ *       {@code throttle_millis}.
+ *   <li>{@code FetchStream}: the next push waits; a push is 20 ms of the rate, or one batch.
+ *   <li>{@code Produce}: waits before the append.
+ *   <li>{@code Fetch}: waits, and returns no batches after 3/4 of its deadline or 30 s.
+ * </ul>
+ *
+ * <p>In two cases a batch is rejected instead, with {@code OVERLOADED} and {@code quota=produce}, and may be retried:
+ *
+ * <ul>
+ *   <li>A unary {@code Produce} would wait longer than 3/4 of its deadline or 30 s. A timeout would leave its outcome
+ *       unknown.
+ *   <li>Waiting producers hold 48 MiB, or 24 MiB for one user. A stream counts as its last batch, but at least 256 KiB,
+ *       so 96 streams of a user can wait on a broker.
+ * </ul>
  */
 public final class Quotas {
     /** What throttled producers may hold in memory; one user half of it. Below the bound on unfinished messages. */

@@ -12,6 +12,27 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It is damage if the frame was known as durable by one behind it, or if nothing of it is missing: a write that was
  * interrupted ends with the file or has sectors that were never written and are zeros, and a changed bit makes neither.
+ *
+ * <p>The findings are classified as follows:
+ *
+ * <ul>
+ *   <li>A later frame records the missing frame or file as durable: damaged.
+ *   <li>RocksDB has rows of the missing frame: damaged.
+ *   <li>The first file starts too late, or there is no file: damaged.
+ *   <li>The file ends inside the frame: torn.
+ *   <li>A sector has zeros that were not written as zeros: torn.
+ *   <li>Only zeros, except for one byte, where a frame would start: torn.
+ *   <li>A file is missing, short or without a header, and is not known to be durable: torn.
+ *   <li>Anything else, including a single flipped bit: damaged.
+ * </ul>
+ *
+ * <p>An invalid frame is skipped if the database already has its content and its header still leads to the next frame.
+ * Otherwise, later frames serve only as evidence, and are never replayed.
+ *
+ * <p>The old journal is unchanged until the damage is recorded, so a crash during recovery finds the damage again. The
+ * store then durably removes any files that would follow the new journal, creates the new journal atomically, and
+ * removes the other files. An old file that reappears after a power failure is harmless, because it precedes the start
+ * of the new journal.
  */
 public final class JournalReplay {
     /** Instead of a sequence, of a database that never had a journal. */

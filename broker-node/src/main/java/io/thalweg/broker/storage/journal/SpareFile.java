@@ -17,6 +17,16 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link #ready} and {@link #taken} are for the thread that appends, {@link #makeMore} for one other thread. Nothing
  * is made between the two: as long as what is taken still has the name of the spare file, it must not be opened as a
  * new one.
+ *
+ * <p>Syncing a growing file also commits the file system's journal, which costs about 48 KiB and may wait for other
+ * files. The store therefore preallocates the next file, {@code spare}, by writing zeros at 16 MiB/s, and switches to
+ * it as soon as it is ready if the open file is growing. {@code fallocate} would not help, because the first write to
+ * each block still changes file system metadata.
+ *
+ * <p>The zeros double the bytes written. Preallocation therefore starts only if syncs averaged less than 48 KiB in the
+ * first sixteenth of the open file, and if at least 1 GiB is free. If the spare file is late or cannot be written, the
+ * journal continues without it. The two files take up to 128 MiB. Old files are never reused, because recovery relies
+ * on the zeros. A copy-on-write file system gains nothing from preallocation.
  */
 final class SpareFile {
     private static final int STEP_BYTES = 1 << 20;

@@ -6,7 +6,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Chooses the tables whose live batches are copied next. See docs/design/garbage-collection.md. */
+/**
+ * Chooses the tables whose live batches are copied next. See docs/design/garbage-collection.md.
+ *
+ * <p>Tables are copied for these reasons:
+ *
+ * <ul>
+ *   <li>Space: garbage exceeds 12% of the live bytes plus two tables, or a third of the space that is neither live nor
+ *       reserved. The emptiest tables are copied, and all that are at least half garbage.
+ *   <li>Nearly dead: less than 1/64 of a table is live.
+ *   <li>Erasure: during a sweep, every table with a dead batch is copied.
+ *   <li>Small files: eight tables below 4 MiB have a similar size.
+ *   <li>Sorting: 16 tables, or fewer if the broker is idle, have batches below 8 KiB of at least 16 logs that live an
+ *       hour or more.
+ *   <li>Short runs: 512 MiB of tables have runs below 64 KiB that small jobs wrote.
+ * </ul>
+ *
+ * <p>Garbage includes the frames around the batches in a table of the journal. A table with less than 10% garbage is
+ * not copied for space, or 3% when the disk is the limit. Neither is a table whose live bytes will expire within two
+ * passes, unless the disk is full. The store estimates lifetimes from the movement of the log starts, so they work for
+ * retention, trims and compaction alike.
+ *
+ * <p>A job copies at most 16 tables' worth of live bytes, and at most a quarter of the free space above the reserve. On
+ * a full disk it copies one table, or half a table's worth, into the reserve. While producers write, the collector
+ * rests three times as long as it works, unless space is short or garbage has reached twice its limit.
+ */
 final class CollectionPolicy {
     private static final double GARBAGE_PER_LIVE_BYTE = 0.12;
     private static final int TOLERATED_TABLES = 2;

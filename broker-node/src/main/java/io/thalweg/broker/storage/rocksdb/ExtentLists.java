@@ -12,6 +12,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The stored list of each table: a header and its extents, in parts. A list covers every live batch of its table. It
  * can also cover batches that have died or were copied, which costs space until it is verified, but never a record.
+ *
+ * <p>Part 0 has the table's last position (8), listed bytes, flags (1: had dead batches, 2: unverified), bytes of the
+ * job that wrote the table, and the number of further parts. These parts list each extent's uid, first offset, number
+ * of offsets, preceding log bytes and size.
  */
 final class ExtentLists {
     private static final int KEY_BYTES = 1 + Long.BYTES + Integer.BYTES;

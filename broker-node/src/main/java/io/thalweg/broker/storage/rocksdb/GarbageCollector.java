@@ -14,6 +14,10 @@ import java.util.function.LongSupplier;
  * Runs the passes of garbage collection: deletes dead tables, copies the live batches out of others, and scrubs. The
  * parts are described in docs/design/garbage-collection.md. For one thread at a time, except {@link #stop} and
  * {@link #usage}.
+ *
+ * <p>Only a few numbers for each table are in memory, including one live extent. A list is read again when that extent
+ * dies. All lists are read when 1 KiB has died for each extent, after a truncation marker is stored, and every 20
+ * passes (less often above two million extents). On a full disk and for erasure, any deletion is enough.
  */
 final class GarbageCollector implements AutoCloseable {
     /** The copier reads every batch of its tables, so it pays to load their indexes: up to 1 MiB for each. */

@@ -8,7 +8,17 @@ import io.thalweg.broker.record.RecordBatch;
 import java.nio.ByteBuffer;
 
 /**
- * An entry of the index: where a batch lies and what is asked of it without reading it. Layout: docs/design/storage.md.
+ * An entry of the index: where a batch lies and what is asked of it without reading it. Its key is the partition uid
+ * (4) and the base offset (8). Numbers are big-endian, and sizes in parentheses are bytes.
+ *
+ * <ul>
+ *   <li><b>Index row of a batch</b>: position (8), length (4), last offset delta (4), append time (8), max create time
+ *       (8), chain hash after the batch (8), cumulative log bytes (8). The highest bit of the length marks a batch that
+ *       is withheld from clients.
+ *   <li><b>Index row of a run</b>: position (8) and log bytes before the run. Then, for each batch: twice the length
+ *       plus the withheld bit, number of offsets, append time minus the previous one, max create time minus append
+ *       time, chain hash (8). Numbers without a size are varints, and differences are zigzag-encoded.
+ * </ul>
  *
  * @param position where the batch lies: see {@link DataTable}
  * @param length bytes of the batch

@@ -16,7 +16,17 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads batches and performs index lookups. Thread-safe. */
+/**
+ * Reads batches and performs index lookups. Thread-safe.
+ *
+ * <p>Batches are read directly from the journal or table file, because RocksDB would copy them twice more. RocksDB
+ * reads only tables written by 0.1.0, and journal tables with more than 8,192 batches, whose block index would take too
+ * much memory. A file is closed within 30 s after its last batch is deleted, which releases its space.
+ *
+ * <p>A read uses one snapshot of the index, so a concurrent truncation never yields a mix of old and new batches. If a
+ * check fails, the reader looks up the index rows and epoch list again under the write lock. It retries if they have
+ * changed, and otherwise reports damage.
+ */
 final class LogReader {
 
     private final Database database;

@@ -30,7 +30,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The log store in RocksDB; docs/design/storage.md describes its rows, options and recovery. */
+/** The log store in RocksDB; docs/design/storage.md describes its rows and recovery. */
 public final class RocksDbLogStore implements LogStore {
     /** A read of one old batch must not load a large index, so tables of small batches are read through RocksDB. */
     private static final int MAX_BLOCKS = 8_192;

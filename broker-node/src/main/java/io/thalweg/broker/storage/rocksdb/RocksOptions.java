@@ -15,7 +15,22 @@ import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.WriteBufferManager;
 
-/** The native options of one database, closed together. docs/design/storage.md gives the reasons. */
+/**
+ * The native options of one database, closed together. The reasons for them:
+ *
+ * <ul>
+ *   <li>Compression is off, because producers compress batches.
+ *   <li>All families are flushed together. {@code data} uses its write buffers only in a replay.
+ *   <li>Write buffers are separate from the block cache, so that they evict no blocks.
+ *   <li>The block cache is small, because batches are cached in the tails and the page cache.
+ *   <li>{@code index} and {@code state} have a two-level block index, so a lookup reads 4 KiB blocks in a table of any
+ *       size. Their small base level and file size bound the deleted rows, and the free space that a compaction needs.
+ *   <li>Block checksums are XXH3, and CRC-32C in journal tables, which is the fastest for each writer.
+ *   <li>Nothing is flushed at shutdown, because the journal has the data.
+ *   <li>A background error is fatal, so RocksDB never resumes after one.
+ *   <li>RocksDB may use a quarter of the process's open files; the rest is for connections.
+ * </ul>
+ */
 final class RocksOptions implements AutoCloseable {
     /** Of tables that are written through the page cache. */
     private static final int OPEN_FILES_PART = 4;

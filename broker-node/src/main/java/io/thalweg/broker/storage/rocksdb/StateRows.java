@@ -10,7 +10,30 @@ import io.thalweg.broker.record.EpochOffset;
 import io.thalweg.broker.record.LogId;
 import java.nio.ByteBuffer;
 
-/** Keys and values of the state family. Layout: docs/design/storage.md. */
+/**
+ * Keys and values of the state family. Numbers are big-endian, sizes in parentheses are bytes, and {@code uid} is the
+ * partition uid (4).
+ *
+ * <pre>
+ * key                                  value
+ * 00                                   write sequence (8), next position (8)
+ * 01, uid                              the log row
+ * 02, uid, leader epoch (8)            the epoch's first offset (8), and the chain hash there (8)
+ * 03, uid, table (1), row key          a row of a derived table: 1 producers, 2 trims and clean section, 16 groups
+ * 04                                   the last journal frame whose rows are in the database (8)
+ * 05                                   the last recorded time, in ms since 1970 (8); optional
+ * 06                                   a clock in doubt: its time (8), and how long it has run steadily (8)
+ * 07, table position (8), part (4)     the table's extent list
+ * 08, uid, offset (8), position (8)    empty; a truncation marker, with the next position
+ * 09, kind (1)                         0: position below which tables are listed; 1: position of the next run table;
+ *                                      2: start of the last erasure sweep (8)
+ * 0a, uid, end offset (8)              a time mark: first offset (8), latest create time (8)
+ * </pre>
+ *
+ * <p>The log row has: topic id (16), partition (4), log start (8), high watermark (8), applied offset (8), offset at
+ * which the log was created or reset (8), chain hash there (8), flags (1; bit 0: unsynced acknowledgements, bit 1:
+ * damaged), leader epoch in which the high watermark was learned (8).
+ */
 final class StateRows {
     private static final byte COUNTERS = 0;
     private static final byte LOG = 1;

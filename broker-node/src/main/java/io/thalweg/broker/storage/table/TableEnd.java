@@ -12,6 +12,23 @@ import java.util.function.LongUnaryOperator;
 /**
  * What makes a table of a file that holds the blocks of batches and whatever else between them: an index in parts that
  * names each block, an index of the parts, properties, and a footer.
+ *
+ * <p>RocksDB addresses blocks by offset and length, so it ignores the frame data between them. Numbers are
+ * little-endian. A key is the position (8, big-endian), then sequence number 0 and type 1 (8).
+ *
+ * <ul>
+ *   <li><b>Batch block</b>: varint 0, varint 16, batch length (varint), key, batch, entry offset 0 (4), entry count 1
+ *       (4), trailer.
+ *   <li><b>Trailer</b>: compression 0 (1), masked CRC-32C of the block and the compression byte (4).
+ *   <li><b>Index partition</b>, for 128 blocks: each entry has varint 0, varint 16, value length (varint), last key,
+ *       and the block's offset and length without trailer (varints). The entry offsets (4 each), the entry count and a
+ *       trailer follow. The top-level index lists the partitions in the same way.
+ *   <li><b>Properties and metaindex</b>, as RocksDB writes them: comparator, external file version 2, two-level index,
+ *       counts.
+ *   <li><b>Footer</b>, 53 bytes: checksum type 1, locations of metaindex and index, format 5, magic.
+ * </ul>
+ *
+ * <p>{@code TableEndTest} checks this format with RocksDB's own reader.
  */
 public final class TableEnd {
     static final long MAGIC = 0x88e241b785f4cff7L;

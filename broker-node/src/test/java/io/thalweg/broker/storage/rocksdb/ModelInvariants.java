@@ -11,7 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** The rules that {@link StoreModel} checks between its steps. */
+/**
+ * The rules that {@link StoreModel} checks between its steps.
+ *
+ * <p>After a collector pass, the store serves every live batch and has deleted every dead table. After a restart or a
+ * kill, it contains all writes, and after a power failure, a prefix that includes the synced ones. After a flipped bit,
+ * it serves the original bytes or reports damage, and keeps the batches of earlier writes.
+ */
 final class ModelInvariants {
     private ModelInvariants() {}
 

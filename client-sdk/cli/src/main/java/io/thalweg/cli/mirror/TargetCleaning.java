@@ -9,6 +9,11 @@ import java.util.function.LongSupplier;
  * Has the target cleaned where the source was cleaned. The source's cleaning appears as a gap in its offsets. The
  * mirror pauses there, so that the target's cleaning takes these offsets and no record is shifted. For one thread at a
  * time.
+ *
+ * <p>The mirror repeats {@code CopyBatches} with {@code compact} until the target's cleaning has ended, for at most a
+ * minute. The target cleans at half its dirty ratio and writes parts of twice the size, so its cleaning normally fits
+ * into the gap. If the source was written during its cleaning, the gap is split, and some records are shifted until the
+ * rest of the gap absorbs the difference. A new copy is not cleaned. Rebuilt batches keep their source offsets.
  */
 final class TargetCleaning {
     /** After this time the mirror continues, and the cleaning shifts the records that are copied meanwhile. */

@@ -19,6 +19,20 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /**
  * Copies one Kafka partition. Every record gets its Kafka offset, and every other offset becomes a gap; where that is
  * impossible, the copy stops. For one thread at a time.
+ *
+ * <p><b>Resuming.</b> The mirror reads again from the last copied record, and compares that record with the copy. A
+ * difference, or a record where the copy has a gap, shows that Kafka was truncated. While the mirror runs, the consumer
+ * detects truncation by leader epochs. A truncation goes unnoticed only if the mirror was down, and Kafka has since
+ * compacted or deleted that record or has the same one there. Batch boundaries differ between attempts, so after a
+ * mismatch the batches are built again.
+ *
+ * <p><b>Topic ids.</b> Kafka's clients address topics by name. After each read of records or offsets, and before it
+ * writes them, the mirror confirms that the topic still has its id. Before Kafka 2.8, topics have no id, and only the
+ * comparison above detects a recreated topic.
+ *
+ * <p><b>Missed tombstones.</b> The sync time of {@code TombstoneWatch} applies, but a hole may also be a transaction
+ * marker. When the mirror finds a hole after {@code delete.retention.ms}, it counts Kafka's records in the copied
+ * range. If Kafka still has all of them, no key of the copy was deleted, and the sync time restarts.
  */
 final class KafkaLog {
 

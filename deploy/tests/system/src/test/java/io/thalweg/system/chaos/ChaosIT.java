@@ -18,6 +18,18 @@ import org.junit.jupiter.api.Test;
  * Three broker processes under faults. {@code -Dchaos.seed} repeats a choice of faults (their timing stays the
  * machine's), {@code -Dchaos.seconds} and {@code -Dchaos.runs} make it longer, {@code -Dchaos.faults} names the faults.
  * Without any of these, seed and faults are always the same.
+ *
+ * <p>{@code -Dchaos.faults} takes names such as {@code POWER_CUT_ALL,SLOW_DISK_LEADER}. {@code -Dchaos.network} is
+ * {@code namespaces}, {@code proxy} or {@code loopback}; the default is the first that is available.
+ *
+ * <p><b>Network partitions.</b> {@code namespaces} (Linux, root) gives each broker a network namespace and drops
+ * packets, so a one-way partition soon stalls both directions. {@code proxy} (Linux) holds the bytes in a TCP proxy and
+ * delivers them afterwards, so the other direction keeps flowing. {@code loopback} omits network faults.
+ *
+ * <p><b>Power failures and disks.</b> These faults need Linux and a C compiler ({@code cc}), and are otherwise omitted
+ * with a notice. A shim library ({@code chaos/disk/shim.c}) records each broker's writes, syncs and renames. A power
+ * failure rebuilds the data directory from the synced data and a random subset of the other sectors. The shim also
+ * simulates slow and full disks.
  */
 final class ChaosIT {
     private static final int MOST_SHOWN = 20;

@@ -20,6 +20,18 @@ import org.junit.jupiter.api.Test;
 /**
  * Three brokers on small disks, of which a large share is live, take many times the size of a disk without refusing a
  * write. Afterwards every broker has all retained records and committed offsets.
+ *
+ * <pre>
+ * parameter                        .ci/run   .ci/release   system property
+ * size of each disk in MiB            1024          1536   soak.disk.mib
+ * live share of the disk in %           45            55   soak.live.percent
+ * bytes written, in disk sizes           2            20   soak.turnovers
+ * kills                                  2            12   soak.kills
+ * </pre>
+ *
+ * <p>Of the space above the 256 MiB reserve, the live shares are 60 % and 66 %. In proportion to the disks, journal
+ * files have 4 MiB ({@code -Dthalweg.journal.bytes}), and retention runs every second
+ * ({@code -Dthalweg.retention.millis}).
  */
 final class StorageSoakIT {
     private static final Path HOME = Path.of("../../..").toAbsolutePath().normalize();

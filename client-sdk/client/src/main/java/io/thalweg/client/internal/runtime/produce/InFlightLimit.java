@@ -11,6 +11,11 @@ import java.util.Arrays;
  * last seconds, because this limit may itself cause lower rates. The latency is the minimum over the last minute,
  * because higher samples include queueing. The queues are drained briefly every six seconds, so that the window always
  * contains a sample without queueing. Confined to the send loop.
+ *
+ * <p>The constants are tuned. With a minimum of 1 MiB, brokers have too few batches to process together, and throughput
+ * falls. Doubling the time and the minimum gains about 5% of throughput and doubles the latency (256 KB batches, two
+ * CPUs). The limit applies to the whole producer, because a limit per partition would make a thread that sends keyed
+ * records wait for the slowest partition.
  */
 final class InFlightLimit {
     /** Never less than this: enough for some hundred small batches, and so little that nobody waits long for it. */
