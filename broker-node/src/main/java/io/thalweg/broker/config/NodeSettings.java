@@ -14,10 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param rack where it stands; empty when not said
  * @param dataDirectory its only folder
  * @param eraseAfter how long deleted records may stay in that folder; null for no limit
+ * @param transactionMaxTimeoutMillis the longest timeout of a transaction that this broker coordinates
  */
 public record NodeSettings(
         UUID clusterId,
         BrokerId broker,
         String rack,
         Path dataDirectory,
-        @Nullable Duration eraseAfter) {}
+        @Nullable Duration eraseAfter,
+        int transactionMaxTimeoutMillis) {}

@@ -20,6 +20,7 @@ public final class SettingCatalogue {
     static final String COMPACTION_RATE = "compaction.bytes.per.second";
     static final String ERASE_AFTER = "storage.erase.after";
     static final String BULK_RATE = "replication.bulk.bytes.per.second";
+    static final String TRANSACTION_TIMEOUT = "transaction.max.timeout.ms";
     static final String SHUTDOWN_TIMEOUT = "shutdown.timeout";
     static final String CLIENT_BIND = "listener.client.bind";
     static final String CLIENT_ADVERTISED = "listener.client.advertised";
@@ -166,6 +167,11 @@ public final class SettingCatalogue {
                     "never",
                     "a duration such as 12h or 30d, from 1s to 3650d, or never",
                     "How long deleted records may remain in the files of this broker."),
+            new Setting(
+                    TRANSACTION_TIMEOUT,
+                    "3600000",
+                    "1000 to 604800000",
+                    "The longest transaction timeout that a producer may request, in milliseconds."),
             new Setting(
                     SHUTDOWN_TIMEOUT,
                     "285s",

@@ -32,7 +32,12 @@ final class SettingsReader {
 
     ServerSettings read() throws SettingsException {
         NodeSettings node = new NodeSettings(
-                clusterId(), brokerId(), RackSetting.read(values), folder(SettingCatalogue.DATA_DIR), eraseAfter());
+                clusterId(),
+                brokerId(),
+                RackSetting.read(values),
+                folder(SettingCatalogue.DATA_DIR),
+                eraseAfter(),
+                transactionMaxTimeoutMillis());
         QuorumSettings quorum = new QuorumSettings(
                 voters(),
                 duration(SettingCatalogue.SESSION_TIMEOUT, Duration.ofSeconds(2), Duration.ofMinutes(1)),
@@ -59,6 +64,15 @@ final class SettingsReader {
         return values.text(SettingCatalogue.ERASE_AFTER).equalsIgnoreCase("never")
                 ? null
                 : duration(SettingCatalogue.ERASE_AFTER, Duration.ofSeconds(1), Duration.ofDays(3_650));
+    }
+
+    private int transactionMaxTimeoutMillis() throws SettingsException {
+        String text = values.text(SettingCatalogue.TRANSACTION_TIMEOUT);
+        int millis = text.matches("\\d{1,9}") ? Integer.parseInt(text) : 0;
+        if (millis < 1_000 || millis > Duration.ofDays(7).toMillis()) {
+            throw values.notAllowed(SettingCatalogue.TRANSACTION_TIMEOUT);
+        }
+        return millis;
     }
 
     private ListenersSettings listeners(BrokerId self, QuorumSettings quorum) throws SettingsException {

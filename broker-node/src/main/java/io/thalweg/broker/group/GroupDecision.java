@@ -1,5 +1,6 @@
 package io.thalweg.broker.group;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,18 @@ public record GroupDecision(
         rows = List.copyOf(rows);
         effects = List.copyOf(effects);
         notes = List.copyOf(notes);
+    }
+
+    /** The members that the rows remove, other than those of the classic protocol. */
+    public List<RemovedMember> removedMembers() {
+        List<RemovedMember> removed = new ArrayList<>();
+        for (GroupRow row : rows) {
+            RemovedMember member = GroupRows.removedMember(row);
+            if (member != null) {
+                removed.add(member);
+            }
+        }
+        return removed;
     }
 
     static GroupDecision refused(GroupRejection rejection) {

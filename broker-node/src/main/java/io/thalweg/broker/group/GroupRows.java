@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The coordinator's table as bytes. Key: kind (1 member, 2 offset, 7 consumer type), group, then member id, (topic id,
@@ -39,7 +40,7 @@ final class GroupRows {
         void consumerType(GroupId group);
     }
 
-    private interface Fields {
+    interface Fields {
         void writeTo(DataOutputStream out) throws IOException;
     }
 
@@ -49,6 +50,19 @@ final class GroupRows {
             out.writeUTF(group.value());
             out.writeUTF(member.value());
         });
+    }
+
+    /** Null unless the row removes a member. */
+    static @Nullable RemovedMember removedMember(GroupRow row) {
+        byte[] key = row.key();
+        if (row.value() != null || key[0] != MEMBER) {
+            return null;
+        }
+        try (var in = new DataInputStream(new ByteArrayInputStream(key, 1, key.length - 1))) {
+            return new RemovedMember(new GroupId(in.readUTF()), new MemberId(in.readUTF()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     static byte[] offsetKey(GroupId group, PartitionId partition) {
@@ -138,7 +152,7 @@ final class GroupRows {
         }
     }
 
-    private static CommittedOffset readOffset(DataInputStream in) throws IOException {
+    static CommittedOffset readOffset(DataInputStream in) throws IOException {
         return new CommittedOffset(in.readLong(), in.readLong(), in.readUTF(), in.available() > 0 && in.readBoolean());
     }
 
@@ -189,17 +203,17 @@ final class GroupRows {
         return new TopicSubscription(topics, pattern, assignor);
     }
 
-    private static void write(DataOutputStream out, PartitionId partition) throws IOException {
+    static void write(DataOutputStream out, PartitionId partition) throws IOException {
         out.writeLong(partition.topic().value().getMostSignificantBits());
         out.writeLong(partition.topic().value().getLeastSignificantBits());
         out.writeInt(partition.index());
     }
 
-    private static PartitionId readPartition(DataInputStream in) throws IOException {
+    static PartitionId readPartition(DataInputStream in) throws IOException {
         return new PartitionId(new TopicId(new UUID(in.readLong(), in.readLong())), in.readInt());
     }
 
-    private static byte[] bytes(Fields fields) {
+    static byte[] bytes(Fields fields) {
         var buffer = new ByteArrayOutputStream();
         try (var out = new DataOutputStream(buffer)) {
             fields.writeTo(out);

@@ -1,6 +1,6 @@
 package io.thalweg.broker.group;
 
-import io.thalweg.broker.group.GroupRejection.Reason;
+import io.thalweg.broker.record.TransactionMarker;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import java.util.HashMap;
@@ -32,6 +32,7 @@ public final class GroupShard {
     private final ReadRights rights;
     private final ClassicGroups classic;
     private final Map<GroupId, ConsumerGroup> groups = new TreeMap<>();
+    private final PendingOffsets pending = new PendingOffsets();
     /** By id, in the order in which they were told. */
     private Map<TopicId, TopicShape> catalog = Map.of();
 
@@ -52,6 +53,10 @@ public final class GroupShard {
 
     /** Restores one row of the committed table; before the first other call. */
     public void restore(byte[] key, byte[] value, long nowMillis) {
+        if (PendingOffsetRows.owns(key)) {
+            PendingOffsetRows.restore(key, value, pending);
+            return;
+        }
         GroupRows.decode(key, value, new GroupRows.Reader() {
             @Override
             public void member(GroupId group, GroupMember member) {
@@ -105,6 +110,7 @@ public final class GroupShard {
     /** Forgets the offsets of topics that are deleted for certain (a tombstone, not mere absence). */
     public GroupDecision onTopicsDeleted(Set<TopicId> deleted) {
         var decision = new DecisionBuilder();
+        pending.discard(entry -> deleted.contains(entry.partition().topic()), decision);
         for (ConsumerGroup group : List.copyOf(groups.values())) {
             List.copyOf(group.offsets().keySet()).stream()
                     .filter(partition -> deleted.contains(partition.topic()))
@@ -121,76 +127,9 @@ public final class GroupShard {
             return GroupDecision.refused(GroupRejection.classicMembers(request.group(), others));
         }
         ConsumerGroup group = group(request.group());
-        var decision = new DecisionBuilder();
-        GroupMember known = request.memberId().isEmpty() ? null : group.member(new MemberId(request.memberId()));
-        if (known == null && !request.memberId().isEmpty()) {
-            return refuseToResume(group, request);
-        }
-        GroupMember member = known != null ? resume(group, known, request, decision) : enter(group, request, decision);
-        group.connected(member, connection, nowMillis);
-        decision.effect(new GroupEffect.Joined(
-                connection, member.id(), ConsumerGroup.heartbeatIntervalMillis(request.origin())));
-        long before = member.epoch();
-        group.reconcile(catalog, decision);
-        GroupMember now = group.member(member.id());
-        if (now != null && now.epoch() == before) {
-            group.tell(now, decision);
-        }
-        return decision.build();
-    }
-
-    /**
-     * Refuses a member id whose session has ended, so that the client joins as a new member. If another process has
-     * taken over the static id, the refusal is final: the newer process keeps the id.
-     */
-    private GroupDecision refuseToResume(ConsumerGroup group, JoinRequest request) {
+        GroupDecision decision = StreamProtocol.join(group, request, connection, catalog, nowMillis);
         forgetIfEmpty(group);
-        return GroupDecision.refused(
-                group.staticMember(request.staticId()) != null
-                        ? GroupRejection.replaced(group.id(), request.staticId())
-                        : GroupRejection.unknownMember(group.id(), request.memberId()));
-    }
-
-    private static GroupMember resume(
-            ConsumerGroup group, GroupMember known, JoinRequest request, DecisionBuilder decision) {
-        endStream(group, known.id(), "the member joined again on another stream", decision);
-        GroupMember resumed = known.rejoined(request.origin(), request.subscription());
-        group.put(resumed, decision);
-        return resumed;
-    }
-
-    private static GroupMember enter(ConsumerGroup group, JoinRequest request, DecisionBuilder decision) {
-        GroupMember previous = group.staticMember(request.staticId());
-        GroupMember entered;
-        if (previous == null) {
-            entered = GroupMember.joining(
-                    request.newMemberId(), request.staticId(), request.origin(), request.subscription());
-        } else {
-            endReplaced(group, previous, decision);
-            group.remove(previous.id(), decision);
-            entered = previous.takenOverBy(request.newMemberId(), request.origin(), request.subscription());
-        }
-        group.put(entered, decision);
-        String replaced = previous == null ? "" : ", replacing " + previous.id().value();
-        decision.note(
-                group.id(), entered, "joined for " + request.subscription().summary() + replaced);
-        return entered;
-    }
-
-    /** Ends the stream of a replaced member. An empty assignment comes first, in case its client polls on. */
-    private static void endReplaced(ConsumerGroup group, GroupMember previous, DecisionBuilder decision) {
-        MemberConnection old = group.connectionOf(previous.id());
-        if (old != null) {
-            decision.effect(new GroupEffect.Assigned(old, previous.epoch() + 1, List.of()));
-            decision.effect(new GroupEffect.Ended(old, GroupRejection.replaced(group.id(), previous.staticId())));
-        }
-    }
-
-    private static void endStream(ConsumerGroup group, MemberId member, String why, DecisionBuilder decision) {
-        MemberConnection old = group.connectionOf(member);
-        if (old != null) {
-            decision.effect(new GroupEffect.Ended(old, new GroupRejection(Reason.FENCED_MEMBER, why)));
-        }
+        return decision;
     }
 
     /** The member is alive on that stream. */
@@ -234,7 +173,22 @@ public final class GroupShard {
     /** Commits positions of a member without a stream. */
     public Answered<HeartbeatError> onHeartbeatCommit(
             GroupId groupId, MemberId member, long memberEpoch, Map<PartitionId, CommittedOffset> offsets) {
-        return byHeartbeatRules(groupId, rules -> rules.onCommit(member, memberEpoch, offsets));
+        Answered<HeartbeatError> answered =
+                byHeartbeatRules(groupId, rules -> rules.onCommit(member, memberEpoch, offsets));
+        if (answered.answer() != HeartbeatError.NONE) {
+            return answered;
+        }
+        var decision = new DecisionBuilder();
+        decision.add(answered.decision());
+        pending.discard(groupId, offsets.keySet(), decision);
+        return new Answered<>(decision.build(), HeartbeatError.NONE);
+    }
+
+    /** Whether a member without a stream may commit these partitions. */
+    public HeartbeatError checkHeartbeatCommit(
+            GroupId groupId, MemberId member, long memberEpoch, Set<PartitionId> partitions) {
+        return byHeartbeatRules(groupId, rules -> rules.checkCommit(member, memberEpoch, partitions))
+                .answer();
     }
 
     private <T> Answered<T> byHeartbeatRules(GroupId groupId, Function<HeartbeatProtocol, T> request) {
@@ -309,7 +263,7 @@ public final class GroupShard {
             if (known != null) {
                 decision.note(groupId, known, note);
                 if (!Objects.equals(endsItself, group.connectionOf(member))) {
-                    endStream(group, member, "the session ended", decision);
+                    StreamProtocol.endStream(group, member, "the session ended", decision);
                 }
                 group.remove(member, decision);
             }
@@ -347,9 +301,31 @@ public final class GroupShard {
         var decision = new DecisionBuilder();
         if (refusal == null) {
             rule.kept(member, offsets).forEach(kept -> group.commit(kept.getKey(), kept.getValue(), decision));
+            pending.discard(groupId, offsets.keySet(), decision);
         }
         forgetIfEmpty(group);
         return refusal == null ? decision.build() : GroupDecision.refused(refusal);
+    }
+
+    /** Why a member may not commit these partitions; null if it may. With no partitions, it must only exist. */
+    public @Nullable GroupRejection checkCommit(
+            GroupId groupId, MemberId member, long memberEpoch, Set<PartitionId> partitions) {
+        ConsumerGroup group = groups.get(groupId);
+        return group == null
+                ? GroupRejection.unknownMember(groupId, member.value())
+                : new OffsetCommitRule(group, catalog).refusal(member, memberEpoch, partitions);
+    }
+
+    public PendingOffsets pendingOffsets() {
+        return pending;
+    }
+
+    /** A transaction has ended: its pending offsets are committed or dropped. The decision always has a row. */
+    public GroupDecision onMarker(TransactionMarker marker) {
+        var decision = new DecisionBuilder();
+        pending.end(
+                marker, entry -> group(entry.group()).commit(entry.partition(), entry.offset(), decision), decision);
+        return decision.build();
     }
 
     /**
@@ -385,6 +361,7 @@ public final class GroupShard {
         ConsumerGroup group = group(groupId);
         List.copyOf(group.offsets().keySet()).forEach(partition -> group.forgetOffset(partition, decision));
         group.setConsumerType(false, decision);
+        pending.discard(entry -> entry.group().equals(groupId), decision);
         groups.remove(groupId);
         classic.forget(groupId).forEach(decision::row);
         return decision.build();
@@ -401,9 +378,14 @@ public final class GroupShard {
         Set<TopicId> kept = subscribedAmong(groupId, partitions);
         var decision = new DecisionBuilder();
         ConsumerGroup group = group(groupId);
-        List.copyOf(group.offsets().keySet()).stream()
-                .filter(partition -> partitions.contains(partition) && !kept.contains(partition.topic()))
+        List<PartitionId> removed = partitions.stream()
+                .filter(partition -> !kept.contains(partition.topic()))
+                .sorted(PartitionOrder.BY_TOPIC_AND_INDEX)
+                .toList();
+        removed.stream()
+                .filter(group.offsets()::containsKey)
                 .forEach(partition -> group.forgetOffset(partition, decision));
+        pending.discard(groupId, removed, decision);
         forgetIfEmpty(group);
         return decision.build();
     }

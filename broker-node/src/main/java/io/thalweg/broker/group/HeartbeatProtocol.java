@@ -5,6 +5,7 @@ import io.thalweg.metadata.model.TopicId;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -186,6 +187,14 @@ final class HeartbeatProtocol {
      * it joins again, so a delayed commit of its former life can have the present epoch.
      */
     HeartbeatError onCommit(MemberId memberId, long epoch, Map<PartitionId, CommittedOffset> offsets) {
+        HeartbeatError error = checkCommit(memberId, epoch, offsets.keySet());
+        if (error == HeartbeatError.NONE) {
+            offsets.forEach((partition, offset) -> group.commit(partition, offset, decision));
+        }
+        return error;
+    }
+
+    HeartbeatError checkCommit(MemberId memberId, long epoch, Set<PartitionId> partitions) {
         GroupMember member = heartbeatMember(memberId);
         if (member == null) {
             return HeartbeatError.UNKNOWN_MEMBER_ID;
@@ -193,13 +202,9 @@ final class HeartbeatProtocol {
         boolean current =
                 epoch <= member.epoch() && epoch >= group.heartbeatsOf(member).toldEpoch();
         boolean taken = !member.origin().isAway()
-                && offsets.keySet().stream()
+                && partitions.stream()
                         .allMatch(partition -> member.mayCommit(partition, epoch) || current && isFree(partition));
-        if (!taken) {
-            return HeartbeatError.STALE_MEMBER_EPOCH;
-        }
-        offsets.forEach((partition, offset) -> group.commit(partition, offset, decision));
-        return HeartbeatError.NONE;
+        return taken ? HeartbeatError.NONE : HeartbeatError.STALE_MEMBER_EPOCH;
     }
 
     private boolean isFree(PartitionId partition) {

@@ -21,6 +21,11 @@ public record Enlistment(
          * The participant has this transaction open. If the number is current, the participant is added. Otherwise the
          * response is {@link EnlistResponse.Ended}. The producer epoch is not checked.
          */
-        OPEN
+        OPEN,
+        /**
+         * An operator aborts a transaction that the participant has open. As {@link #OPEN}, but a current number is
+         * aborted first, so the response is never {@link EnlistResponse.Added}.
+         */
+        ABORT
     }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The classic groups of one coordinator partition, around the {@link GroupShard} that has their offsets and all other
@@ -187,6 +188,33 @@ public final class ClassicShard {
         }
         decision.answer(ticket, error);
         return decision.build();
+    }
+
+    /**
+     * Whether a member of either Kafka protocol may commit these partitions in a transaction. Unlike a plain commit,
+     * this is also allowed while a rebalance completes, and for a caller that names no member.
+     */
+    public ClassicError checkTransactionalCommit(
+            GroupId id, ClassicIdentity identity, int generation, Set<PartitionId> partitions, long nowMillis) {
+        boolean anonymous =
+                identity.memberId().isEmpty() && identity.instanceId().isEmpty();
+        if (generation < 0 && (anonymous || shard.size(id) == 0)) {
+            return ClassicError.NONE;
+        }
+        if (shard.size(id) == groups.size(id)) {
+            return groups.get(id).hear(identity, generation, clock.at(nowMillis));
+        }
+        MemberId member;
+        try {
+            member = new MemberId(identity.memberId());
+        } catch (IllegalArgumentException e) {
+            return ClassicError.UNKNOWN_MEMBER_ID;
+        }
+        return switch (shard.checkHeartbeatCommit(id, member, generation, partitions)) {
+            case NONE -> ClassicError.NONE;
+            case STALE_MEMBER_EPOCH -> ClassicError.ILLEGAL_GENERATION;
+            default -> ClassicError.UNKNOWN_MEMBER_ID;
+        };
     }
 
     private ClassicError hear(

@@ -31,9 +31,12 @@ final class ClassicRequests implements ClassicAccess {
     }
 
     private final Route route;
+    private final Route commits;
     private final Supplier<ClusterImage> image;
 
-    ClassicRequests(Route route, Supplier<ClusterImage> image) {
+    /** @param commits the route of offset commits */
+    ClassicRequests(Route route, Route commits, Supplier<ClusterImage> image) {
+        this.commits = commits;
         this.route = route;
         this.image = image;
     }
@@ -71,10 +74,9 @@ final class ClassicRequests implements ClassicAccess {
             int generation,
             Map<PartitionId, CommittedOffset> offsets,
             GroupListener<ClassicError> listener) {
-        run(
-                group,
-                (shard, ticket, now) -> shard.onCommit(group, identity, generation, offsets, ticket, now),
-                listener.mapping(ClassicAnswer::error));
+        Call call = (shard, ticket, now) -> shard.onCommit(group, identity, generation, offsets, ticket, now);
+        commits.run(
+                group, partition -> partition.classic(call, listener.mapping(ClassicAnswer::error)), listener::refused);
     }
 
     private void run(GroupId group, Call call, GroupListener<ClassicAnswer> listener) {

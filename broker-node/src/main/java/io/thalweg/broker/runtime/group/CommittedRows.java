@@ -1,6 +1,5 @@
 package io.thalweg.broker.runtime.group;
 
-import io.thalweg.broker.group.classic.ClassicShard;
 import io.thalweg.broker.record.BatchRecords;
 import io.thalweg.broker.record.PlainRecord;
 import io.thalweg.broker.record.RecordBatch;
@@ -10,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,8 +99,9 @@ final class CommittedRows {
         snapshot = null;
     }
 
-    void restore(ClassicShard shard, long nowMillis) {
-        rows.forEach((key, value) -> shard.restore(key, value, nowMillis));
+    /** Visits the rows in the order of their keys. */
+    void forEach(BiConsumer<byte[], byte[]> visitor) {
+        rows.forEach(visitor);
     }
 
     private static byte[] bytes(ByteBuffer buffer) {

@@ -81,6 +81,9 @@ public interface GroupAccess {
     /** For members that send heartbeats instead of holding a stream. */
     HeartbeatAccess heartbeats();
 
+    /** For transactions, whose coordinators share the partitions of the groups. */
+    TransactionAccess transactions();
+
     /** All groups that this broker coordinates now, by shard; called once, from some loop or the calling thread. */
     void list(Consumer<Map<Integer, List<GroupDescription>>> listener);
 

@@ -21,6 +21,7 @@ import io.thalweg.broker.security.authorization.Right;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageChanges;
 import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
@@ -34,6 +35,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.IntUnaryOperator;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -54,6 +56,8 @@ public final class GroupCoordinators implements GroupAccess {
     private final ReadRights rights;
     private final ClassicAccess classic;
     private final HeartbeatAccess heartbeats;
+    private final TransactionContext context;
+    private final TransactionAccess transactions;
 
     /**
      * @param image the newest image of this broker
@@ -64,8 +68,22 @@ public final class GroupCoordinators implements GroupAccess {
         this.clockMillis = clockMillis;
         NewestPolicy policy = new NewestPolicy(image);
         this.rights = (user, topic) -> policy.get().permits(user, Right.topic(Operation.READ, topic));
-        this.classic = new ClassicRequests(this::run, image);
-        this.heartbeats = new HeartbeatRequests(this::run, image);
+        this.classic = new ClassicRequests(this::run, this::runCommit, image);
+        this.heartbeats = new HeartbeatRequests(this::run, this::runCommit, image);
+        this.context = new TransactionContext(id -> {
+            Partition partition = image.get().partition(id);
+            return partition == null ? 0 : partition.recoveryEpoch();
+        });
+        this.transactions = new TransactionRequests(
+                this::runAt,
+                hosted.values(),
+                context,
+                () -> image.get().counters().featureLevel());
+    }
+
+    /** Enables transactions; called before the first partition is hosted. */
+    public void connect(TransactionPorts ports) {
+        context.connect(ports);
     }
 
     /** Makes the applier of a coordinator partition that appears here; on its loop. */
@@ -79,6 +97,7 @@ public final class GroupCoordinators implements GroupAccess {
                 clockMillis,
                 rights,
                 this::maySnapshot,
+                context,
                 () -> hosted.remove(partition));
         hosted.put(partition, created);
         // Read only now: a newer image either is seen here or finds the partition among the hosted.
@@ -167,7 +186,7 @@ public final class GroupCoordinators implements GroupAccess {
             long memberEpoch,
             Map<PartitionId, CommittedOffset> offsets,
             GroupListener<Boolean> listener) {
-        run(
+        runCommit(
                 group,
                 partition -> partition.change(shard -> shard.onCommit(group, member, memberEpoch, offsets), listener),
                 listener::refused);
@@ -208,7 +227,10 @@ public final class GroupCoordinators implements GroupAccess {
 
     @Override
     public void reset(GroupId group, Map<PartitionId, CommittedOffset> offsets, GroupListener<Boolean> listener) {
-        run(group, partition -> partition.change(shard -> shard.onReset(group, offsets), listener), listener::refused);
+        runCommit(
+                group,
+                partition -> partition.change(shard -> shard.onReset(group, offsets), listener),
+                listener::refused);
     }
 
     @Override
@@ -235,6 +257,11 @@ public final class GroupCoordinators implements GroupAccess {
     @Override
     public HeartbeatAccess heartbeats() {
         return heartbeats;
+    }
+
+    @Override
+    public TransactionAccess transactions() {
+        return transactions;
     }
 
     @Override
@@ -266,7 +293,18 @@ public final class GroupCoordinators implements GroupAccess {
 
     /** Runs a task for a group on its partition's loop, or says why not. */
     private void run(GroupId group, Consumer<GroupPartition> task, Consumer<GroupRefusal> refused) {
-        PartitionId id = partitionOf(group);
+        runAt(group::coordinatorPartition, task, refused);
+    }
+
+    private void runCommit(GroupId group, Consumer<GroupPartition> task, Consumer<GroupRefusal> refused) {
+        run(
+                group,
+                partition -> partition.transactions().unlessDraining(() -> task.accept(partition), refused),
+                refused);
+    }
+
+    private void runAt(IntUnaryOperator index, Consumer<GroupPartition> task, Consumer<GroupRefusal> refused) {
+        PartitionId id = partitionAt(index);
         GroupPartition partition = id == null ? null : hosted.get(id);
         if (id == null || partition == null) {
             refused.accept(new GroupRefusal.NotCoordinator(id == null ? NOWHERE : id));
@@ -298,13 +336,13 @@ public final class GroupCoordinators implements GroupAccess {
         return new GroupRefusal.ByPartition(partition, new Refusal.ByReplica(new Rejection.Overloaded()));
     }
 
-    private @Nullable PartitionId partitionOf(GroupId group) {
+    private @Nullable PartitionId partitionAt(IntUnaryOperator index) {
         Topic topic = image.get().topic(TOPIC);
-        return topic == null
-                ? null
-                : new PartitionId(
-                        topic.id(),
-                        group.coordinatorPartition(topic.partitions().size()));
+        if (topic == null) {
+            return null;
+        }
+        int found = index.applyAsInt(topic.partitions().size());
+        return found < 0 ? null : new PartitionId(topic.id(), found);
     }
 
     private static final PartitionId NOWHERE = new PartitionId(new TopicId(new java.util.UUID(0, 0)), 0);

@@ -2,7 +2,6 @@ package io.thalweg.broker.runtime.group;
 
 import io.thalweg.broker.group.GroupDecision;
 import io.thalweg.broker.group.GroupDescription;
-import io.thalweg.broker.group.GroupEffect;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.GroupRejection;
 import io.thalweg.broker.group.GroupRow;
@@ -29,9 +28,7 @@ import io.thalweg.broker.runtime.link.TableWriter;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -60,7 +57,7 @@ final class GroupPartition implements CommittedApplier {
     private static final Logger LOG = LoggerFactory.getLogger(GroupPartition.class);
     private static final int MAX_PENDING = 10_000;
     private static final int MAX_WAITING_LISTS = 256;
-    private static final Refusal LEASE_EXPIRED = new Refusal.ByReplica(new Rejection.LeaseExpired());
+    static final Refusal LEASE_EXPIRED = new Refusal.ByReplica(new Rejection.LeaseExpired());
 
     private final PartitionId partition;
     private final PartitionAccess partitions;
@@ -73,7 +70,8 @@ final class GroupPartition implements CommittedApplier {
     private final Runnable removed;
     private final PendingDecisions pending = new PendingDecisions();
     private final MemberLog members = new MemberLog(LOG::info);
-    private final Map<MemberConnection, MemberStream> streams = new HashMap<>();
+    private final MemberStreams streams = new MemberStreams();
+    private final PartitionTransactions transactions;
     private final WaitingRequests waiting = new WaitingRequests();
     /** The newest change of the topics that the loop has not applied. */
     private final AtomicReference<@Nullable Runnable> catalogUpdate = new AtomicReference<>();
@@ -101,6 +99,7 @@ final class GroupPartition implements CommittedApplier {
             LongSupplier clockMillis,
             ReadRights rights,
             BooleanSupplier maySnapshot,
+            TransactionContext context,
             Runnable removed) {
         this.partition = partition;
         this.partitions = partitions;
@@ -112,6 +111,15 @@ final class GroupPartition implements CommittedApplier {
         this.mailbox = mailbox;
         this.rights = rights;
         this.removed = removed;
+        this.transactions = new PartitionTransactions(this, partitions, context);
+    }
+
+    PartitionId id() {
+        return partition;
+    }
+
+    PartitionTransactions transactions() {
+        return transactions;
     }
 
     PartitionMailbox mailbox() {
@@ -177,26 +185,33 @@ final class GroupPartition implements CommittedApplier {
                     submit(decision);
                 }
             }
+            transactions.onTick();
         } else if (leading && !markerUnderWay) {
             appendMarker();
         }
     }
 
-    /** True while a marker must be appended, a snapshot is being written, or a group's initial delay runs. */
+    /** True while a marker must be appended, a snapshot is being written, or something waits for a short time. */
     @Override
     public boolean needsNextTick() {
-        return shard == null ? leading : shard.needsNextTick() || snapshots.isActive();
+        return shard == null ? leading : shard.needsNextTick() || snapshots.isActive() || transactions.needsNextTick();
     }
 
     private void serve() {
         updateCatalog();
         var restored = new ClassicShard(rights, now());
-        rows.restore(restored, now());
+        TransactionTerm term = transactions.restore(rows, restored);
         shard = restored;
         awaited = null;
         // On a full disk the next decision is refused and ends the shard, so the snapshot goes first.
         snapshots.appendChunk();
         submitTopics();
+        term.run(term::start);
+    }
+
+    /** Discards the state in memory, to restore it from the committed rows. */
+    void restart() {
+        stopServing(new GroupRefusal.NotCoordinator(partition));
     }
 
     /** Decisions around a refused chunk no longer follow each other without a gap. Without any, nothing is in doubt. */
@@ -209,13 +224,12 @@ final class GroupPartition implements CommittedApplier {
     private void stopServing(GroupRefusal refusal) {
         shard = null;
         awaited = null;
+        transactions.endTerm(leaderEpoch);
         appender.drop();
         snapshots.onAppendsDropped();
         pending.failAll(refusal);
         waiting.refuseAll(new GroupRefusal.NotCoordinator(partition));
-        List<MemberStream> ending = List.copyOf(streams.values());
-        streams.clear();
-        ending.forEach(stream -> stream.ended(new GroupRefusal.NotCoordinator(partition)));
+        streams.endAll(new GroupRefusal.NotCoordinator(partition));
     }
 
     /** Appends a row that changes nothing, but is committed only after all before it. */
@@ -229,7 +243,7 @@ final class GroupPartition implements CommittedApplier {
         appender.append(
                 List.of(new GroupRow(CommittedRows.MARKER, marker)),
                 now(),
-                snapshots.mayUseReserve(),
+                snapshots.mayUseReserve() || transactions.needsReserve(),
                 new AppendListener() {
                     @Override
                     public void appended(Appended outcome) {
@@ -282,14 +296,12 @@ final class GroupPartition implements CommittedApplier {
             stream.ended(new GroupRefusal.NotCoordinator(partition));
             return;
         }
-        streams.put(connection, stream);
+        streams.add(connection, stream);
         attempt(
                 serving.shard(),
                 call,
-                decision -> answer(decision, () -> {}, refusal -> end(connection, refusal)),
-                refusal -> {
-                    end(connection, refusal);
-                });
+                decision -> answer(decision, () -> {}, refusal -> streams.end(connection, refusal)),
+                refusal -> streams.end(connection, refusal));
     }
 
     /** Runs something that only renews or ends sessions; nothing when this partition is not serving. */
@@ -316,14 +328,14 @@ final class GroupPartition implements CommittedApplier {
             LOG.error("a group request failed in {}; restarting its coordinator", partition, e);
             var fault = new Refusal.ByReplica(new Rejection.Faulted("a group request failed: " + e, true));
             failed.accept(new GroupRefusal.ByPartition(partition, fault));
-            stopServing(new GroupRefusal.NotCoordinator(partition));
+            restart();
             return;
         }
         next.accept(answer);
     }
 
     void forget(MemberConnection connection) {
-        streams.remove(connection);
+        streams.forget(connection);
     }
 
     /** Runs a change; the listener hears {@code true} when it is committed. */
@@ -422,18 +434,26 @@ final class GroupPartition implements CommittedApplier {
             failed.accept(new GroupRefusal.ByGroup(rejection));
             return;
         }
-        PendingDecisions.Entry entry = pending.add(
-                () -> {
-                    decision.notes().forEach(note -> members.write(note, now()));
-                    decision.effects().forEach(this::run);
-                    committed.run();
-                },
-                failed);
-        if (decision.rows().isEmpty()) {
+        TransactionTerm term = transactions.term();
+        Runnable effects = () -> {
+            decision.notes().forEach(this::note);
+            decision.effects().forEach(effect -> effect.dispatch(streams));
+            committed.run();
+        };
+        append(decision.rows(), false, effects, failed);
+        if (term != null && !decision.rows().isEmpty()) {
+            term.run(() -> term.onSubmitted(decision));
+        }
+    }
+
+    /** Appends the rows of a decision, and runs its effects when they and all earlier ones are committed. */
+    void append(List<GroupRow> changes, boolean mayUseReserve, Runnable effects, Consumer<GroupRefusal> failed) {
+        PendingDecisions.Entry entry = pending.add(effects, failed);
+        if (changes.isEmpty()) {
             pending.committed(entry);
             return;
         }
-        appender.append(decision.rows(), now(), new AppendListener() {
+        appender.append(changes, now(), mayUseReserve || transactions.needsReserve(), new AppendListener() {
             @Override
             public void appended(Appended outcome) {
                 if (pending.waits(entry)) {
@@ -450,49 +470,21 @@ final class GroupPartition implements CommittedApplier {
         });
     }
 
+    void note(String line) {
+        members.write(line, now());
+    }
+
     /**
      * Whether this broker holds its lease, so that no other broker can be the coordinator yet. Only answers without
      * rows need it: a decision with rows is answered when every holder has them.
      */
-    private boolean leased() {
+    boolean leased() {
         return partitions.positions(partition) instanceof Outcome.Found<PartitionPositions> hosted
                 && hosted.value().leased();
     }
 
     /** Whether requests must be turned away for a while. */
     boolean overloaded() {
-        return pending.size() >= MAX_PENDING;
-    }
-
-    private void run(GroupEffect effect) {
-        effect.dispatch(new GroupEffect.Handler() {
-            @Override
-            public void joined(GroupEffect.Joined joined) {
-                MemberStream stream = streams.get(joined.connection());
-                if (stream != null) {
-                    stream.joined(joined.member(), joined.heartbeatIntervalMillis());
-                }
-            }
-
-            @Override
-            public void assigned(GroupEffect.Assigned assigned) {
-                MemberStream stream = streams.get(assigned.connection());
-                if (stream != null) {
-                    stream.assigned(assigned.memberEpoch(), assigned.partitions());
-                }
-            }
-
-            @Override
-            public void ended(GroupEffect.Ended ended) {
-                end(ended.connection(), new GroupRefusal.ByGroup(ended.reason()));
-            }
-        });
-    }
-
-    private void end(MemberConnection connection, GroupRefusal refusal) {
-        MemberStream stream = streams.remove(connection);
-        if (stream != null) {
-            stream.ended(refusal);
-        }
+        return pending.size() >= MAX_PENDING || transactions.openCalls() >= MAX_PENDING;
     }
 }

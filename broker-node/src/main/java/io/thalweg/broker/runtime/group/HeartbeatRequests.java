@@ -20,9 +20,12 @@ import java.util.function.Supplier;
 /** Takes the requests of heartbeat members to the loops of their groups. Thread-safe. */
 final class HeartbeatRequests implements HeartbeatAccess {
     private final ClassicRequests.Route route;
+    private final ClassicRequests.Route commits;
     private final Supplier<ClusterImage> image;
 
-    HeartbeatRequests(ClassicRequests.Route route, Supplier<ClusterImage> image) {
+    /** @param commits the route of offset commits */
+    HeartbeatRequests(ClassicRequests.Route route, ClassicRequests.Route commits, Supplier<ClusterImage> image) {
+        this.commits = commits;
         this.route = route;
         this.image = image;
     }
@@ -37,6 +40,7 @@ final class HeartbeatRequests implements HeartbeatAccess {
                     "the cluster's feature level is below " + FeatureLevel.KAFKA_RECORDS));
         } else {
             run(
+                    route,
                     request.group(),
                     (shard, now) -> shard.onMemberHeartbeat(request, level >= FeatureLevel.KAFKA_GROUP_ROWS, now),
                     listener);
@@ -50,12 +54,16 @@ final class HeartbeatRequests implements HeartbeatAccess {
             long memberEpoch,
             Map<PartitionId, CommittedOffset> offsets,
             GroupListener<HeartbeatError> listener) {
-        run(group, (shard, now) -> shard.onHeartbeatCommit(group, member, memberEpoch, offsets), listener);
+        run(commits, group, (shard, now) -> shard.onHeartbeatCommit(group, member, memberEpoch, offsets), listener);
     }
 
-    private <T> void run(GroupId group, BiFunction<GroupShard, Long, Answered<T>> call, GroupListener<T> listener) {
+    private static <T> void run(
+            ClassicRequests.Route via,
+            GroupId group,
+            BiFunction<GroupShard, Long, Answered<T>> call,
+            GroupListener<T> listener) {
         var answer = new AtomicReference<T>();
-        route.run(
+        via.run(
                 group,
                 partition -> partition.change(
                         shard -> {

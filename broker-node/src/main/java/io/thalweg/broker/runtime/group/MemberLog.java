@@ -2,7 +2,7 @@ package io.thalweg.broker.runtime.group;
 
 import java.util.function.Consumer;
 
-/** Logs who joins and leaves groups, so bounded that a client in a loop cannot fill the log. Not thread-safe. */
+/** Logs changes of members and aborted transactions, at a rate that cannot fill the log. Not thread-safe. */
 final class MemberLog {
 
     static final int LINES_PER_MINUTE = 60;
@@ -29,7 +29,7 @@ final class MemberLog {
     void onTick(long nowMillis) {
         if (nowMillis - beganMillis >= MINUTE_MILLIS) {
             if (lines > LINES_PER_MINUTE) {
-                log.accept((lines - LINES_PER_MINUTE) + " more members joined or left groups within a minute");
+                log.accept((lines - LINES_PER_MINUTE) + " more changes of members and transactions within a minute");
             }
             lines = 0;
         }

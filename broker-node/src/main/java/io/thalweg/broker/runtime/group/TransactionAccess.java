@@ -43,6 +43,9 @@ public interface TransactionAccess {
      */
     long nextConnection();
 
+    /** The longest timeout that {@link #init} accepts. */
+    int maxTimeoutMillis();
+
     /**
      * Fences earlier producers of the id and aborts its open transaction. The listener receives the first transaction
      * when all earlier ones have their markers, or CONCURRENT after 5 seconds. A new id gets epoch 0. A member's id
@@ -51,8 +54,8 @@ public interface TransactionAccess {
     void init(InitRequest request, GroupListener<TransactionRef> listener);
 
     /**
-     * Adds all partitions or none. The listener receives {@code true} when the addition is replicated and the markers of
-     * the producer's earlier transactions have reached these partitions, or CONCURRENT after 5 seconds.
+     * Adds all partitions or none. The listener receives {@code true} when the addition is replicated and the markers
+     * of the producer's earlier transactions have reached these partitions, or CONCURRENT after 5 seconds.
      */
     void addPartitions(AddPartitionsRequest request, GroupListener<Boolean> listener);
 
@@ -64,8 +67,8 @@ public interface TransactionAccess {
     void end(EndRequest request, GroupListener<TransactionRef> listener);
 
     /**
-     * As the other, for the commit of a member's id, with offsets of its group that are stored in the same write. If the
-     * member may not commit them, nothing changes. A repetition succeeds without storing the offsets again.
+     * As the other, for the commit of a member's id, with offsets of its group that are stored in the same write. If
+     * the member may not commit them, nothing changes. A repetition succeeds without storing the offsets again.
      */
     void end(
             EndRequest request,
@@ -115,14 +118,6 @@ public interface TransactionAccess {
      * @param number the transaction to abort, or 0 for any
      */
     void abort(TransactionalId id, long number, GroupListener<Boolean> listener);
-
-    /**
-     * As {@link #abort}, for WriteTxnMarkers, which names no id. The listener receives false if that transaction is not
-     * open.
-     *
-     * @param number from the partition's {@code OpenTransaction}; it names the coordinator partition
-     */
-    void abortProducer(long producerId, long number, GroupListener<Boolean> listener);
 
     /** Returns at once, without using a partition loop. */
     TransactionFigures figures();

@@ -44,6 +44,17 @@ public interface CoordinatorHost {
     /** A producer id that was never used. If none is at hand, the request that needs it is refused retriably. */
     OptionalLong takeProducerId();
 
-    /** Reports an event that operators should find in the log, such as a timeout. */
+    /** False while the disk is so full that only the open transactions may be finished. */
+    default boolean acceptsNewTransactions() {
+        return true;
+    }
+
+    /** The outcome of an open transaction is committed. */
+    default void onDecided(boolean committed) {}
+
+    /** The abort of a transaction after its timeout is committed. */
+    default void onTimedOut(TransactionalId id, int timeoutMillis) {}
+
+    /** Reports an event that operators should find in the log. */
     default void note(String line) {}
 }

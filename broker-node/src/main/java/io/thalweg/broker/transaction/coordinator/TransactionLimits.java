@@ -14,7 +14,7 @@ public record TransactionLimits(
     public static final int DEFAULT_MAX_TIMEOUT_MILLIS = 3_600_000;
 
     public static final TransactionLimits DEFAULT =
-            new TransactionLimits(DEFAULT_MAX_TIMEOUT_MILLIS, Short.MAX_VALUE - 1, 10_000, 2_000, 100_000, 4_000);
+            new TransactionLimits(DEFAULT_MAX_TIMEOUT_MILLIS, Short.MAX_VALUE - 1, 10_000, 1_000, 20_000, 2_000);
 
     /** How long an id is kept after its last init or transaction. */
     public static final long IDLE_MILLIS = 7 * 24 * 3_600_000L;

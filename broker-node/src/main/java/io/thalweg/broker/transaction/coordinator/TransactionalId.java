@@ -42,11 +42,16 @@ public record TransactionalId(String value) implements Comparable<TransactionalI
 
     /** @throws IllegalArgumentException if a part is empty, or the member id contains a slash */
     public static TransactionalId ofMember(String group, String memberId) {
-        if (group.isEmpty() || memberId.isEmpty() || memberId.contains("/")) {
+        if (group.isEmpty() || !allowsMember(memberId)) {
             throw new IllegalArgumentException(
                     "a member that owns transactions needs a group name, and a member id without '/'");
         }
         return new TransactionalId(MEMBER_PREFIX + memberId + "/" + group);
+    }
+
+    /** Whether a member with this id can own transactions. */
+    public static boolean allowsMember(String memberId) {
+        return !memberId.isEmpty() && !memberId.contains("/");
     }
 
     /** The member that owns this id; null for a named id. */

@@ -49,7 +49,15 @@ final class GroupCoordinatorsTest {
     private ImageChanges unseen = ImageChanges.none(0);
     private final GroupCoordinators groups = new GroupCoordinators(() -> seen, () -> 1_000);
     private GroupPartition hosted = new GroupPartition(
-            partition, log.reader(), task -> true, log, () -> 1_000, ReadRights.ALL, () -> true, () -> {});
+            partition,
+            log.reader(),
+            task -> true,
+            log,
+            () -> 1_000,
+            ReadRights.ALL,
+            () -> true,
+            new TransactionContext(id -> 0),
+            () -> {});
 
     private boolean mailboxFull;
 

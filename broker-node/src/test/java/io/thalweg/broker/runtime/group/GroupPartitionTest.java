@@ -357,6 +357,7 @@ final class GroupPartitionTest {
                 () -> nowMillis,
                 ReadRights.ALL,
                 () -> true,
+                new TransactionContext(id -> 0),
                 () -> heard.add("removed"));
         log.appliedBy(opened);
         return opened;

@@ -19,6 +19,6 @@ final class MemberLogTest {
 
         assertThat(lines)
                 .hasSize(MemberLog.LINES_PER_MINUTE + 2)
-                .endsWith("940 more members joined or left groups within a minute", "left");
+                .endsWith("940 more changes of members and transactions within a minute", "left");
     }
 }

@@ -118,7 +118,15 @@ final class ScriptedCoordinator {
 
     private GroupPartition open() {
         var opened = new GroupPartition(
-                ID, log.reader(), task -> true, log, () -> nowMillis, ReadRights.ALL, () -> maySnapshot, () -> {});
+                ID,
+                log.reader(),
+                task -> true,
+                log,
+                () -> nowMillis,
+                ReadRights.ALL,
+                () -> maySnapshot,
+                new TransactionContext(id -> 0),
+                () -> {});
         log.appliedBy(opened);
         opened.catalog(List.of(ORDERS), Set.of());
         log.commitEpochStart();

@@ -1,0 +1,88 @@
+package io.thalweg.broker.group;
+
+import io.thalweg.broker.group.PendingOffsets.Entry;
+import io.thalweg.broker.group.PendingOffsets.Owner;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+
+/** The rows of {@link PendingOffsets}, encoded like {@link GroupRows}. docs/design/transactions.md has the layout. */
+final class PendingOffsetRows {
+    private static final int PENDING = 11;
+    private static final int ENDED = 12;
+    private static final int VERSION = 1;
+
+    private PendingOffsetRows() {}
+
+    static boolean owns(byte[] key) {
+        return key.length > 0 && (key[0] == PENDING || key[0] == ENDED);
+    }
+
+    static GroupRow of(Entry entry) {
+        return new GroupRow(key(entry), GroupRows.bytes(out -> {
+            out.writeByte(VERSION);
+            out.writeLong(entry.sequence());
+            out.writeLong(entry.offset().offset());
+            out.writeLong(entry.offset().leaderEpoch());
+            out.writeUTF(entry.offset().metadata());
+            out.writeBoolean(entry.offset().fromKafka());
+        }));
+    }
+
+    static GroupRow removal(Entry entry) {
+        return new GroupRow(key(entry), null);
+    }
+
+    static GroupRow ended(long producerId, long number) {
+        return new GroupRow(endedKey(producerId), GroupRows.bytes(out -> {
+            out.writeByte(VERSION);
+            out.writeLong(number);
+        }));
+    }
+
+    static GroupRow endedRemoval(long producerId) {
+        return new GroupRow(endedKey(producerId), null);
+    }
+
+    /** @throws IllegalArgumentException if the row is malformed */
+    static void restore(byte[] key, byte[] value, PendingOffsets into) {
+        try (var keyIn = new DataInputStream(new ByteArrayInputStream(key));
+                var in = new DataInputStream(new ByteArrayInputStream(value))) {
+            int kind = keyIn.readUnsignedByte();
+            long producerId = keyIn.readLong();
+            int version = in.readUnsignedByte();
+            if (version != VERSION) {
+                throw new IllegalArgumentException("unknown pending offset row version " + version);
+            }
+            if (kind == ENDED) {
+                into.restoreEnded(producerId, in.readLong());
+            } else {
+                into.put(new Entry(
+                        new Owner(producerId, keyIn.readLong()),
+                        new GroupId(keyIn.readUTF()),
+                        GroupRows.readPartition(keyIn),
+                        in.readLong(),
+                        GroupRows.readOffset(in)));
+            }
+        } catch (IOException e) {
+            throw new IllegalArgumentException("a pending offset row is truncated", e);
+        }
+    }
+
+    private static byte[] key(Entry entry) {
+        return GroupRows.bytes(out -> {
+            out.writeByte(PENDING);
+            out.writeLong(entry.owner().producerId());
+            out.writeLong(entry.owner().number());
+            out.writeUTF(entry.group().value());
+            GroupRows.write(out, entry.partition());
+        });
+    }
+
+    private static byte[] endedKey(long producerId) {
+        return GroupRows.bytes(out -> {
+            out.writeByte(ENDED);
+            out.writeLong(producerId);
+        });
+    }
+}

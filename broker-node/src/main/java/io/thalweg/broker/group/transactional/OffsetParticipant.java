@@ -1,0 +1,253 @@
+package io.thalweg.broker.group.transactional;
+
+import io.thalweg.broker.group.GroupDecision;
+import io.thalweg.broker.group.GroupId;
+import io.thalweg.broker.group.GroupRejection;
+import io.thalweg.broker.group.PendingOffsets;
+import io.thalweg.broker.group.PendingOffsets.Owner;
+import io.thalweg.broker.group.classic.ClassicError;
+import io.thalweg.broker.group.classic.ClassicShard;
+import io.thalweg.broker.record.TransactionMarker;
+import io.thalweg.broker.transaction.EnlistResponse;
+import io.thalweg.broker.transaction.Enlistment;
+import io.thalweg.broker.transaction.TransactionError;
+import io.thalweg.broker.transaction.TransactionNumbers;
+import io.thalweg.broker.transaction.coordinator.CoordinatorHost;
+import io.thalweg.broker.transaction.coordinator.CoordinatorRules;
+import io.thalweg.broker.transaction.coordinator.CoordinatorRules.Rule;
+import io.thalweg.broker.transaction.coordinator.Reply;
+import io.thalweg.broker.transaction.coordinator.TransactionDecision;
+import io.thalweg.broker.transaction.coordinator.TransactionLimits;
+import io.thalweg.broker.transaction.coordinator.TransactionRef;
+import io.thalweg.broker.transaction.coordinator.TransactionRow;
+import io.thalweg.metadata.model.PartitionId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A coordinator partition as a participant of transactions, for one term. It follows the rules of a partition leader:
+ * it writes offsets when their coordinator has accepted them, acknowledges them when they are replicated and the
+ * coordinator has added it, and asks the coordinator about every transaction that stays open. Used by one thread.
+ */
+public final class OffsetParticipant {
+    /** How often the coordinator of an open transaction is asked after it has added this partition. */
+    static final long ASK_MILLIS = 10_000;
+
+    /** How soon it is asked again otherwise. */
+    static final long RETRY_MILLIS = 500;
+
+    private final PartitionId self;
+    private final ClassicShard groups;
+    private final PendingOffsets pending;
+    private final TransactionLimits limits;
+    private final CoordinatorRules rules;
+    private final CoordinatorHost host;
+    private final ProducerConnections connections;
+    private final StableFetches fetches;
+    /** When to ask next. A transaction without an entry was restored, and is due at once. */
+    private final Map<Owner, Long> askAtMillis = new HashMap<>();
+
+    /**
+     * @param groups restored from the committed rows
+     * @param firstConnection the lowest number that a connection has if it is accepted from this moment on
+     */
+    public OffsetParticipant(
+            PartitionId self,
+            ClassicShard groups,
+            TransactionLimits limits,
+            CoordinatorRules rules,
+            CoordinatorHost host,
+            long firstConnection) {
+        this.self = self;
+        this.groups = groups;
+        this.pending = groups.shard().pendingOffsets();
+        this.limits = limits;
+        this.rules = rules;
+        this.host = host;
+        this.connections = new ProducerConnections(firstConnection, limits.maxIds());
+        this.fetches = new StableFetches(groups.shard(), host);
+    }
+
+    /** The rows of a group's decision, for a write that a transaction decides. */
+    public static List<TransactionRow> rows(GroupDecision decision) {
+        return decision.rows().stream()
+                .map(row -> new TransactionRow(row.key(), row.value()))
+                .toList();
+    }
+
+    public void commit(OffsetsRequest request, Reply<OffsetsResult> reply) {
+        var commit = new Commit(request, reply);
+        if (commit.isAdmitted()) {
+            TransactionRef ref = request.transaction();
+            host.enlist(
+                    new Enlistment(
+                            request.write().kind(),
+                            request.write().shard(),
+                            self,
+                            ref.producerId(),
+                            ref.producerEpoch(),
+                            ref.number(),
+                            request.write().user()),
+                    commit::onResponse);
+        }
+    }
+
+    /** Applies a marker. It is always written, since only a write proves that the current leader has taken it. */
+    public void onMarker(TransactionMarker marker, Runnable replicated) {
+        askAtMillis.remove(new Owner(marker.producerId(), marker.number()));
+        host.submit(new TransactionDecision(rows(groups.shard().onMarker(marker)), true, replicated));
+        fetches.respondToStable();
+    }
+
+    /** Reads offsets as soon as none of the partitions has a pending offset, or after a short wait. */
+    public void fetch(GroupId group, Set<PartitionId> partitions, Consumer<StableOffsets> response) {
+        fetches.fetch(group, partitions, response);
+    }
+
+    /** Call once per second, and ten times while {@link #needsNextTick}. */
+    public void onTick() {
+        fetches.respondToStable();
+        askAtMillis.keySet().retainAll(pending.owners());
+        long now = host.steadyMillis();
+        for (Owner owner : List.copyOf(pending.owners())) {
+            if (askAtMillis.getOrDefault(owner, now) <= now && rules.keeps(Rule.OFFSETS_ASK)) {
+                ask(owner);
+            }
+        }
+    }
+
+    public boolean needsNextTick() {
+        return fetches.isWaiting();
+    }
+
+    private void ask(Owner owner) {
+        askAfter(owner, ASK_MILLIS);
+        int shard = TransactionNumbers.shard(owner.number());
+        var question = new Enlistment(Enlistment.Kind.OPEN, shard, self, owner.producerId(), 0, owner.number(), "");
+        host.enlist(question, response -> {
+            // The marker may have overtaken the response, which then says "abort" even about a commit.
+            if (response instanceof EnlistResponse.Ended ended
+                    && pending.owners().contains(owner)) {
+                onMarker(new TransactionMarker(owner.producerId(), owner.number(), ended.committed()), () -> {});
+            } else if (response instanceof EnlistResponse.Refused) {
+                askAfter(owner, RETRY_MILLIS);
+            }
+        });
+    }
+
+    private void askAfter(Owner owner, long millis) {
+        askAtMillis.put(owner, host.steadyMillis() + millis);
+    }
+
+    /** One request on its way. */
+    private final class Commit {
+        private final OffsetsRequest request;
+        private final Reply<OffsetsResult> reply;
+        /** The transaction under which the offsets were written. */
+        private @Nullable Owner owner;
+
+        private boolean replicated;
+        private boolean added;
+        private boolean responded;
+
+        Commit(OffsetsRequest request, Reply<OffsetsResult> reply) {
+            this.request = request;
+            this.reply = reply;
+        }
+
+        /** Responds if the offsets cannot be written. It is checked before enlisting, and again before writing. */
+        boolean isAdmitted() {
+            long producerId = request.transaction().producerId();
+            if (request.write().kind() == Enlistment.Kind.VERIFY
+                    && rules.keeps(Rule.NEWEST_CONNECTION)
+                    && !connections.hear(producerId, request.connection(), pending.mayHaveEnded(producerId))) {
+                refuse(TransactionError.STALE_CONNECTION, "The request came on an earlier connection of its producer.");
+            } else if (pending.weightWith(request.offsets().values()) > limits.maxParticipants()) {
+                refuse(
+                        TransactionError.LIMIT_REACHED,
+                        "Coordinator partition " + self.index() + " would exceed its limit of "
+                                + limits.maxParticipants()
+                                + " offsets in open transactions; see `thalweg transaction list`.");
+            } else {
+                OffsetsResult stale = checkMember();
+                if (stale != null) {
+                    responded = true;
+                    host.submit(
+                            new TransactionDecision(List.of(TransactionRow.proof()), true, () -> reply.done(stale)));
+                }
+            }
+            return !responded;
+        }
+
+        private @Nullable OffsetsResult checkMember() {
+            Set<PartitionId> partitions = request.offsets().keySet();
+            if (request.committer() instanceof Committer.Native member) {
+                GroupRejection rejection =
+                        groups.shard().checkCommit(request.group(), member.member(), member.memberEpoch(), partitions);
+                return rejection == null ? null : new OffsetsResult.Rejected(rejection);
+            }
+            if (request.committer() instanceof Committer.Kafka member) {
+                ClassicError error = groups.checkTransactionalCommit(
+                        request.group(),
+                        member.identity(),
+                        member.generationOrEpoch(),
+                        partitions,
+                        host.steadyMillis());
+                return error == ClassicError.NONE ? null : new OffsetsResult.StaleMember(error);
+            }
+            return null;
+        }
+
+        void onResponse(EnlistResponse response) {
+            if (response instanceof EnlistResponse.Accepted accepted) {
+                added = !rules.keeps(Rule.OFFSETS_AFTER_ADDED);
+                write(accepted.number());
+            } else if (response instanceof EnlistResponse.Added confirmed) {
+                added = true;
+                write(confirmed.number());
+                respondIfComplete();
+            } else if (response instanceof EnlistResponse.Refused refused) {
+                if (owner != null) {
+                    askAfter(owner, 0);
+                }
+                refuse(refused.error(), refused.message());
+            }
+        }
+
+        private void write(long number) {
+            if (responded || owner != null || !isAdmitted()) {
+                return;
+            }
+            var transaction = new Owner(request.transaction().producerId(), number);
+            if (pending.hasEnded(transaction) && rules.keeps(Rule.OFFSETS_ABOVE_ENDED)) {
+                refuse(TransactionError.COORDINATOR_UNAVAILABLE, "The transaction ended while its offsets arrived.");
+                return;
+            }
+            owner = transaction;
+            askAfter(transaction, ASK_MILLIS);
+            GroupDecision decision = pending.add(transaction, request.group(), request.offsets());
+            host.submit(new TransactionDecision(rows(decision), false, () -> {
+                replicated = true;
+                respondIfComplete();
+            }));
+        }
+
+        private void respondIfComplete() {
+            if (replicated && added && !responded) {
+                responded = true;
+                reply.done(new OffsetsResult.Pending());
+            }
+        }
+
+        private void refuse(TransactionError error, String message) {
+            if (!responded) {
+                responded = true;
+                reply.refused(error, message);
+            }
+        }
+    }
+}

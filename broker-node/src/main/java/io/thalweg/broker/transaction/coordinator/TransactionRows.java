@@ -1,0 +1,213 @@
+package io.thalweg.broker.transaction.coordinator;
+
+import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.TopicId;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rows of ids, transactions and participants, encoded like the rows of groups. docs/design/transactions.md has the
+ * layout. The kinds sort so that a row comes after the row that it refers to.
+ */
+final class TransactionRows {
+    static final byte ID = 8;
+    private static final byte TRANSACTION = 9;
+    private static final byte PARTICIPANT = 10;
+    private static final byte VERSION = 1;
+
+    /** By their stored numbers. */
+    private static final List<TransactionState> STATES = List.of(
+            TransactionState.EMPTY,
+            TransactionState.OPEN,
+            TransactionState.COMMITTING,
+            TransactionState.ABORTING,
+            TransactionState.COMMITTED,
+            TransactionState.ABORTED);
+
+    private TransactionRows() {}
+
+    private interface Fields {
+        void writeTo(DataOutputStream out) throws IOException;
+    }
+
+    static boolean owns(byte[] key) {
+        return key.length > 0 && key[0] >= ID && key[0] <= PARTICIPANT;
+    }
+
+    static TransactionRow of(IdState state) {
+        return new TransactionRow(key(state.id), bytes(out -> {
+            out.writeByte(VERSION);
+            write(out, state.current);
+            out.writeInt(state.timeoutMillis);
+            out.writeUTF(state.user);
+            out.writeByte(STATES.indexOf(state.outcome));
+            out.writeBoolean(state.abortedByCoordinator);
+            out.writeBoolean(state.disowned);
+            out.writeByte(state.uses);
+            out.writeLong(state.lastUsedMillis);
+            out.writeLong(state.recoveryEpoch);
+            TransactionRef replaced = state.replaced;
+            out.writeBoolean(replaced != null);
+            if (replaced != null) {
+                write(out, replaced);
+            }
+            IdState.End end = state.lastEnd;
+            out.writeBoolean(end != null);
+            if (end != null) {
+                write(out, end.transaction());
+                out.writeBoolean(end.committed());
+                write(out, end.next());
+            }
+        }));
+    }
+
+    static TransactionRow removal(IdState state) {
+        return new TransactionRow(key(state.id), null);
+    }
+
+    static TransactionRow of(Transaction transaction) {
+        return new TransactionRow(key(transaction), bytes(out -> {
+            out.writeByte(VERSION);
+            out.writeUTF(transaction.owner.id.value());
+            out.writeInt(transaction.ref.producerEpoch());
+            out.writeLong(transaction.startTimeMillis);
+            out.writeByte(STATES.indexOf(transaction.state));
+            out.writeBoolean(transaction.versionOne);
+        }));
+    }
+
+    static TransactionRow removal(Transaction transaction) {
+        return new TransactionRow(key(transaction), null);
+    }
+
+    static TransactionRow of(Transaction transaction, PartitionId participant) {
+        return new TransactionRow(key(transaction, participant), new byte[] {VERSION});
+    }
+
+    static TransactionRow removal(Transaction transaction, PartitionId participant) {
+        return new TransactionRow(key(transaction, participant), null);
+    }
+
+    /** @throws IllegalArgumentException if the row is malformed, or refers to a row that was not restored */
+    static void restore(byte[] key, byte[] value, IdTable ids, TransactionTable transactions) {
+        try (var keyIn = new DataInputStream(new ByteArrayInputStream(key));
+                var in = new DataInputStream(new ByteArrayInputStream(value))) {
+            byte kind = keyIn.readByte();
+            int version = in.readUnsignedByte();
+            if (version != VERSION) {
+                throw new IllegalArgumentException("unknown transaction row version " + version);
+            }
+            switch (kind) {
+                case ID -> ids.restore(readId(new TransactionalId(keyIn.readUTF()), in));
+                case TRANSACTION -> transactions.add(readTransaction(readKey(keyIn), in, ids));
+                case PARTICIPANT ->
+                    transactions.add(
+                            present(transactions.get(readKey(keyIn))),
+                            new PartitionId(
+                                    new TopicId(new UUID(keyIn.readLong(), keyIn.readLong())), keyIn.readInt()));
+                default -> throw new IllegalArgumentException("unknown transaction row kind " + kind);
+            }
+        } catch (IOException e) {
+            throw new IllegalArgumentException("a transaction row is truncated", e);
+        }
+    }
+
+    private static IdState readId(TransactionalId id, DataInputStream in) throws IOException {
+        var state = new IdState(id, readRef(in));
+        state.timeoutMillis = in.readInt();
+        state.user = in.readUTF();
+        state.outcome = readState(in);
+        state.abortedByCoordinator = in.readBoolean();
+        state.disowned = in.readBoolean();
+        state.uses = in.readUnsignedByte();
+        state.lastUsedMillis = in.readLong();
+        state.recoveryEpoch = in.readLong();
+        state.replaced = in.readBoolean() ? readRef(in) : null;
+        state.lastEnd = in.readBoolean() ? new IdState.End(readRef(in), in.readBoolean(), readRef(in)) : null;
+        return state;
+    }
+
+    private static Transaction readTransaction(Transaction.Key key, DataInputStream in, IdTable ids)
+            throws IOException {
+        IdState owner = present(ids.get(new TransactionalId(in.readUTF())));
+        var transaction =
+                new Transaction(owner, new TransactionRef(key.producerId(), in.readInt(), key.number()), in.readLong());
+        transaction.state = readState(in);
+        transaction.versionOne = in.readBoolean();
+        return transaction;
+    }
+
+    private static <T> T present(@Nullable T restored) {
+        if (restored == null) {
+            throw new IllegalArgumentException("a transaction row refers to a row that does not exist");
+        }
+        return restored;
+    }
+
+    private static TransactionState readState(DataInputStream in) throws IOException {
+        int number = in.readUnsignedByte();
+        if (number >= STATES.size()) {
+            throw new IllegalArgumentException("unknown transaction state " + number);
+        }
+        return STATES.get(number);
+    }
+
+    private static Transaction.Key readKey(DataInputStream in) throws IOException {
+        return new Transaction.Key(in.readLong(), in.readLong());
+    }
+
+    private static TransactionRef readRef(DataInputStream in) throws IOException {
+        return new TransactionRef(in.readLong(), in.readInt(), in.readLong());
+    }
+
+    private static void write(DataOutputStream out, TransactionRef ref) throws IOException {
+        out.writeLong(ref.producerId());
+        out.writeInt(ref.producerEpoch());
+        out.writeLong(ref.number());
+    }
+
+    private static byte[] key(TransactionalId id) {
+        return bytes(out -> {
+            out.writeByte(ID);
+            out.writeUTF(id.value());
+        });
+    }
+
+    private static byte[] key(Transaction transaction) {
+        return ByteBuffer.allocate(1 + 2 * Long.BYTES)
+                .put(TRANSACTION)
+                .putLong(transaction.ref.producerId())
+                .putLong(transaction.ref.number())
+                .array();
+    }
+
+    private static byte[] key(Transaction transaction, PartitionId participant) {
+        UUID topic = participant.topic().value();
+        return ByteBuffer.allocate(1 + 4 * Long.BYTES + Integer.BYTES)
+                .put(PARTICIPANT)
+                .putLong(transaction.ref.producerId())
+                .putLong(transaction.ref.number())
+                .putLong(topic.getMostSignificantBits())
+                .putLong(topic.getLeastSignificantBits())
+                .putInt(participant.index())
+                .array();
+    }
+
+    private static byte[] bytes(Fields fields) {
+        var buffer = new ByteArrayOutputStream(128);
+        try (var out = new DataOutputStream(buffer)) {
+            fields.writeTo(out);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return buffer.toByteArray();
+    }
+}
