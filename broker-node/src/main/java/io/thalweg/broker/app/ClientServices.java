@@ -108,6 +108,7 @@ final class ClientServices {
                 fetch(listenerName),
                 admin(listenerName),
                 groups(listenerName),
+                transactions(listenerName),
                 access(),
                 statistics.forClients());
     }
@@ -115,7 +116,8 @@ final class ClientServices {
     /** What the handlers of the Kafka port work with. */
     KafkaParts forKafka(AccessGate gate, Executor handlers) {
         String name = KafkaParts.LISTENER;
-        var services = List.of(fetch(name), admin(name), groups(name), access(), statistics.forClients());
+        var services =
+                List.of(fetch(name), admin(name), groups(name), transactions(name), access(), statistics.forClients());
         return new KafkaParts(
                 self(),
                 new KafkaParts.DataPath(produceParts(name), producerIds, sources.memory()),
@@ -186,11 +188,18 @@ final class ClientServices {
     }
 
     private BindableService groups(String listenerName) {
-        CoordinatorTopic topic = new CoordinatorTopic(
+        return sources.groups().service(self(), coordinatorTopic(), listenerName);
+    }
+
+    private BindableService transactions(String listenerName) {
+        return sources.groups().transactionService(self(), coordinatorTopic(), listenerName);
+    }
+
+    private CoordinatorTopic coordinatorTopic() {
+        return new CoordinatorTopic(
                 new MetadataChanges(sources.membership().proposer(), sources.view()),
                 image -> planning()
                         .planCoordinator(image, sources.coordinatorReplicas().getAsInt()));
-        return sources.groups().service(self(), topic, listenerName);
     }
 
     private static PlacedTopics planning() {

@@ -21,10 +21,13 @@ import io.thalweg.broker.net.http.HttpEndpoints;
 import io.thalweg.broker.net.http.WebConsole;
 import io.thalweg.broker.replication.message.Lane;
 import io.thalweg.broker.rpc.ImageView;
+import io.thalweg.broker.rpc.admin.MetadataChanges;
 import io.thalweg.broker.rpc.admin.SecurityCensus;
+import io.thalweg.broker.rpc.peer.PeerChannels;
 import io.thalweg.broker.rpc.peer.PeerSettings;
 import io.thalweg.broker.rpc.peer.PeerStreams;
 import io.thalweg.broker.rpc.produce.AppendBudget;
+import io.thalweg.broker.rpc.produce.ProducerIds;
 import io.thalweg.broker.rpc.produce.RewriteQueues;
 import io.thalweg.broker.runtime.BrokerRuntime;
 import io.thalweg.broker.runtime.RuntimeCallbacks;
@@ -125,13 +128,15 @@ final class NodeBuilder {
         // The control plane.
         MetadataNode voter = startVoter(listeners);
         NodeMembership membership = createMembership(listeners);
-        PeerStreams peers = createPeerStreams(listeners);
+        PeerChannels peerChannels = createPeerChannels(listeners);
+        PeerStreams peers = createPeerStreams(peerChannels);
         SessionEvents events = new SessionEvents(view, state, storage, voter, onFatal);
 
         // The data plane.
         NodeGroups groups = new NodeGroups(view, clock);
-        BrokerRuntime runtime = startRuntime(membership, peers, events, groups, timer);
         ProducerBlocks blocks = new ProducerBlocks(self, membership.proposer());
+        NodeTransactions transactions = startTransactions(membership, groups, peerChannels, blocks, timer);
+        BrokerRuntime runtime = startRuntime(membership, peers, events, groups, transactions, timer);
         AppendBudget appends = startAppendBudget(timer);
 
         // The services and their ports.
@@ -139,7 +144,7 @@ final class NodeBuilder {
         SecurityCensus census = createSecurityCensus(membership);
         NodeStatistics statistics = startStatistics(groups, runtime, listeners);
         var services = new ClientServices(sources, security.authorization(), census, statistics, clock, readers, timer);
-        Server peerPort = listeners.openPeerPort(peerServices(peers, services, voter));
+        Server peerPort = listeners.openPeerPort(peerServices(peers, transactions, services, voter));
         ClientPort clientPort = listeners.openClientPort(services, security, clock.nanos());
         HttpEndpoints httpPort = listeners.openHttpPort(state, consoleSite(clientPort));
         NodePorts bound = boundPorts(clientPort, peerPort, httpPort);
@@ -243,11 +248,24 @@ final class NodeBuilder {
         return assembly.add("channels", membership, membership.channels()::close);
     }
 
-    private PeerStreams createPeerStreams(Listeners listeners) {
-        return new PeerStreams(
-                PeerSettings.usual(settings.node().clusterId(), self),
-                listeners.dialler().streams(threads.pool("lookup", LOOKUP_THREADS)),
-                clock.nanos());
+    private PeerChannels createPeerChannels(Listeners listeners) {
+        return listeners.dialler().streams(threads.pool("lookup", LOOKUP_THREADS));
+    }
+
+    private PeerStreams createPeerStreams(PeerChannels channels) {
+        return new PeerStreams(PeerSettings.usual(settings.node().clusterId(), self), channels, clock.nanos());
+    }
+
+    private NodeTransactions startTransactions(
+            NodeMembership membership,
+            NodeGroups groups,
+            PeerChannels channels,
+            ProducerBlocks blocks,
+            ScheduledExecutorService timer) {
+        var metadata = new MetadataChanges(membership.proposer(), view);
+        NodeTransactions transactions = new NodeTransactions(settings, metadata, groups, channels, clock);
+        transactions.start(new ProducerIds(blocks), timer, metrics);
+        return assembly.add("transactions", transactions, transactions::close);
     }
 
     /** The data plane. It begins with the logs that the storage recovered. */
@@ -256,6 +274,7 @@ final class NodeBuilder {
             PeerStreams peers,
             SessionEvents events,
             NodeGroups groups,
+            NodeTransactions transactions,
             ScheduledExecutorService timer) {
         DiskWatch disk = new DiskWatch(new FreeSpace(settings.node().dataDirectory()));
         timer.scheduleWithFixedDelay(disk::look, DISK_LOOK_MILLIS, DISK_LOOK_MILLIS, TimeUnit.MILLISECONDS);
@@ -268,7 +287,8 @@ final class NodeBuilder {
                 disk,
                 new RuntimeMeters(metrics),
                 new LoopClock(clock.wallMillis(), clock.nanos()),
-                groups.appliers());
+                groups.appliers(),
+                transactions.coordinators());
         RuntimeSettings data = NodeStorage.paced(RuntimeSettings.usual(self, incarnation, processors(), heapBytes()))
                 .withBulkBytesPerSecond(bulkBytesPerSecond())
                 .withCleanerBytesPerSecond(cleanerBytesPerSecond());
@@ -346,9 +366,11 @@ final class NodeBuilder {
         return new NodeStatistics(settings, sources, metrics, clock, threads, assembly);
     }
 
-    private static List<BindableService> peerServices(PeerStreams peers, ClientServices services, MetadataNode voter) {
+    private static List<BindableService> peerServices(
+            PeerStreams peers, NodeTransactions transactions, ClientServices services, MetadataNode voter) {
         List<BindableService> all = new ArrayList<>();
         all.add(peers.service());
+        all.add(transactions.forPeers());
         all.add(services.adminForPeers());
         all.add(services.statisticsForPeers());
         all.addAll(voter.peerServices());

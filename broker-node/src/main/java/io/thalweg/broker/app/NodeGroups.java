@@ -5,9 +5,11 @@ import io.thalweg.broker.membership.ProcessClock;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.group.CoordinatorTopic;
 import io.thalweg.broker.rpc.group.GroupEndpoint;
+import io.thalweg.broker.rpc.transaction.TransactionEndpoint;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.group.GroupAccess;
 import io.thalweg.broker.runtime.group.GroupCoordinators;
+import io.thalweg.broker.runtime.group.TransactionPorts;
 import io.thalweg.broker.runtime.link.CommittedApplierFactory;
 import io.thalweg.metadata.model.BrokerId;
 import java.util.Map;
@@ -33,8 +35,7 @@ final class NodeGroups {
     Map<String, CommittedApplierFactory> appliers() {
         return Map.of(
                 GroupCoordinators.TOPIC,
-                (partition, tables, mailbox) ->
-                        coordinators.host(partition, tables, mailbox, Objects.requireNonNull(partitions)));
+                (partition, tables, mailbox) -> coordinators.host(partition, tables, mailbox, partitions()));
     }
 
     /** The data plane exists; called before the first image arrives. */
@@ -42,9 +43,22 @@ final class NodeGroups {
         partitions = access;
     }
 
+    /** Enables transactions; called before the first image arrives. */
+    void connect(TransactionPorts ports) {
+        coordinators.connect(ports);
+    }
+
+    PartitionAccess partitions() {
+        return Objects.requireNonNull(partitions);
+    }
+
     /** The service for one listener. */
     BindableService service(BrokerId self, CoordinatorTopic topic, String listener) {
         return new GroupEndpoint(view, coordinators, self, topic, UUID::randomUUID, listener);
+    }
+
+    BindableService transactionService(BrokerId self, CoordinatorTopic topic, String listener) {
+        return new TransactionEndpoint(view, coordinators.transactions(), self, topic, listener);
     }
 
     GroupAccess access() {

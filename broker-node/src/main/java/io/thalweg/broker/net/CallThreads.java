@@ -4,6 +4,7 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallExecutorSupplier;
 import io.thalweg.proto.v1.FetchServiceGrpc;
+import io.thalweg.proto.v1.PeerTransactionServiceGrpc;
 import io.thalweg.proto.v1.ProduceServiceGrpc;
 import io.thalweg.proto.v1.ReplicationServiceGrpc;
 import java.util.Set;
@@ -22,6 +23,7 @@ final class CallThreads implements ServerCallExecutorSupplier {
     static final Set<String> ON_EVENT_LOOP = Set.of(
             ProduceServiceGrpc.getProduceStreamMethod().getFullMethodName(),
             FetchServiceGrpc.getFetchStreamMethod().getFullMethodName(),
+            PeerTransactionServiceGrpc.getExchangeTransactionsMethod().getFullMethodName(),
             ReplicationServiceGrpc.getSyncMethod().getFullMethodName());
 
     @Override

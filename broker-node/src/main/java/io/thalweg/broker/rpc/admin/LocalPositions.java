@@ -7,6 +7,7 @@ import io.thalweg.broker.rpc.RefusalMapper;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.StatusMapper;
 import io.thalweg.broker.runtime.access.PartitionAccess;
+import io.thalweg.broker.transaction.OpenTransaction;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Partition;
@@ -65,6 +66,14 @@ final class LocalPositions {
                                         .setHighWatermark(positions.highWatermark())
                                         .setLogEnd(positions.logEnd());
                                 partitions.sizeBytes(partition).ifPresent(position::setSizeBytes);
+                                OpenTransaction blocking = positions.blocking();
+                                if (blocking != null) {
+                                    position.getBlockingTransactionBuilder()
+                                            .setProducerId(blocking.producerId())
+                                            .setNumber(blocking.number())
+                                            .setFirstOffset(positions.lastStableOffset())
+                                            .setStartTimeMillis(blocking.startTimeMillis());
+                                }
                             } else {
                                 position.setError(StatusMapper.status(hints.notLeader(partition)));
                             }

@@ -8,6 +8,8 @@ import io.thalweg.broker.security.audit.AuditEvent;
 import io.thalweg.broker.security.audit.AuditLog;
 import io.thalweg.broker.security.authorization.Authorizer;
 import io.thalweg.metadata.model.TopicId;
+import io.thalweg.proto.v1.AbortTransactionRequest;
+import io.thalweg.proto.v1.AddOffsetsRequest;
 import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.AlterTopicResponse;
 import io.thalweg.proto.v1.CancelReassignmentRequest;
@@ -40,8 +42,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that changes topics, brokers or groups, as the audit log tells it. The access service audits its own
- * changes, since their requests hold secrets.
+ * A request that changes topics, brokers, groups or transactions, as the audit log tells it. The access service audits
+ * its own changes, since their requests hold secrets.
  *
  * @param frequent whether applications make this change too; see {@link AuditLog#recordFrequent}
  */
@@ -71,6 +73,8 @@ record AdminChange(String resource, String detail, boolean frequent) {
             case "DeleteGroup" -> new AdminChange("group:" + ((DeleteGroupRequest) request).getGroup(), "");
             case "ResetOffsets" -> of((ResetOffsetsRequest) request, names);
             case "CommitOffsets" -> of((CommitOffsetsRequest) request, names);
+            case "AddOffsets" -> of(((AddOffsetsRequest) request).getOffsets(), names);
+            case "AbortTransaction" -> of((AbortTransactionRequest) request);
             case "CopyBatches" -> of((CopyBatchesRequest) request, names);
             default -> null;
         };
@@ -158,6 +162,10 @@ record AdminChange(String resource, String detail, boolean frequent) {
         return request.getMemberId().isEmpty()
                 ? new AdminChange("group:" + request.getGroup(), offsets(request.getOffsetsList(), names), true)
                 : null;
+    }
+
+    private static AdminChange of(AbortTransactionRequest request) {
+        return new AdminChange("transactional-id:" + request.getTransactionalId(), "number=" + request.getNumber());
     }
 
     /** Moving the log start deletes records; the other requests only append. */

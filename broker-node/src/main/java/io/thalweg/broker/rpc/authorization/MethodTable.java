@@ -16,6 +16,7 @@ final class MethodTable {
     private static final String PRODUCE = "thalweg.v1.ProduceService";
     private static final String FETCH = "thalweg.v1.FetchService";
     private static final String GROUP = "thalweg.v1.GroupService";
+    private static final String TRANSACTION = "thalweg.v1.TransactionService";
     private static final String ADMIN = "thalweg.v1.AdminService";
     private static final String ACCESS = "thalweg.v1.AccessService";
 
@@ -36,6 +37,9 @@ final class MethodTable {
         add(Need.RIGHTS_IN_HANDLER, FETCH, "Fetch", "FetchStream", "ListOffsets");
         add(Need.RIGHTS_IN_HANDLER, GROUP, "FindCoordinator", "Membership", "CommitOffsets", "FetchOffsets");
         add(Need.RIGHTS_IN_HANDLER, GROUP, "ListGroups", "DescribeGroup", "ResetOffsets", "DeleteGroup");
+        add(Need.RIGHTS_IN_HANDLER, TRANSACTION, "FindTransactionCoordinator", "InitTransactions", "AddOffsets");
+        add(Need.RIGHTS_IN_HANDLER, TRANSACTION, "EndTransaction", "ListTransactions", "DescribeTransaction");
+        add(Need.RIGHTS_IN_HANDLER, TRANSACTION, "AbortTransaction");
         add(Need.RIGHTS_IN_HANDLER, "thalweg.v1.StatisticsService", "DescribeStatistics", "DescribeLag");
         add(Need.RIGHTS_IN_HANDLER, "thalweg.v1.StatisticsService", "DescribeTopicUsage");
 

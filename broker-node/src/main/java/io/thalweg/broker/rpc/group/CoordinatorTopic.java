@@ -12,10 +12,9 @@ import io.thalweg.metadata.model.Topic;
 import io.thalweg.proto.v1.ErrorReason;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the coordinator topic when the first group asks for its coordinator. Thread-safe. */
+/** Creates the coordinator topic when the first coordinator is requested. Thread-safe. */
 public final class CoordinatorTopic {
     private static final int IMAGE_WAIT_SECONDS = 10;
 
@@ -39,12 +38,12 @@ public final class CoordinatorTopic {
     }
 
     /** Images that are new enough to say that something does not exist. */
-    FreshImages images() {
+    public FreshImages images() {
         return images;
     }
 
     /** The topic, once this broker's image has it. */
-    CompletableFuture<Topic> whenThere() {
+    public CompletableFuture<Topic> whenThere() {
         Topic known = view.image().topic(GroupCoordinators.TOPIC);
         if (known != null) {
             return CompletableFuture.completedFuture(known);
@@ -66,10 +65,5 @@ public final class CoordinatorTopic {
                 ? CompletableFuture.completedFuture(topic)
                 : CompletableFuture.failedFuture(new RejectedException(Failure.of(
                         ErrorReason.ERROR_REASON_BROKER_NOT_READY, "The coordinator topic does not exist yet.")));
-    }
-
-    /** A step on the topic's partition for a group. */
-    <T> CompletableFuture<T> then(Function<Topic, CompletableFuture<T>> step) {
-        return whenThere().thenCompose(step);
     }
 }

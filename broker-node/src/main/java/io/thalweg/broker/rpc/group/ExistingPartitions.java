@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  * Says of partitions that don't exist that they don't. This broker's image may be older than the topic that a request
  * names, so only a fresh one can say no. Thread-safe, never blocks.
  */
-final class ExistingPartitions {
+public final class ExistingPartitions {
     private final ImageView view;
     private final FreshImages images;
 
-    ExistingPartitions(ImageView view, FreshImages images) {
+    public ExistingPartitions(ImageView view, FreshImages images) {
         this.view = view;
         this.images = images;
     }

@@ -9,6 +9,7 @@ import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.JoinRequest;
 import io.thalweg.broker.group.MemberConnection;
 import io.thalweg.broker.group.MemberId;
+import io.thalweg.broker.group.transactional.StableOffsets;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.LeaderHints;
@@ -18,11 +19,9 @@ import io.thalweg.broker.rpc.admin.OperatorLog;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.runtime.group.GroupAccess;
 import io.thalweg.broker.runtime.group.GroupCoordinators;
-import io.thalweg.broker.runtime.group.GroupListener;
 import io.thalweg.broker.runtime.group.GroupRefusal;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.PartitionId;
-import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.metadata.model.access.ResourceType;
 import io.thalweg.proto.v1.CommitOffsetsRequest;
@@ -47,7 +46,6 @@ import io.thalweg.proto.v1.MemberEvent;
 import io.thalweg.proto.v1.ResetOffsetsRequest;
 import io.thalweg.proto.v1.ResetOffsetsResponse;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -63,10 +61,8 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
     private final ImageView view;
     private final GroupAccess groups;
     private final BrokerId self;
-    private final CoordinatorTopic topic;
     private final Supplier<UUID> ids;
-    private final LeaderHints hints;
-    private final GroupFailures failures;
+    private final CoordinatorCalls calls;
     private final ExistingPartitions existing;
     private final AtomicLong connections = new AtomicLong();
 
@@ -86,10 +82,8 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
         this.view = view;
         this.groups = groups;
         this.self = self;
-        this.topic = topic;
         this.ids = ids;
-        this.hints = new LeaderHints(view, listener);
-        this.failures = new GroupFailures(hints);
+        this.calls = new CoordinatorCalls(topic, new LeaderHints(view, listener), "group");
         this.existing = new ExistingPartitions(view, topic.images());
     }
 
@@ -97,26 +91,8 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
     public void findCoordinator(FindCoordinatorRequest request, StreamObserver<FindCoordinatorResponse> client) {
         answer(client, rights -> {
             GroupId group = rights.group(Operation.DESCRIBE, request.getGroup());
-            return topic.then(found -> coordinator(found, group));
+            return calls.find(group::coordinatorPartition);
         });
-    }
-
-    private CompletableFuture<FindCoordinatorResponse> coordinator(Topic topic, GroupId group) {
-        PartitionId partition = new PartitionId(
-                topic.id(), group.coordinatorPartition(topic.partitions().size()));
-        Map<String, String> details = hints.details(partition);
-        String leader = details.get("leader");
-        String host = details.get("host");
-        String port = details.get("port");
-        if (leader == null || host == null || port == null) {
-            return CompletableFuture.failedFuture(new RejectedException(new Failure(
-                    ErrorReason.ERROR_REASON_NOT_COORDINATOR, "The group currently has no coordinator.", details)));
-        }
-        return CompletableFuture.completedFuture(FindCoordinatorResponse.newBuilder()
-                .setBrokerId(Integer.parseInt(leader))
-                .setHost(host)
-                .setPort(Integer.parseInt(port))
-                .build());
     }
 
     @Override
@@ -164,7 +140,7 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
 
         @Override
         public Failure failure(GroupRefusal refusal) {
-            return failures.of(refusal);
+            return calls.failure(refusal);
         }
     }
 
@@ -174,22 +150,11 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
             GroupId group = rights.group(Operation.READ, request.getGroup());
             MemberId member = request.getMemberId().isEmpty() ? null : GroupMessages.member(request.getMemberId());
             var offsets = GroupMessages.offsets(request.getOffsetsList());
-            // A member's partitions are those that its coordinator gave it, which knows whether they are still there.
-            return (member == null
-                            ? readable(rights, offsets.keySet())
-                            : rights.topics(Operation.READ, offsets.keySet()))
-                    .thenCompose(exist -> {
-                        var outcome = new Answer<Boolean>();
-                        groups.commit(group, member, request.getMemberEpoch(), offsets, outcome);
-                        return outcome.future;
-                    })
+            return rights.commit(member != null, offsets.keySet(), existing)
+                    .thenCompose(exist -> calls.<Boolean>call(
+                            outcome -> groups.commit(group, member, request.getMemberEpoch(), offsets, outcome)))
                     .thenApply(done -> CommitOffsetsResponse.getDefaultInstance());
         });
-    }
-
-    private CompletableFuture<Void> readable(GroupRights rights, Set<PartitionId> partitions) {
-        return rights.freshTopics(Operation.READ, partitions, existing)
-                .thenCompose(allowed -> existing.require(partitions));
     }
 
     @Override
@@ -200,9 +165,7 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
             var asked = rights.freshTopics(Operation.DESCRIBE, partitions, existing)
                     .thenCompose(allowed -> existing.ofPresentTopics(partitions));
             return asked.thenCompose(present -> {
-                var outcome = new Answer<SortedMap<PartitionId, CommittedOffset>>();
-                groups.offsets(group, partitions, outcome);
-                return outcome.future.thenApply(offsets -> {
+                return stableOffsets(group, partitions).thenApply(offsets -> {
                     var found = new TreeMap<>(offsets);
                     found.values().removeIf(offset -> !offset.isPosition());
                     // Without partitions, all positions of the group are asked for.
@@ -216,6 +179,18 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
                 });
             });
         });
+    }
+
+    /** A consumer must not start from an offset that an open transaction may still replace. */
+    private CompletableFuture<SortedMap<PartitionId, CommittedOffset>> stableOffsets(
+            GroupId group, Set<PartitionId> partitions) {
+        return calls.<StableOffsets>call(outcome -> groups.transactions().stableOffsets(group, partitions, outcome))
+                .thenCompose(found -> found.unstable().isEmpty()
+                        ? CompletableFuture.completedFuture(found.offsets())
+                        : CompletableFuture.failedFuture(new RejectedException(Failure.of(
+                                ErrorReason.ERROR_REASON_OVERLOADED,
+                                "An open transaction has pending offsets for group " + group
+                                        + "; retry when it has ended, or find it with `thalweg transaction list`."))));
     }
 
     @Override
@@ -242,9 +217,9 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
     @Override
     public void describeGroup(DescribeGroupRequest request, StreamObserver<DescribeGroupResponse> client) {
         answer(client, rights -> {
-            var outcome = new Answer<GroupDescription>();
-            groups.describe(rights.group(Operation.DESCRIBE, request.getGroup()), outcome);
-            return outcome.future.thenApply(group -> describe(group, rights));
+            GroupId group = rights.group(Operation.DESCRIBE, request.getGroup());
+            return calls.<GroupDescription>call(outcome -> groups.describe(group, outcome))
+                    .thenApply(found -> describe(found, rights));
         });
     }
 
@@ -270,12 +245,8 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
         answer(client, rights -> {
             GroupId group = rights.group(Operation.READ, request.getGroup());
             var offsets = GroupMessages.offsets(request.getOffsetsList());
-            var reset = readable(rights, offsets.keySet())
-                    .thenCompose(exist -> {
-                        var outcome = new Answer<Boolean>();
-                        groups.reset(group, offsets, outcome);
-                        return outcome.future;
-                    })
+            var reset = rights.commit(false, offsets.keySet(), existing)
+                    .thenCompose(exist -> calls.<Boolean>call(outcome -> groups.reset(group, offsets, outcome)))
                     .thenApply(done -> ResetOffsetsResponse.getDefaultInstance());
             return log.tell(
                     reset,
@@ -288,26 +259,10 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
     public void deleteGroup(DeleteGroupRequest request, StreamObserver<DeleteGroupResponse> client) {
         answer(client, rights -> {
             GroupId group = rights.group(Operation.DELETE, request.getGroup());
-            var outcome = new Answer<Boolean>();
-            groups.delete(group, outcome);
-            return log.tell(outcome.future, done -> "Group " + group + " deleted")
+            CompletableFuture<Boolean> deleted = calls.call(outcome -> groups.delete(group, outcome));
+            return log.tell(deleted, done -> "Group " + group + " deleted")
                     .thenApply(done -> DeleteGroupResponse.getDefaultInstance());
         });
-    }
-
-    /** A group's answer as a future; a refusal fails it with what to tell the client. */
-    private final class Answer<T> implements GroupListener<T> {
-        private final CompletableFuture<T> future = new CompletableFuture<>();
-
-        @Override
-        public void done(T answer) {
-            future.complete(answer);
-        }
-
-        @Override
-        public void refused(GroupRefusal refusal) {
-            future.completeExceptionally(new RejectedException(failures.of(refusal)));
-        }
     }
 
     /** Something that gives an answer later, unless the request is already wrong. */

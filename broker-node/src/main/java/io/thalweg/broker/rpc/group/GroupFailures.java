@@ -14,9 +14,11 @@ import java.util.Map;
 /** Says for a client why a group request was refused. Thread-safe. */
 final class GroupFailures implements GroupRefusal.Handler<Failure> {
     private final LeaderHints hints;
+    private final String subject;
 
-    GroupFailures(LeaderHints hints) {
+    GroupFailures(LeaderHints hints, String subject) {
         this.hints = hints;
+        this.subject = subject;
     }
 
     Failure of(GroupRefusal refusal) {
@@ -33,12 +35,17 @@ final class GroupFailures implements GroupRefusal.Handler<Failure> {
     public Failure notCoordinator(GroupRefusal.NotCoordinator refusal) {
         Map<String, String> details = new HashMap<>(hints.details(refusal.partition()));
         String leader = details.get("leader");
+        return leader == null
+                ? noCoordinator(details)
+                : new Failure(
+                        ErrorReason.ERROR_REASON_NOT_COORDINATOR,
+                        "Broker " + leader + " coordinates the " + subject + ".",
+                        details);
+    }
+
+    Failure noCoordinator(Map<String, String> details) {
         return new Failure(
-                ErrorReason.ERROR_REASON_NOT_COORDINATOR,
-                leader == null
-                        ? "The group currently has no coordinator."
-                        : "Broker " + leader + " coordinates the group.",
-                details);
+                ErrorReason.ERROR_REASON_NOT_COORDINATOR, "The " + subject + " currently has no coordinator.", details);
     }
 
     @Override

@@ -44,7 +44,7 @@ public final class GroupMessages {
         return checked(() -> new GroupId(name));
     }
 
-    static MemberId member(String id) throws RejectedException {
+    public static MemberId member(String id) throws RejectedException {
         return checked(() -> new MemberId(id));
     }
 
@@ -62,7 +62,7 @@ public final class GroupMessages {
                 newMember));
     }
 
-    static Map<PartitionId, CommittedOffset> offsets(Collection<OffsetCommit> commits) throws RejectedException {
+    public static Map<PartitionId, CommittedOffset> offsets(Collection<OffsetCommit> commits) throws RejectedException {
         Map<PartitionId, CommittedOffset> offsets = new LinkedHashMap<>();
         for (OffsetCommit commit : commits) {
             offsets.put(
@@ -90,7 +90,8 @@ public final class GroupMessages {
         return checked(() -> new PartitionId(TopicId.fromBytes(topicId.toByteArray()), index));
     }
 
-    private static <T> T checked(Supplier<T> value) throws RejectedException {
+    /** Builds a value from a request; an {@link IllegalArgumentException} makes the request invalid. */
+    public static <T> T checked(Supplier<T> value) throws RejectedException {
         try {
             return value.get();
         } catch (IllegalArgumentException e) {
@@ -98,7 +99,7 @@ public final class GroupMessages {
         }
     }
 
-    static List<TopicPartitions> topicPartitions(Collection<PartitionId> partitions, ClusterImage image) {
+    public static List<TopicPartitions> topicPartitions(Collection<PartitionId> partitions, ClusterImage image) {
         Map<TopicId, TopicPartitions.Builder> byTopic = new LinkedHashMap<>();
         for (PartitionId partition : partitions) {
             byTopic.computeIfAbsent(partition.topic(), id -> topic(id, image)).addPartitions(partition.index());

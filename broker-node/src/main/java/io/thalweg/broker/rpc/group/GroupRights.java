@@ -18,15 +18,15 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** What the caller of one group call may do. Thread-safe. */
-final class GroupRights {
+public final class GroupRights {
     private final Caller caller;
 
-    GroupRights(Caller caller) {
+    public GroupRights(Caller caller) {
         this.caller = caller;
     }
 
     /** The group of that name; the right is checked before the name is. */
-    GroupId group(Operation operation, String name) throws RejectedException {
+    public GroupId group(Operation operation, String name) throws RejectedException {
         caller.require(Right.group(operation, name));
         return GroupMessages.group(name);
     }
@@ -52,6 +52,17 @@ final class GroupRights {
         return caller.isRestricted()
                 ? existing.caughtUp(partitions).thenCompose(known -> topics(operation, partitions))
                 : topics(operation, partitions);
+    }
+
+    /**
+     * Fails unless the caller may commit offsets in these partitions. For a caller that is not a member, they must also
+     * exist; a member's partitions are those that its coordinator assigned, which checks that itself.
+     */
+    public CompletableFuture<Void> commit(boolean byMember, Set<PartitionId> partitions, ExistingPartitions existing) {
+        return byMember
+                ? topics(Operation.READ, partitions)
+                : freshTopics(Operation.READ, partitions, existing)
+                        .thenCompose(allowed -> existing.require(partitions));
     }
 
     boolean sees(TopicId topic) {

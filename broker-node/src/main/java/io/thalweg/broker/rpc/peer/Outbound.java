@@ -9,17 +9,17 @@ import org.jspecify.annotations.Nullable;
  * The sending half of a stream, for many threads. gRPC never blocks a sender; what it queues is bounded by credits for
  * batches, and for all else by the peer being declared dead when it does not answer.
  */
-final class Outbound<T> {
+public final class Outbound<T> {
     private final Object lock = new Object();
     // Guarded by lock; null once closed.
     private @Nullable StreamObserver<T> observer;
 
-    Outbound(StreamObserver<T> observer) {
+    public Outbound(StreamObserver<T> observer) {
         this.observer = observer;
     }
 
     /** Sends, unless the stream is closed or its call has ended: never fails because of the peer. */
-    void send(T message) {
+    public void send(T message) {
         synchronized (lock) {
             StreamObserver<T> open = observer;
             if (open == null) {
@@ -35,7 +35,7 @@ final class Outbound<T> {
     }
 
     /** Ends the stream with an error; nothing is sent afterwards. */
-    void close(Status status) {
+    public void close(Status status) {
         synchronized (lock) {
             StreamObserver<T> open = observer;
             observer = null;

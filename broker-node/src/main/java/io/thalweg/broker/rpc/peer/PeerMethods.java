@@ -6,6 +6,7 @@ import io.grpc.ServerServiceDefinition;
 import io.thalweg.proto.v1.AdminServiceGrpc;
 import io.thalweg.proto.v1.MetadataServiceGrpc;
 import io.thalweg.proto.v1.PeerStatisticsServiceGrpc;
+import io.thalweg.proto.v1.PeerTransactionServiceGrpc;
 import io.thalweg.proto.v1.ReplicationServiceGrpc;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 public final class PeerMethods {
     private static final Set<String> NAMES = Stream.of(
                     ReplicationServiceGrpc.getSyncMethod(),
+                    PeerTransactionServiceGrpc.getExchangeTransactionsMethod(),
                     MetadataServiceGrpc.getSessionMethod(),
                     MetadataServiceGrpc.getProposeMethod(),
                     MetadataServiceGrpc.getDescribeVoterMethod(),

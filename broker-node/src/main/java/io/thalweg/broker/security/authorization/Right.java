@@ -20,6 +20,10 @@ public record Right(Operation operation, ResourceType type, String name) {
         return new Right(operation, ResourceType.GROUP, name);
     }
 
+    public static Right transactionalId(Operation operation, String id) {
+        return new Right(operation, ResourceType.TRANSACTIONAL_ID, id);
+    }
+
     public static Right cluster(Operation operation) {
         return new Right(operation, ResourceType.CLUSTER, AccessRule.ANY);
     }

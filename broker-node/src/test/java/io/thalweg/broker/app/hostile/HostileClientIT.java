@@ -21,6 +21,7 @@ import io.thalweg.proto.v1.FetchRequest;
 import io.thalweg.proto.v1.FetchServiceGrpc;
 import io.thalweg.proto.v1.GroupServiceGrpc;
 import io.thalweg.proto.v1.ProduceServiceGrpc;
+import io.thalweg.proto.v1.TransactionServiceGrpc;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -56,7 +57,8 @@ class HostileClientIT {
             ClusterServiceGrpc.getServiceDescriptor(),
             FetchServiceGrpc.getServiceDescriptor(),
             GroupServiceGrpc.getServiceDescriptor(),
-            ProduceServiceGrpc.getServiceDescriptor());
+            ProduceServiceGrpc.getServiceDescriptor(),
+            TransactionServiceGrpc.getServiceDescriptor());
 
     /** Their time runs out while the other tests run. */
     private static final List<Socket> SILENT = new ArrayList<>();

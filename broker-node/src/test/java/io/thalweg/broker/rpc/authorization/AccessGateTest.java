@@ -34,6 +34,7 @@ import io.thalweg.proto.v1.ListReassignmentsResponse;
 import io.thalweg.proto.v1.ProduceServiceGrpc;
 import io.thalweg.proto.v1.ReplicationServiceGrpc;
 import io.thalweg.proto.v1.StatisticsServiceGrpc;
+import io.thalweg.proto.v1.TransactionServiceGrpc;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +52,7 @@ final class AccessGateTest {
             ProduceServiceGrpc.getServiceDescriptor(),
             FetchServiceGrpc.getServiceDescriptor(),
             GroupServiceGrpc.getServiceDescriptor(),
+            TransactionServiceGrpc.getServiceDescriptor(),
             StatisticsServiceGrpc.getServiceDescriptor(),
             AdminServiceGrpc.getServiceDescriptor(),
             AccessServiceGrpc.getServiceDescriptor(),

@@ -62,11 +62,12 @@ final class AuditIT {
             FindCoordinator Membership FetchOffsets ListGroups DescribeGroup DescribeStatistics DescribeLag
             DescribeTopic DescribeCluster DescribePartitions DescribeVoters DescribeReplicas ReportReplicas
             PlanRebalance ListReassignments DescribeFeatures DescribeTopicUsage
+            FindTransactionCoordinator InitTransactions EndTransaction ListTransactions DescribeTransaction
             Login WhoAmI ListUsers ListTokens ListRules TestAccess ListQuotas DescribeAccess""";
 
     /**
      * Method, request and the start of the line, in the order of the calls. Three changes cannot succeed on one healthy
-     * broker; {@code AccessGateTest} has their successes.
+     * broker; {@code AccessGateTest} has their successes. {@code TransactionRightsIT} has those of transactions.
      */
     private static final String GRPC_CHANGES = """
             CreateTopic          | name: "new"                               | done topic:new
@@ -84,6 +85,8 @@ final class AuditIT {
             FinaliseFeatureLevel | level: $LEVEL                             | done cluster level=
             ResetOffsets         | group: "grpc" offsets { $ID offset: 1 }   | done group:grpc partitions=1
             CommitOffsets        | group: "grpc" offsets { $ID offset: 2 }   | done group:grpc partitions=1
+            AddOffsets           | $TRANSACTION offsets { group: "grpc" }    | failed group:grpc
+            AbortTransaction     | transactional_id: "absent"                | failed transactional-id:absent
             DeleteGroup          | group: "grpc"                             | done group:grpc
             CreateUser           | name: "ann"                               | done user:ann
             AlterUser            | name: "ann" super_user: true              | done user:ann super=true
@@ -164,6 +167,7 @@ final class AuditIT {
         String table = GRPC_CHANGES
                 .replace("$LEVEL", Integer.toString(FeatureLevel.SUPPORTED))
                 .replace("$END", Long.toString(logEnd("grpc")))
+                .replace("$TRANSACTION", "transaction { producer_id: 0 number: 0 }")
                 .replace("$TOKEN", "token_id: '0123456789abcdef'")
                 .replace("$HASH", "token_hash: '" + "h".repeat(32) + "'")
                 .replace(

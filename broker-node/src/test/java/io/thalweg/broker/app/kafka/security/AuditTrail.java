@@ -15,11 +15,11 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
 /** The audit log of the brokers in this JVM. */
-final class AuditTrail extends AppenderBase<ILoggingEvent> implements AutoCloseable {
+public final class AuditTrail extends AppenderBase<ILoggingEvent> implements AutoCloseable {
     private final Logger logger = (Logger) LoggerFactory.getLogger("thalweg.audit");
     private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
 
-    AuditTrail() {
+    public AuditTrail() {
         setContext(logger.getLoggerContext());
         start();
         logger.setLevel(Level.INFO);
@@ -40,10 +40,23 @@ final class AuditTrail extends AppenderBase<ILoggingEvent> implements AutoClosea
             if (resource.equals(fields.get("resource"))) {
                 return taken;
             }
-            taken.add(fields.get("user") + " " + fields.get("outcome") + " " + fields.get("action") + " "
-                    + fields.get("resource") + " " + fields.get("detail"));
+            taken.add(text(fields));
         }
         throw new AssertionError("no line about " + resource + " after " + taken);
+    }
+
+    /** The lines so far, in the same form, without removing them. */
+    public List<String> lines() throws ParseException {
+        List<String> all = new ArrayList<>();
+        for (String line : lines) {
+            all.add(text(JSONObjectUtils.parse(line)));
+        }
+        return all;
+    }
+
+    private static String text(Map<String, Object> fields) {
+        return fields.get("user") + " " + fields.get("outcome") + " " + fields.get("action") + " "
+                + fields.get("resource") + " " + fields.get("detail");
     }
 
     @Override

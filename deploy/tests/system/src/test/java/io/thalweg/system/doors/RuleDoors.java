@@ -76,6 +76,9 @@ abstract class RuleDoors {
             "ListOffsets topic_id: $ latest: true",
             "DescribePartitions topic_id: $ partitions: 0",
             "CommitOffsets group: 'shop.readers' offsets {topic_id: $}",
+            "AddOffsets transaction {number: 1} offsets {group: 'shop.readers' offsets {topic_id: $}}",
+            "EndTransaction owner {member {group: 'shop.readers' member_id: 'm'}} transaction {number: 1}"
+                    + " commit: true offsets {topic_id: $}",
             "ResetOffsets group: 'shop.readers' offsets {topic_id: $}");
 
     private static final List<String> BY_GROUP = List.of(
@@ -83,6 +86,9 @@ abstract class RuleDoors {
             "Membership join {group: $ topics: 'shop.orders'}",
             "CommitOffsets group: $",
             "FetchOffsets group: $",
+            "InitTransactions owner {member {group: $ member_id: 'm'}}",
+            "EndTransaction owner {member {group: $ member_id: 'm'}} transaction {number: 1}",
+            "AddOffsets offsets {group: $}",
             "DescribeGroup group: $",
             "DescribeLag groups: $",
             "ResetOffsets group: $",
@@ -97,6 +103,7 @@ abstract class RuleDoors {
             "GetMetadata",
             "WatchMetadata",
             "ListGroups",
+            "ListTransactions",
             "ListTokens",
             "RevokeToken",
             "AlterUser",

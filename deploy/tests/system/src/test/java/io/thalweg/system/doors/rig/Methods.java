@@ -6,11 +6,13 @@ import com.google.protobuf.TextFormat;
 import io.thalweg.proto.v1.CountRecordsRequest;
 import io.thalweg.proto.v1.CreateTopicRequest;
 import io.thalweg.proto.v1.DescribeLagRequest;
+import io.thalweg.proto.v1.EndTransactionRequest;
 import io.thalweg.proto.v1.FetchRequest;
 import io.thalweg.proto.v1.FollowerMessage;
 import io.thalweg.proto.v1.JoinGroup;
 import io.thalweg.proto.v1.LoginRequest;
 import io.thalweg.proto.v1.MetadataRequest;
+import io.thalweg.proto.v1.PeerMarker;
 import io.thalweg.proto.v1.ProduceRequest;
 import io.thalweg.proto.v1.ProposeRequest;
 import java.util.List;
@@ -50,6 +52,7 @@ public final class Methods {
                 ProduceRequest.getDescriptor(),
                 FetchRequest.getDescriptor(),
                 JoinGroup.getDescriptor(),
+                EndTransactionRequest.getDescriptor(),
                 DescribeLagRequest.getDescriptor(),
                 CreateTopicRequest.getDescriptor(),
                 LoginRequest.getDescriptor());
@@ -57,7 +60,10 @@ public final class Methods {
 
     private static Stream<Descriptors.MethodDescriptor> brokerMethods() {
         return inFilesOf(
-                ProposeRequest.getDescriptor(), FollowerMessage.getDescriptor(), CountRecordsRequest.getDescriptor());
+                ProposeRequest.getDescriptor(),
+                FollowerMessage.getDescriptor(),
+                CountRecordsRequest.getDescriptor(),
+                PeerMarker.getDescriptor());
     }
 
     private static Stream<Descriptors.MethodDescriptor> inFilesOf(Descriptors.Descriptor... messages) {
