@@ -3,6 +3,7 @@ package io.thalweg.client.internal.runtime.port;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import java.util.Map;
+import java.util.UUID;
 
 /**
  * Offsets that a transaction commits.
