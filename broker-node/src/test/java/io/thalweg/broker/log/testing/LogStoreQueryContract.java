@@ -164,6 +164,14 @@ public interface LogStoreQueryContract {
         assertThat(rows(id, "a")).containsExactly("1", "2", "3");
         assertThat(rows(id, "ab")).containsExactly("2");
         assertThat(rows(new LogId(404), "")).isEmpty();
+        List<String> fromKey = new ArrayList<>();
+        store().scan(
+                        id,
+                        (byte) 1,
+                        key("a"),
+                        key("aa"),
+                        (key, value) -> fromKey.add(new String(value, StandardCharsets.UTF_8)));
+        assertThat(fromKey).containsExactly("2", "3");
         store().write(new LogChanges().remove(id, (byte) 1, key("ab")).put(id, (byte) 1, key("a"), key("new")));
         assertThat(rows(id, "a")).containsExactly("new", "3");
         assertThat(store().value(id, (byte) 1, key("ab"))).isNull();

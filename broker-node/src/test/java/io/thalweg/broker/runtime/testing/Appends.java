@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Appends and reads through {@link PartitionAccess}, in the words of tests. */
@@ -76,8 +77,14 @@ public final class Appends {
     /** Appends a batch. */
     public static CompletableFuture<Appended> append(
             PartitionAccess access, PartitionId partition, Acks acks, RecordBatch batch) {
+        var request = new AppendRequest(partition, batch, acks, OptionalLong.empty(), 10_000);
+        return outcome(listener -> access.append(request, listener));
+    }
+
+    /** The outcome of a call that takes a listener. */
+    public static CompletableFuture<Appended> outcome(Consumer<AppendListener> call) {
         CompletableFuture<Appended> outcome = new CompletableFuture<>();
-        access.append(new AppendRequest(partition, batch, acks, OptionalLong.empty(), 10_000), new AppendListener() {
+        call.accept(new AppendListener() {
             @Override
             public void appended(Appended result) {
                 outcome.complete(result);

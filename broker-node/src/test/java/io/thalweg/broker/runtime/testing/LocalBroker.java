@@ -20,6 +20,7 @@ import io.thalweg.broker.runtime.RuntimePorts;
 import io.thalweg.broker.runtime.RuntimeSettings;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.link.CommittedApplierFactory;
+import io.thalweg.broker.runtime.link.TransactionCoordinators;
 import io.thalweg.broker.runtime.loop.LoopClock;
 import io.thalweg.harness.Ports;
 import io.thalweg.metadata.command.Command;
@@ -64,6 +65,7 @@ public final class LocalBroker implements AutoCloseable {
     private final AtomicReference<@Nullable Throwable> fatal = new AtomicReference<>();
     private final MemoryQuarantine quarantine = new MemoryQuarantine();
     private Server server;
+    private volatile TransactionCoordinators coordinators = TransactionCoordinators.NONE;
 
     /** What this life of a broker begins with. */
     private record Beginning(UUID storageId, BrokerEpoch previousEpoch, LongSupplier wallMillis) {
@@ -99,7 +101,8 @@ public final class LocalBroker implements AutoCloseable {
                         disk,
                         new RuntimeMeters(metrics),
                         new LoopClock(beginning.wallMillis(), () -> System.nanoTime() + skippedNanos.get()),
-                        appliers),
+                        appliers,
+                        (enlistment, responses) -> coordinators.enlist(enlistment, responses)),
                 new RuntimeCallbacks(appliedImage::set, leased::get, () -> 0, fatal::set),
                 store.recover());
         TreeMap<String, Endpoint> listeners = new TreeMap<>();
@@ -248,6 +251,11 @@ public final class LocalBroker implements AutoCloseable {
     /** What would have halted the process, or null. */
     public @Nullable Throwable fatal() {
         return fatal.get();
+    }
+
+    /** Connects its partitions to transaction coordinators. */
+    public void coordinators(TransactionCoordinators connected) {
+        coordinators = connected;
     }
 
     /** The disk under its store. */

@@ -1,0 +1,94 @@
+package io.thalweg.broker.producer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.broker.record.BatchSeed;
+import io.thalweg.broker.record.ControlRecords;
+import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.record.TransactionFixtures;
+import io.thalweg.broker.record.TransactionMarker;
+import org.junit.jupiter.api.Test;
+
+final class TransactionalProducerTableTest {
+    private static final BatchSeed SEED = new BatchSeed(1, 2, 0);
+    private static final long PRODUCER = 5;
+
+    private final ProducerTable table = new ProducerTable();
+    private long end;
+
+    @Test
+    void shouldKnowTheHighestEndedNumberWhateverTheOrderOfMarkers() {
+        append(marker(8));
+        append(marker(7));
+        assertThat(table.lastEndedNumber(PRODUCER)).isEqualTo(8);
+
+        table.committed(end);
+        append(marker(9));
+        assertThat(table.lastEndedNumber(PRODUCER)).isEqualTo(9);
+
+        table.truncated(2);
+        assertThat(table.lastEndedNumber(PRODUCER)).isEqualTo(8);
+        assertThat(table.lastEndedNumber(PRODUCER + 1)).isZero();
+    }
+
+    @Test
+    void shouldPassEndedNumbersToAReplicaThatNeverSawTheMarkers() {
+        append(marker(7));
+        table.committed(end);
+        assertThat(copy().lastEndedNumber(PRODUCER)).isEqualTo(7);
+        assertThat(copy().check(batch(8, 0))).isInstanceOf(ProducerCheck.Next.class);
+        assertThat(ActiveProducer.of(table.rows(ProducerRows.FIRST, 1_000))).isEmpty();
+
+        append(batch(8, 0));
+        table.committed(end);
+
+        assertThat(copy().lastEndedNumber(PRODUCER)).isEqualTo(7);
+        assertThat(copy().check(batch(8, 0))).isInstanceOf(ProducerCheck.Duplicate.class);
+    }
+
+    @Test
+    void shouldNotTakeABatchForTheDuplicateOfOneInAnEarlierTransaction() {
+        for (int sequence = 0; sequence < 20; sequence++) {
+            append(batch(7, sequence));
+        }
+        append(marker(7));
+        table.committed(end);
+
+        assertThat(table.check(batch(8, 19))).isInstanceOf(ProducerCheck.OutOfOrder.class);
+        assertThat(table.check(batch(8, 0))).isInstanceOf(ProducerCheck.OutOfOrder.class);
+        assertThat(table.check(batch(8, 20))).isInstanceOf(ProducerCheck.Next.class);
+    }
+
+    @Test
+    void shouldExpireAProducerByItsLastMarker() {
+        append(batch(7, 0));
+        append(marker(7));
+        table.committed(end);
+
+        table.expire(1_001);
+        assertThat(table.lastEndedNumber(PRODUCER)).isEqualTo(7);
+
+        table.expire(1_002);
+        assertThat(table.rows(ProducerRows.FIRST, 1_000).rows()).isEmpty();
+    }
+
+    private ProducerTable copy() {
+        ProducerTable copy = new ProducerTable();
+        table.rows(ProducerRows.FIRST, 10_000).rows().forEach(copy::adopt);
+        return copy;
+    }
+
+    private void append(RecordBatch batch) {
+        batch.stamp(end, 1, 1_000 + end);
+        end = batch.nextOffset();
+        table.appended(batch);
+    }
+
+    private static RecordBatch batch(long number, long sequence) {
+        return TransactionFixtures.batch(SEED, PRODUCER, number, sequence, "a");
+    }
+
+    private static RecordBatch marker(long number) {
+        return ControlRecords.transactionMarker(SEED, new TransactionMarker(PRODUCER, number, false));
+    }
+}
