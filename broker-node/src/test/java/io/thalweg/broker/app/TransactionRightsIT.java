@@ -6,6 +6,7 @@ import static io.thalweg.broker.app.TestCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.thalweg.broker.app.kafka.security.AuditTrail;
 import io.thalweg.proto.v1.AbortTransactionRequest;
 import io.thalweg.proto.v1.AddOffsetsRequest;
 import io.thalweg.proto.v1.CommitOffsetsRequest;
