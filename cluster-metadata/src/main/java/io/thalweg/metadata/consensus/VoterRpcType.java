@@ -91,6 +91,8 @@ public final class VoterRpcType implements RpcType {
         /** Time for a follower to end its streams in order. It warns of those that are cancelled. */
         private static final long GRACE_MILLIS = 250;
 
+        private static final long STAGING_CHECK_MILLIS = 500;
+
         Appender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
             super(server, state, follower);
         }
@@ -101,12 +103,28 @@ public final class VoterRpcType implements RpcType {
             Context.CancellableContext streams = Context.ROOT.withCancellation();
             Context previous = streams.attach();
             try {
+                scheduleStagingCheck();
                 super.run();
             } finally {
                 streams.detach(previous);
                 CompletableFuture.delayedExecutor(GRACE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
                         .execute(streams::close);
             }
+        }
+
+        /**
+         * Ratis checks a joining voter for a timeout only when that voter responds or the log is idle. The metadata log
+         * is never idle, so a voter that dies while it joins would block all further changes. For a joining voter,
+         * {@code onFollowerSuccessAppendEntries} queues that check and records no progress.
+         */
+        private void scheduleStagingCheck() {
+            CompletableFuture.delayedExecutor(STAGING_CHECK_MILLIS, TimeUnit.MILLISECONDS)
+                    .execute(() -> {
+                        if (isRunning() && getLeaderState().isFollowerBootstrapping(getFollower())) {
+                            getLeaderState().onFollowerSuccessAppendEntries(getFollower());
+                            scheduleStagingCheck();
+                        }
+                    });
         }
 
         @Override

@@ -108,7 +108,11 @@ final class MembershipTest {
             CompletableFuture<Change> first = leader.change(now, more);
 
             assertThat(leader.change(now, more).join()).isEqualTo(Change.BUSY);
-            assertThat(first.join()).isEqualTo(Change.NOT_CAUGHT_UP);
+            // As in a running cluster, the log is never idle.
+            try (Load load = new Load(voters)) {
+                assertThat(first).succeedsWithin(RaftVoters.LIMIT).isEqualTo(Change.NOT_CAUGHT_UP);
+                assertThat(load.stop()).isPositive();
+            }
             voters.apply(TICK);
             assertThat(leader.positions()).hasSize(1);
             assertThat(leader.change(more, now).join()).isEqualTo(Change.STALE);
