@@ -214,7 +214,7 @@ final class MirrorFromKafkaIT {
             }
             send(producer, topic, 0, 3);
 
-            assertThat(mirror(topic).line("--until-end --timeout 10s").fail())
+            assertThat(mirror(topic).with("--until-end").fail())
                     .contains("TRANSACTION_OPEN", "at offset 3", "group open has newer offsets")
                     .contains("unclean.leader.election.enable=true is not copied", "lowered to 15 MiB");
             transactional.abortTransaction();
@@ -272,9 +272,10 @@ final class MirrorFromKafkaIT {
         return mirrorTo(target()).with("--topic", topics, "--replicas", 3);
     }
 
+    /** On a busy machine, TLS and SCRAM in a new JVM can take longer than the default connect timeout of 10 s. */
     private static Program mirrorTo(String target) {
         return Program.of(THALWEG, "mirror", "--from-kafka", kafka.securedBootstrap())
-                .with("--kafka-config", login, "--to", target);
+                .with("--kafka-config", login, "--to", target, "--timeout", "30s");
     }
 
     private String target() {
