@@ -18,6 +18,7 @@ import io.thalweg.client.api.observe.StateListener;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerBuilder;
 import io.thalweg.client.api.producer.ProducerSettings;
+import io.thalweg.client.api.producer.TransactionalProducer;
 import io.thalweg.client.api.security.Credentials;
 import io.thalweg.client.api.security.Tls;
 import io.thalweg.client.api.serde.Deserializer;
@@ -37,6 +38,8 @@ import io.thalweg.client.internal.runtime.listen.GroupListener;
 import io.thalweg.client.internal.runtime.listen.GroupListenerBuilder;
 import io.thalweg.client.internal.runtime.listen.ListenerSettings;
 import io.thalweg.client.internal.runtime.produce.BackgroundProducer;
+import io.thalweg.client.internal.runtime.produce.TransactionWriter;
+import io.thalweg.client.internal.runtime.transaction.NamedProducer;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -70,6 +73,7 @@ public final class ThalwegClient implements AutoCloseable {
     private final String name;
     private final AtomicInteger children = new AtomicInteger();
     private final Set<Producer<?, ?>> producers = ConcurrentHashMap.newKeySet();
+    private final Set<TransactionalProducer<?, ?>> transactional = ConcurrentHashMap.newKeySet();
     private final Set<PollConsumer<?, ?>> consumers = ConcurrentHashMap.newKeySet();
     /** The open listeners, each with its drain timeout. */
     private final Map<GroupListener, Duration> listeners = new ConcurrentHashMap<>();
@@ -160,7 +164,8 @@ public final class ThalwegClient implements AutoCloseable {
     /** Returns a builder for a producer that uses these serializers. Closing the client also closes the producer. */
     public <K, V> ProducerBuilder<K, V> producer(
             Serializer<? super K> keySerializer, Serializer<? super V> valueSerializer) {
-        return new ProducerBuilder<>(keySerializer, valueSerializer, new Murmur2Partitioner(), this::start);
+        return new ProducerBuilder<>(
+                keySerializer, valueSerializer, new Murmur2Partitioner(), this::start, this::startTransactional);
     }
 
     private <K, V> Producer<K, V> start(ProducerSettings<K, V> settings) {
@@ -178,6 +183,28 @@ public final class ThalwegClient implements AutoCloseable {
             producer.close(); // the closing thread may not have seen it
         }
         return producer;
+    }
+
+    private <K, V> TransactionalProducer<K, V> startTransactional(
+            ProducerSettings<K, V> settings, String transactionalId, @Nullable Duration timeout) {
+        requireOpen();
+        AtomicReference<TransactionalProducer<K, V>> self = new AtomicReference<>();
+        TransactionalProducer<K, V> producer = new NamedProducer<>(
+                core, settings, transactionalId, timeout, writer(settings), () -> transactional.remove(self.get()));
+        self.set(producer);
+        transactional.add(producer);
+        if (closed.get()) {
+            producer.close(); // the closing thread may not have seen it
+        }
+        return producer;
+    }
+
+    private TransactionWriter writer(ProducerSettings<?, ?> settings) {
+        return new TransactionWriter(
+                core,
+                settings,
+                name + "-producer-" + children.incrementAndGet(),
+                ThreadLocalRandom.current().nextInt(1 << 16));
     }
 
     /**
@@ -213,7 +240,8 @@ public final class ThalwegClient implements AutoCloseable {
                 settings,
                 name + "-listener-" + children.incrementAndGet(),
                 admin,
-                () -> producer(Serdes.bytes(), Serdes.bytes()).build());
+                () -> producer(Serdes.bytes(), Serdes.bytes()).build(),
+                this::writer);
         listeners.put(listener, settings.drain());
         listener.stopped().whenComplete((done, failure) -> listeners.remove(listener));
         listener.start();
@@ -315,6 +343,7 @@ public final class ThalwegClient implements AutoCloseable {
         draining.forEach(GroupListener::awaitEnd);
         // All at once: one that cannot deliver must not use up the time of the others.
         producers.forEach(Producer::flush);
+        Set.copyOf(transactional).forEach(producer -> producer.close(deadline.left()));
         for (Producer<?, ?> producer : Set.copyOf(producers)) {
             producer.close(deadline.left());
         }

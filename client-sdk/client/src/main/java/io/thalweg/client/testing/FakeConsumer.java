@@ -10,10 +10,12 @@ import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.consumer.ConsumerRecords;
 import io.thalweg.client.api.consumer.ConsumerSettings;
 import io.thalweg.client.api.consumer.GroupSettings;
+import io.thalweg.client.api.consumer.Isolation;
 import io.thalweg.client.api.consumer.RebalanceListener;
 import io.thalweg.client.internal.runtime.cluster.ClientOptions;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
 import io.thalweg.client.internal.runtime.cluster.SingleThreadGuard;
+import io.thalweg.client.internal.runtime.consume.TransactionSource;
 import io.thalweg.client.internal.runtime.group.TopicPatterns;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,6 +57,7 @@ public final class FakeConsumer<K, V> implements Consumer<K, V> {
 
     private final FakeTopics topics;
     private final ConsumerSettings<K, V> settings;
+    private final Isolation isolation;
     private final SingleThreadGuard threadGuard = new SingleThreadGuard();
     private final Map<TopicPartition, FakeCursor<K, V>> cursors = new ConcurrentSkipListMap<>();
     private final Queue<ErrorReason> pollFaults = new ConcurrentLinkedQueue<>();
@@ -63,12 +66,14 @@ public final class FakeConsumer<K, V> implements Consumer<K, V> {
     private volatile @Nullable Subscription subscription;
     private @Nullable Thread poller;
     private Instant lastAutoCommit;
+    private long polls;
     private boolean leaving;
     private volatile boolean closed;
 
     private record Subscription(Predicate<String> topics, RebalanceListener listener) {}
 
-    FakeConsumer(FakeTopics topics, ConsumerSettings<K, V> settings) {
+    FakeConsumer(FakeTopics topics, ConsumerSettings<K, V> settings, Isolation isolation) {
+        this.isolation = isolation;
         this.topics = topics;
         this.settings = settings;
         this.lastAutoCommit = topics.clock().instant();
@@ -110,7 +115,8 @@ public final class FakeConsumer<K, V> implements Consumer<K, V> {
     }
 
     private void add(Collection<TopicPartition> partitions) {
-        partitions.forEach(partition -> cursors.putIfAbsent(partition, new FakeCursor<>(topics, partition, settings)));
+        partitions.forEach(
+                partition -> cursors.putIfAbsent(partition, new FakeCursor<>(topics, partition, settings, isolation)));
     }
 
     @Override
@@ -174,6 +180,7 @@ public final class FakeConsumer<K, V> implements Consumer<K, V> {
     public ConsumerRecords<K, V> poll(Duration timeout) {
         return call(() -> {
             poller = Thread.currentThread();
+            polls++;
             cursors.values().forEach(FakeCursor::pollBegins);
             throwNext(pollFaults, "poll");
             GroupSettings group = settings.group();
@@ -375,6 +382,45 @@ public final class FakeConsumer<K, V> implements Consumer<K, V> {
                 loseMembership();
             }
         }
+    }
+
+    /** Returns the consumer as one whose offsets a transaction on these topics can commit. */
+    static FakeConsumer<?, ?> asSource(FakeTopics topics, Consumer<?, ?> consumer) {
+        if (Objects.requireNonNull(consumer, "the consumer must not be null") instanceof FakeConsumer<?, ?> fake) {
+            GroupSettings group = fake.settings.group();
+            if (fake.topics.equals(topics) && group != null && !group.autoCommit()) {
+                return fake;
+            }
+        }
+        throw TransactionSource.unsuitable();
+    }
+
+    /** Returns a supplier of the positions, which fails if the consumer has polled or changed partitions meanwhile. */
+    Supplier<Map<TopicPartition, CommittedOffset>> beginTransaction() {
+        long pollsBefore = call(() -> polls);
+        Set<TopicPartition> assigned = assignment();
+        return () -> call(() -> {
+            if (polls != pollsBefore || !assigned.equals(assignment())) {
+                throw TransactionSource.changed();
+            }
+            return offsets(FakeCursor::returned);
+        });
+    }
+
+    /** Checks offsets of a transaction, and returns the action that stores them. */
+    Runnable prepareCommit(Map<TopicPartition, CommittedOffset> offsets) {
+        FakeGroup group = group("commit");
+        offsets.keySet().forEach(topics::log);
+        throwNext(commitFaults, "commit");
+        if (subscription != null) {
+            group.requireOwner(this, offsets);
+        }
+        return () -> group.store(offsets);
+    }
+
+    void rewind() {
+        Map<TopicPartition, CommittedOffset> committed = group("commit").committed();
+        cursors.forEach((partition, cursor) -> cursor.rewind(committed.get(partition)));
     }
 
     private FakeCursor<K, V> cursor(TopicPartition partition) {

@@ -5,8 +5,10 @@ import io.thalweg.client.api.Position;
 import io.thalweg.client.api.RecordDeserializationException;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.consumer.ConsumerSettings;
+import io.thalweg.client.api.consumer.Isolation;
 import io.thalweg.client.api.consumer.OffsetReset;
 import io.thalweg.client.api.serde.Deserializer;
 import java.nio.ByteBuffer;
@@ -21,6 +23,10 @@ final class FakeCursor<K, V> {
     private final FakeTopics topics;
     private final TopicPartition partition;
     private final ConsumerSettings<K, V> settings;
+    private final Isolation isolation;
+    /** The lowest position so far. */
+    private long origin = UNKNOWN;
+
     private volatile @Nullable Position sought;
     private volatile long position = UNKNOWN;
     /** Below it lies what earlier polls returned. */
@@ -29,7 +35,8 @@ final class FakeCursor<K, V> {
     private volatile long committed = UNKNOWN;
     private volatile boolean paused;
 
-    FakeCursor(FakeTopics topics, TopicPartition partition, ConsumerSettings<K, V> settings) {
+    FakeCursor(FakeTopics topics, TopicPartition partition, ConsumerSettings<K, V> settings, Isolation isolation) {
+        this.isolation = isolation;
         this.topics = topics;
         this.partition = partition;
         this.settings = settings;
@@ -51,7 +58,15 @@ final class FakeCursor<K, V> {
         }
         sought = to;
         position = offset;
+        origin = origin == UNKNOWN ? offset : Math.min(origin, offset);
         committed = UNKNOWN;
+    }
+
+    /** Goes back to the group's committed offset, or to where reading began if there is none. */
+    void rewind(@Nullable CommittedOffset stored) {
+        if (position != UNKNOWN) {
+            seek(Position.offset(stored == null ? origin : stored.offset()));
+        }
     }
 
     /** The position; the first call finds it out. */
@@ -64,7 +79,7 @@ final class FakeCursor<K, V> {
     }
 
     private void moveTo(Position to, FakeLog log) {
-        seek(Position.offset(to.dispatch(log)));
+        seek(Position.offset(log.resolve(to, isolation)));
     }
 
     private Optional<Position> start() {
@@ -89,7 +104,7 @@ final class FakeCursor<K, V> {
         FakeLog log = topics.log(partition);
         long known = position;
         return log.countFrom(
-                known != UNKNOWN ? known : start().orElseGet(this::defaultStart).dispatch(log));
+                known != UNKNOWN ? known : log.resolve(start().orElseGet(this::defaultStart), isolation), isolation);
     }
 
     /** Adds records until the poll is full. At a poison record it throws, and stays in front of it. */
@@ -99,10 +114,10 @@ final class FakeCursor<K, V> {
             moveTo(reset(), log);
         }
         while (records.size() < settings.fetch().maxPollRecords()) {
-            long end = log.end();
-            ConsumerRecord<byte[], byte[]> next = log.next(position);
+            long end = log.readableEnd(isolation);
+            ConsumerRecord<byte[], byte[]> next = log.next(position, isolation);
             if (next == null) {
-                position = end;
+                position = Math.max(position, end);
                 return;
             }
             records.add(deserialize(next));

@@ -75,6 +75,15 @@ final class FakeGroup {
     }
 
     synchronized void commit(Consumer<?, ?> member, Map<TopicPartition, CommittedOffset> offsets) {
+        requireOwner(member, offsets);
+        store(offsets);
+    }
+
+    synchronized void store(Map<TopicPartition, CommittedOffset> offsets) {
+        committed.putAll(offsets);
+    }
+
+    synchronized void requireOwner(Consumer<?, ?> member, Map<TopicPartition, CommittedOffset> offsets) {
         if (!has(member)) {
             throw ThalwegException.of(ErrorReason.UNKNOWN_MEMBER, "the consumer is not a member of its group");
         }
@@ -83,7 +92,6 @@ final class FakeGroup {
                 throw ThalwegException.of(ErrorReason.FENCED_MEMBER, "the member does not own " + partition);
             }
         }
-        committed.putAll(offsets);
     }
 
     /** The commit of a consumer that has not subscribed. */

@@ -4,11 +4,18 @@ import io.thalweg.client.api.Headers;
 import io.thalweg.client.api.Position;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.ConsumerRecord;
+import io.thalweg.client.api.consumer.Isolation;
 import io.thalweg.client.api.consumer.RecordOrigin;
 import io.thalweg.client.internal.batching.RawRecord;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +24,10 @@ final class FakeLog implements Position.Handler<Long> {
     private final TopicPartition partition;
     private final InstantSource clock;
     private final NavigableMap<Long, ConsumerRecord<byte[], byte[]>> records = new TreeMap<>();
+    /** The offsets of each open transaction. */
+    private final Map<FakeTransaction, List<Long>> open = new HashMap<>();
+
+    private final Set<Long> aborted = new HashSet<>();
     private long end;
     private long leaderEpoch = 1;
 
@@ -29,10 +40,37 @@ final class FakeLog implements Position.Handler<Long> {
         return partition;
     }
 
-    synchronized long append(RawRecord record, Headers headers) {
+    synchronized long append(RawRecord record, Headers headers, @Nullable FakeTransaction transaction) {
+        if (transaction != null) {
+            open.computeIfAbsent(transaction, first -> new ArrayList<>()).add(end);
+        }
         RecordOrigin origin = new RecordOrigin(partition, leaderEpoch, clock.millis());
         records.put(end, new ConsumerRecord<>(origin, end, record.createTime(), record.key(), record.value(), headers));
         return end++;
+    }
+
+    /** Ends a transaction that has records here. Its marker takes an offset. */
+    synchronized void endTransaction(FakeTransaction transaction, boolean committed) {
+        List<Long> offsets = open.remove(transaction);
+        if (offsets != null) {
+            aborted.addAll(committed ? List.of() : offsets);
+            end++;
+        }
+    }
+
+    /** Returns the offset up to which a consumer can read. */
+    synchronized long readableEnd(Isolation isolation) {
+        return isolation == Isolation.READ_UNCOMMITTED
+                ? end
+                : open.values().stream()
+                        .mapToLong(offsets -> offsets.get(0))
+                        .min()
+                        .orElse(end);
+    }
+
+    synchronized long resolve(Position position, Isolation isolation) {
+        long offset = position.dispatch(this);
+        return position instanceof Position.AtOffset ? offset : Math.min(offset, readableEnd(isolation));
     }
 
     synchronized void changeLeader() {
@@ -44,14 +82,23 @@ final class FakeLog implements Position.Handler<Long> {
         return end;
     }
 
-    /** The first record at or behind the offset, or null. */
-    synchronized @Nullable ConsumerRecord<byte[], byte[]> next(long offset) {
+    /** The first readable record at or behind the offset, or null. */
+    synchronized @Nullable ConsumerRecord<byte[], byte[]> next(long offset, Isolation isolation) {
         var entry = records.ceilingEntry(offset);
-        return entry == null ? null : entry.getValue();
+        while (entry != null && isHidden(entry.getKey(), isolation)) {
+            entry = records.higherEntry(entry.getKey());
+        }
+        return entry == null || entry.getKey() >= readableEnd(isolation) ? null : entry.getValue();
     }
 
-    synchronized long countFrom(long offset) {
-        return records.tailMap(offset).size();
+    synchronized long countFrom(long offset, Isolation isolation) {
+        return records.tailMap(offset).keySet().stream()
+                .filter(each -> !isHidden(each, isolation))
+                .count();
+    }
+
+    private boolean isHidden(long offset, Isolation isolation) {
+        return isolation == Isolation.READ_COMMITTED && aborted.contains(offset);
     }
 
     @Override

@@ -22,6 +22,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An in-memory producer for tests. It serializes, partitions and validates records like the real producer, but each
@@ -36,7 +37,8 @@ public final class FakeProducer<K, V> implements Producer<K, V> {
     private final ProducerSettings<K, V> settings;
     private final RecordSerializer<K, V> serializer;
     private final Runnable unwatch;
-    private final AtomicInteger keyless = new AtomicInteger();
+    private final AtomicInteger keyless;
+    private final @Nullable FakeTransaction transaction;
     private final List<ProducerRecord<K, V>> sent = new ArrayList<>();
     private final List<Send<K, V>> waiting = new ArrayList<>();
     private final Queue<Fault> faults = new ArrayDeque<>();
@@ -53,6 +55,17 @@ public final class FakeProducer<K, V> implements Producer<K, V> {
     private record Fault(ErrorReason reason, boolean stored) {}
 
     FakeProducer(FakeTopics topics, ProducerSettings<K, V> settings) {
+        this(topics, settings, new AtomicInteger(), null);
+    }
+
+    /** @param keyless counts the records without a key, which go to the partitions in turn */
+    FakeProducer(
+            FakeTopics topics,
+            ProducerSettings<K, V> settings,
+            AtomicInteger keyless,
+            @Nullable FakeTransaction transaction) {
+        this.keyless = keyless;
+        this.transaction = transaction;
         this.topics = topics;
         this.settings = settings;
         this.serializer = new RecordSerializer<>(settings, topics.clock());
@@ -187,7 +200,7 @@ public final class FakeProducer<K, V> implements Producer<K, V> {
     }
 
     private RecordMetadata store(Send<K, V> send) {
-        long offset = send.log().append(send.raw(), send.record().headers());
+        long offset = send.log().append(send.raw(), send.record().headers(), transaction);
         sent.add(send.record());
         return new RecordMetadata(send.log().partition(), offset, send.raw().createTime());
     }

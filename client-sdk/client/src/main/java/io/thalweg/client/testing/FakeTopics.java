@@ -5,7 +5,9 @@ import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.consumer.ConsumerBuilder;
+import io.thalweg.client.api.consumer.Isolation;
 import io.thalweg.client.api.producer.ProducerBuilder;
+import io.thalweg.client.api.producer.TransactionalProducer;
 import io.thalweg.client.api.serde.Deserializer;
 import io.thalweg.client.api.serde.Serializer;
 import io.thalweg.client.internal.batching.Murmur2Partitioner;
@@ -16,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -29,6 +32,9 @@ public final class FakeTopics {
     private final Map<String, List<FakeLog>> topics = new ConcurrentSkipListMap<>();
     private final Set<String> compacted = ConcurrentHashMap.newKeySet();
     private final Map<String, FakeGroup> groups = new ConcurrentHashMap<>();
+
+    /** The producer that initialized each transactional id last. */
+    private final Map<String, FakeTransactionalProducer<?, ?>> transactionalIds = new ConcurrentHashMap<>();
 
     public FakeTopics() {
         this(new ManualClock());
@@ -91,9 +97,45 @@ public final class FakeTopics {
      */
     public <K, V> FakeProducer<K, V> producer(
             Serializer<K> keys, Serializer<V> values, UnaryOperator<ProducerBuilder<K, V>> settings) {
-        ProducerBuilder<K, V> builder = new ProducerBuilder<>(
-                keys, values, new Murmur2Partitioner(), chosen -> new FakeProducer<>(this, chosen));
-        return (FakeProducer<K, V>) settings.apply(builder).build();
+        return (FakeProducer<K, V>) settings.apply(builder(keys, values)).build();
+    }
+
+    /** Creates a transactional producer with the default settings. */
+    public <K, V> FakeTransactionalProducer<K, V> transactional(
+            Serializer<K> keys, Serializer<V> values, String transactionalId) {
+        return transactional(keys, values, settings -> settings.transactional(transactionalId));
+    }
+
+    /**
+     * Creates a transactional producer with the real builder, as in {@code settings -> settings.transactional("id",
+     * timeout)}.
+     */
+    public <K, V> FakeTransactionalProducer<K, V> transactional(
+            Serializer<K> keys,
+            Serializer<V> values,
+            Function<ProducerBuilder<K, V>, TransactionalProducer<K, V>> settings) {
+        return (FakeTransactionalProducer<K, V>) settings.apply(builder(keys, values));
+    }
+
+    private <K, V> ProducerBuilder<K, V> builder(Serializer<K> keys, Serializer<V> values) {
+        return new ProducerBuilder<>(
+                keys,
+                values,
+                new Murmur2Partitioner(),
+                chosen -> new FakeProducer<>(this, chosen),
+                (chosen, id, timeout) -> new FakeTransactionalProducer<>(this, chosen, id, timeout));
+    }
+
+    /** Gives the id to this producer, and fences the previous one. */
+    void takeOver(String transactionalId, FakeTransactionalProducer<?, ?> producer) {
+        FakeTransactionalProducer<?, ?> previous = transactionalIds.put(transactionalId, producer);
+        if (previous != null) {
+            previous.fence();
+        }
+    }
+
+    void endTransaction(FakeTransaction transaction, boolean committed) {
+        topics.values().forEach(logs -> logs.forEach(log -> log.endTransaction(transaction, committed)));
     }
 
     /** Creates a consumer without a group. */
@@ -106,7 +148,11 @@ public final class FakeTopics {
      */
     public <K, V> FakeConsumer<K, V> consumer(
             Deserializer<K> keys, Deserializer<V> values, UnaryOperator<ConsumerBuilder<K, V>> settings) {
-        ConsumerBuilder<K, V> builder = new ConsumerBuilder<>(keys, values, chosen -> new FakeConsumer<>(this, chosen));
+        ConsumerBuilder<K, V> builder = new ConsumerBuilder<>(
+                keys,
+                values,
+                Isolation.READ_COMMITTED,
+                (chosen, isolation) -> new FakeConsumer<>(this, chosen, isolation));
         return (FakeConsumer<K, V>) settings.apply(builder).build();
     }
 

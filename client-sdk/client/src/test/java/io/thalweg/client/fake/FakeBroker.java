@@ -66,6 +66,7 @@ public final class FakeBroker {
                 .addService(new FakeProduceService(this))
                 .addService(new FakeFetchService(cluster, this))
                 .addService(new FakeGroupService(cluster, this))
+                .addService(new FakeTransactionService(cluster, this))
                 .addService(new FakeAdminService(cluster))
                 .intercept(tokens)
                 .build()
@@ -210,7 +211,10 @@ public final class FakeBroker {
             if (batch.length > limit) {
                 throw new Refused(ErrorReason.ERROR_REASON_RECORD_TOO_LARGE, batch.length + " bytes");
             }
-            answer.setBaseOffset(partition.append(batch)).setLeaderEpoch(partition.leaderEpoch());
+            long base = (batch[2] & FakePartition.TRANSACTIONAL_BIT) == 0
+                    ? partition.append(batch)
+                    : cluster.transactions().append(topic.name(), partition, batch);
+            answer.setBaseOffset(base).setLeaderEpoch(partition.leaderEpoch());
             appends.incrementAndGet();
         } catch (Refused e) {
             answer.setError(e.toStatus());

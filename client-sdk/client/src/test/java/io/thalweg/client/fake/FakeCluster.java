@@ -33,6 +33,7 @@ public final class FakeCluster implements AutoCloseable {
     private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
     private final AtomicLong producerIds = new AtomicLong(100);
     private final FakeGroup group = new FakeGroup(this);
+    private final FakeTransactions transactions = new FakeTransactions(this);
     private final Set<String> hidden = ConcurrentHashMap.newKeySet();
     private long index = 1;
     private int coordinator = 1;
@@ -181,6 +182,10 @@ public final class FakeCluster implements AutoCloseable {
 
     synchronized int coordinator() {
         return coordinator;
+    }
+
+    public FakeTransactions transactions() {
+        return transactions;
     }
 
     FakeGroup group() {

@@ -157,6 +157,17 @@ final class FakeGroup {
     }
 
     synchronized void commit(String memberId, long epoch, List<OffsetCommit> commits) throws Refused {
+        check(memberId, epoch, commits);
+        store(commits);
+    }
+
+    synchronized void store(List<OffsetCommit> commits) throws Refused {
+        for (OffsetCommit commit : commits) {
+            offsets.put(new Slot(nameOf(commit.getTopicId()), commit.getPartition()), commit);
+        }
+    }
+
+    synchronized void check(String memberId, long epoch, List<OffsetCommit> commits) throws Refused {
         Member member = members.get(memberId);
         if (member == null && !(memberId.isEmpty() && members.isEmpty())) {
             throw new Refused(ErrorReason.ERROR_REASON_UNKNOWN_MEMBER, memberId);
@@ -166,7 +177,6 @@ final class FakeGroup {
             if (member != null && !member.mayCommit(slot, epoch)) {
                 throw new Refused(ErrorReason.ERROR_REASON_FENCED_MEMBER, slot + " is not yours");
             }
-            offsets.put(slot, commit);
         }
     }
 

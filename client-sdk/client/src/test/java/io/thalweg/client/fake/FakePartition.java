@@ -3,14 +3,20 @@ package io.thalweg.client.fake;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.internal.batching.BatchSeed;
 import io.thalweg.client.internal.batching.FetchedBatch;
+import io.thalweg.client.internal.batching.RecordCursor;
 import io.thalweg.proto.v1.ErrorReason;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,10 +27,13 @@ public final class FakePartition {
     /** As many as a broker remembers of a producer. */
     private static final int REMEMBERED_BATCHES = 16;
 
+    static final int TRANSACTIONAL_BIT = 0x10;
+
     private final TopicPartition partition;
+    private final UUID topicId;
     private final BatchSeed seed;
     private final List<byte[]> batches = new ArrayList<>();
-    private final Map<Long, ProducerState> producers = new HashMap<>();
+    private final Map<String, ProducerState> producers = new HashMap<>();
     private final List<Runnable> watchers = new ArrayList<>();
     private long logEnd;
     private long logStart;
@@ -39,6 +48,7 @@ public final class FakePartition {
     FakePartition(TopicPartition partition, UUID topicId, int leader) {
         this.partition = partition;
         this.seed = new BatchSeed(topicId, partition.partition());
+        this.topicId = topicId;
         this.leader = leader;
     }
 
@@ -100,6 +110,53 @@ public final class FakePartition {
         return base;
     }
 
+    /** Verifies a transactional batch, and stores it as the plain batch that a reader gets. */
+    long appendTransactional(byte[] batch) throws Refused {
+        ByteBuffer header = ByteBuffer.wrap(batch);
+        if (header.getInt(32) != checksum(batch)) {
+            throw new Refused(ErrorReason.ERROR_REASON_CORRUPT_BATCH, "wrong checksum");
+        }
+        header.put(2, (byte) (batch[2] & ~TRANSACTIONAL_BIT)).putLong(80, 0);
+        header.putInt(32, checksum(batch));
+        return append(batch);
+    }
+
+    private int checksum(byte[] batch) {
+        CRC32C crc = new CRC32C();
+        crc.update(ByteBuffer.allocate(20)
+                .putLong(topicId.getMostSignificantBits())
+                .putLong(topicId.getLeastSignificantBits())
+                .putInt(partition.partition())
+                .flip());
+        crc.update(batch, 0, 8);
+        crc.update(batch, 36, batch.length - 36);
+        return (int) crc.getValue();
+    }
+
+    TopicPartition name() {
+        return partition;
+    }
+
+    List<String> valuesOf(byte[] batch) {
+        List<String> values = new ArrayList<>();
+        RecordCursor records =
+                FetchedBatch.at(batch, 0, batch.length, partition).records(seed, partition);
+        try {
+            while (records.next()) {
+                values.add(new String(
+                        Objects.requireNonNullElse(records.valueBytes(), new byte[0]), StandardCharsets.UTF_8));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return values;
+    }
+
+    /** Returns the codec id of the last batch. */
+    public synchronized int lastCodec() {
+        return batches.get(batches.size() - 1)[2] & 0x07;
+    }
+
     private synchronized long store(byte[] batch) throws Refused {
         FetchedBatch read = FetchedBatch.at(batch, 0, batch.length, partition);
         try {
@@ -108,7 +165,7 @@ public final class FakePartition {
             throw new Refused(ErrorReason.ERROR_REASON_CORRUPT_BATCH, String.valueOf(e.getMessage()));
         }
         if (read.producerId() >= 0) {
-            Long known = check(read);
+            Long known = check(read, ByteBuffer.wrap(batch).getInt(68));
             if (known != null) {
                 return known;
             }
@@ -121,8 +178,8 @@ public final class FakePartition {
         return base;
     }
 
-    private @Nullable Long check(FetchedBatch batch) throws Refused {
-        ProducerState state = producers.computeIfAbsent(batch.producerId(), id -> new ProducerState());
+    private @Nullable Long check(FetchedBatch batch, int epoch) throws Refused {
+        ProducerState state = producers.computeIfAbsent(batch.producerId() + "/" + epoch, id -> new ProducerState());
         Long known = state.offsets.get(batch.baseSequence());
         if (known != null) {
             return known;

@@ -71,11 +71,12 @@ public interface ListenerBuilder<K, V> {
 
     /**
      * Writes the handlers' {@link Output}, the dead letters and the offsets in transactions, so that consumers see the
-     * output of each record exactly once. A handler may still be called again after a failure, so its other side effects
-     * can repeat. Default off.
+     * output of each record exactly once. A handler may still be called again after a failure, so its other side
+     * effects can repeat. Default off.
      *
      * <p>The producers that are passed to the output must belong to the listener's client. Only their serializers,
-     * partitioner and compression are used. Transactions commit as soon as possible, regardless of the commit interval.
+     * partitioner and compression are used. Transactions commit as soon as possible, regardless of the commit
+     * interval.
      */
     default ListenerBuilder<K, V> exactlyOnce() {
         throw new UnsupportedOperationException(getClass().getName() + " does not support transactions");

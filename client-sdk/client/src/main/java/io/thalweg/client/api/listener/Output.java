@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the output records of a handler. The listener sends them in order after the handler returns, and discards
- * them if the handler throws. The input record is finished when all its output is acknowledged. An instance is valid
- * only until the handler returns.
+ * them if the handler throws. The input record is finished when all its output is acknowledged, or, in an
+ * exactly-once listener, committed. An instance is valid only until the handler returns.
  */
 public interface Output {
     /** Adds a record. It is serialized after the handler has returned, so do not change its key or value. */

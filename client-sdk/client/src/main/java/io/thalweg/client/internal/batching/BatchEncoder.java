@@ -106,7 +106,8 @@ public final class BatchEncoder {
 
     private void putHeader(ByteBuffer header, Codec codec, int length, ProducerStamp stamp) {
         header.put(BatchHeader.MAGIC, BatchHeader.MAGIC_1);
-        header.putShort(BatchHeader.ATTRIBUTES, (short) codec.id());
+        int transactional = stamp.transactionNumber() == 0 ? 0 : BatchHeader.TRANSACTIONAL_BIT;
+        header.putShort(BatchHeader.ATTRIBUTES, (short) (codec.id() | transactional));
         header.putInt(BatchHeader.TOTAL_LENGTH, length);
         header.putInt(BatchHeader.RECORD_COUNT, count);
         header.putInt(BatchHeader.LAST_OFFSET_DELTA, count - 1);
@@ -115,5 +116,6 @@ public final class BatchEncoder {
         header.putLong(BatchHeader.PRODUCER_ID, stamp.producerId());
         header.putInt(BatchHeader.PRODUCER_EPOCH, stamp.producerEpoch());
         header.putLong(BatchHeader.BASE_SEQUENCE, stamp.baseSequence());
+        header.putLong(BatchHeader.TRANSACTION_NUMBER, stamp.transactionNumber());
     }
 }

@@ -16,10 +16,12 @@ final class BatchHeader {
     static final int PRODUCER_ID = 60;
     static final int PRODUCER_EPOCH = 68;
     static final int BASE_SEQUENCE = 72;
+    static final int TRANSACTION_NUMBER = 80;
     static final int LENGTH = 92;
 
     static final byte MAGIC_1 = 1;
     static final int CODEC_MASK = 0x07;
+    static final int TRANSACTIONAL_BIT = 0x10;
     static final int CONTROL_BIT = 0x20;
     static final int KAFKA_RECORDS_BIT = 1 << 8;
     /** Every other bit announces something that this version cannot read. */

@@ -22,6 +22,13 @@ public final class RecordSerializer<K, V> {
         this.clock = clock;
     }
 
+    /** Returns a serializer for records of other types. */
+    public <A, B> RecordSerializer<A, B> using(Serializer<A> keys, Serializer<B> values) {
+        return new RecordSerializer<>(
+                new ProducerSettings<>(keys, values, settings.partitioner(), settings.batching(), settings.delivery()),
+                clock);
+    }
+
     public RawRecord serialize(ProducerRecord<K, V> record) {
         byte[] key = serialize(settings.keySerializer(), record.topic(), record.key(), "key");
         byte[] value = serialize(settings.valueSerializer(), record.topic(), record.value(), "value");

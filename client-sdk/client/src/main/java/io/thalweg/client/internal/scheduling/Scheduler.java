@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * is active from {@link #next} until {@link #finish} or {@link #retryAt}. An active task remains the head of its queue
  * even if its partition is dropped, so a key is never processed concurrently when the partition is reassigned to this
  * member.
+ *
+ * <p>{@link Staging} releases tasks from their queue before they are finished, and may put them back. An active task is
+ * then not the head of its queue, and the head waits until that task is inactive.
  */
 public final class Scheduler<T> {
     private final Ordering ordering;
@@ -39,8 +42,7 @@ public final class Scheduler<T> {
     private final Set<Task<T>> active = new HashSet<>();
     private long arrivals;
 
-    private record OrderKey(
-            TopicPartition partition, @Nullable ByteBuffer key) {}
+    record OrderKey(TopicPartition partition, @Nullable ByteBuffer key) {}
 
     /** The bounds are for unfinished records. Each partition has an equal share, so that none can starve the others. */
     public Scheduler(Ordering ordering, int maxRecords, long maxBytes) {
@@ -145,6 +147,7 @@ public final class Scheduler<T> {
             return List.of();
         }
         return Objects.requireNonNull(queues.get(key)).stream()
+                .dropWhile(other -> other != task)
                 .skip(1)
                 .limit(max)
                 .toList();
@@ -169,10 +172,61 @@ public final class Scheduler<T> {
         deactivate(task);
         if (task.isAbandoned()) {
             leaveQueue(task);
+        } else if (!task.progress.draining && headOf(task) != task) {
+            ready.add(headOf(task));
         } else if (!task.progress.draining) {
             task.dueNanos = dueNanos;
             delayed.add(task);
         }
+    }
+
+    /**
+     * Takes an active task and its followers out of their queue, but leaves them unfinished. Returns false, and only
+     * deactivates the task, if it is abandoned or earlier tasks were put back.
+     */
+    boolean release(Task<T> task, int followers) {
+        if (task.isAbandoned() || headOf(task) != task) {
+            retryAt(task, 0);
+            return false;
+        }
+        deactivate(task);
+        task.followers = followers == 0 ? List.of() : behind(task, followers);
+        for (int removed = 0; removed < followers; removed++) {
+            Objects.requireNonNull(queues.get(keyOf(task))).remove();
+        }
+        leaveQueue(task);
+        return true;
+    }
+
+    /** Undoes {@link #release} for tasks of one queue, which are given in order. */
+    void putBack(List<Task<T>> tasks) {
+        Task<T> first = tasks.get(0);
+        OrderKey key = keyOf(first);
+        if (key != null) {
+            ArrayDeque<Task<T>> queue = queues.computeIfAbsent(key, absent -> new ArrayDeque<>());
+            if (!queue.isEmpty()) {
+                ready.remove(queue.element());
+                delayed.remove(queue.element());
+            }
+            for (int index = tasks.size() - 1; index >= 0; index--) {
+                queue.addFirst(tasks.get(index));
+            }
+            if (queue.stream().anyMatch(active::contains)) {
+                return;
+            }
+        }
+        if (!first.progress.draining) {
+            ready.add(first);
+        }
+    }
+
+    private Task<T> headOf(Task<T> task) {
+        OrderKey key = keyOf(task);
+        return key == null ? task : Objects.requireNonNull(queues.get(key)).element();
+    }
+
+    Map<TopicPartition, PartitionProgress> partitions() {
+        return partitions;
     }
 
     private void deactivate(Task<T> task) {
@@ -196,7 +250,8 @@ public final class Scheduler<T> {
         }
     }
 
-    private @Nullable OrderKey keyOf(Task<T> task) {
+    @Nullable
+    OrderKey keyOf(Task<T> task) {
         TopicPartition partition = task.record().topicPartition();
         byte[] key = task.record().key();
         return switch (ordering) {

@@ -2,6 +2,7 @@ package io.thalweg.client.internal.scheduling;
 
 import io.thalweg.client.api.Header;
 import io.thalweg.client.api.consumer.ConsumerRecord;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A record in a {@link Scheduler}, with whatever the caller keeps about it. */
@@ -15,6 +16,8 @@ public final class Task<T> {
     final long arrival;
     final long bytes;
     long dueNanos;
+    /** While the task is staged, the later tasks of its batch. */
+    List<Task<T>> followers = List.of();
 
     Task(ConsumerRecord<byte[], byte[]> record, T attachment, PartitionProgress progress, long arrival) {
         this.record = record;

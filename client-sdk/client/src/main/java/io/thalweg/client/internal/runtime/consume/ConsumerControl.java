@@ -2,10 +2,13 @@ package io.thalweg.client.internal.runtime.consume;
 
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.CommittedOffset;
+import io.thalweg.client.internal.runtime.group.GroupOffsets;
+import io.thalweg.client.internal.runtime.port.MemberIdentity;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** What a listener needs of its consumer beyond the public interface. For the polling thread, unless said otherwise. */
 public final class ConsumerControl {
@@ -33,6 +36,17 @@ public final class ConsumerControl {
 
     public CompletableFuture<Map<TopicPartition, CommittedOffset>> committed(Set<TopicPartition> partitions) {
         return group.offsets().committed(partitions);
+    }
+
+    /** Returns the member under its last confirmed epoch, or null while it is out of its group. Any thread may ask. */
+    public @Nullable MemberIdentity identity() {
+        MemberIdentity member = group.identity();
+        return MemberIdentity.OUTSIDE.equals(member) ? null : member;
+    }
+
+    /** Any thread may use the result. */
+    public GroupOffsets offsets() {
+        return group.offsets();
     }
 
     /** Whether the session cannot have run out yet, so that nobody else has its partitions. Any thread may ask. */

@@ -67,12 +67,15 @@ final class ConsumerLag {
             return CompletableFuture.completedFuture(Position.offset(at.offset()));
         }
         Position fallback = reset == OffsetReset.LATEST ? Position.latest() : Position.earliest();
+        Position uncommitted = start instanceof StartAt.Rewound rewound
+                ? Position.offset(rewound.origin().offset())
+                : fallback;
         if (group == null) {
             return CompletableFuture.completedFuture(fallback);
         }
         return group.committed(Set.of(cursor.partition())).thenApply(offsets -> {
             CommittedOffset committed = offsets.get(cursor.partition());
-            return committed == null ? fallback : Position.offset(committed.offset());
+            return committed == null ? uncommitted : Position.offset(committed.offset());
         });
     }
 

@@ -22,6 +22,9 @@ final class Cursor {
     private volatile long published = UNKNOWN;
     private long position = UNKNOWN;
     private long leaderEpoch = UNKNOWN;
+    /** The lowest position so far. */
+    private long origin = UNKNOWN;
+
     private long processed = UNKNOWN;
     private long processedEpoch = UNKNOWN;
     private volatile long committed = UNKNOWN;
@@ -74,9 +77,19 @@ final class Cursor {
             processedEpoch = UNKNOWN;
         }
         position = to;
+        if (origin == UNKNOWN || to < origin) {
+            origin = to;
+        }
         publish();
         leaderEpoch = UNKNOWN;
         committed = UNKNOWN;
+    }
+
+    /** Goes back to the group's committed offset. */
+    void rewind() {
+        if (isKnown()) {
+            moveTo(new StartAt.Rewound(new StartAt.Offset(origin, UNKNOWN, topicId)));
+        }
     }
 
     /** Begins anew at the present position; whatever was fetched is stale. */

@@ -94,7 +94,13 @@ final class GroupCoordination {
         return refusal != null;
     }
 
-    private @Nullable MemberIdentity identity() {
+    boolean commitsAutomatically() {
+        return settings.autoCommit();
+    }
+
+    /** Returns who commits, or null while the consumer is out of its group. Any thread may ask. */
+    @Nullable
+    MemberIdentity identity() {
         GroupMembership member = membership;
         return member == null ? MemberIdentity.OUTSIDE : member.identity();
     }

@@ -137,7 +137,10 @@ final class PartitionFetch {
 
     private void askCommitted(UUID id) {
         then(session.committed(partition, id), known -> {
-            if (known == null) {
+            if (known == null && start instanceof StartAt.Rewound rewound) {
+                start = rewound.origin();
+                begin(id);
+            } else if (known == null) {
                 boolean late = session.isSubscribed() && session.lateTopics().contains(partition.topic());
                 reset("the group has no committed offset", late || start instanceof StartAt.Renewed);
             } else {

@@ -132,6 +132,14 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
         return new ConsumerControl(reader, requireGroup("a listener"));
     }
 
+    /** Returns what a transactional producer of that client needs to commit this consumer's offsets. */
+    public TransactionSource asSource(ClientCore client) {
+        if (!core.equals(client) || group == null || group.commitsAutomatically()) {
+            throw TransactionSource.unsuitable();
+        }
+        return new TransactionSource(reader, group.offsets(), this::enter, this::exit);
+    }
+
     private GroupCoordination requireGroup(String what) {
         if (group == null) {
             throw new IllegalStateException(what + " needs a group; build the consumer with group(name)");

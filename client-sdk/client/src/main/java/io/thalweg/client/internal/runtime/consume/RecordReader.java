@@ -38,6 +38,7 @@ final class RecordReader<K, V> {
     private final Set<TopicPartition> satisfied = new HashSet<>();
     private Demand demand = Demand.UNBOUNDED;
     private int generations;
+    private long polls;
 
     RecordReader(FetchSession session, FetchBuffer buffer, ConsumerSettings<K, V> settings) {
         this.session = session;
@@ -171,7 +172,12 @@ final class RecordReader<K, V> {
 
     /** The application polls again, so it is done with what it got. */
     void pollBegins() {
+        polls++;
         cursors.values().forEach(Cursor::pollBegins);
+    }
+
+    long polls() {
+        return polls;
     }
 
     /** The application stops without another poll, perhaps because processing failed. */

@@ -21,6 +21,9 @@ sealed interface StartAt {
     /** At the committed offset of the group; without one, where the reset policy says. */
     record Committed() implements StartAt {}
 
+    /** At the committed offset of the group; without one, where the consumer began to read. */
+    record Rewound(Offset origin) implements StartAt {}
+
     /** Where the reset policy says. */
     record Reset() implements StartAt {}
 

@@ -13,6 +13,8 @@ import io.thalweg.client.internal.runtime.cluster.CoordinatorRoute;
 import io.thalweg.client.internal.runtime.cluster.RetriedCall;
 import io.thalweg.client.internal.runtime.observe.Meter;
 import io.thalweg.client.internal.runtime.port.MemberIdentity;
+import io.thalweg.client.internal.runtime.port.MemberOffsets;
+import io.thalweg.client.internal.runtime.port.ProducerIdentity;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -68,13 +70,25 @@ public final class GroupOffsets {
         CompletableFuture<Void> mine = copy.isEmpty()
                 ? last.handle((done, failure) -> failure).thenAccept(ignored -> {})
                 : last.handle((done, failure) -> failure)
-                        .thenCompose(ignored -> send(copy, readFrom, asked))
+                        .thenCompose(ignored -> send(copy, readFrom, asked, null))
                         .whenComplete((done, failure) -> report(copy, asked, failure));
         last = mine;
         return mine;
     }
 
-    private void report(Map<TopicPartition, CommittedOffset> offsets, long asked, @Nullable Throwable failure) {
+    /** Adds offsets to a transaction, after the commits that were begun. */
+    public synchronized CompletableFuture<Void> addTo(
+            ProducerIdentity transaction,
+            Map<TopicPartition, CommittedOffset> offsets,
+            Map<TopicPartition, UUID> readFrom) {
+        long asked = core.clocks().nowNanos();
+        last = last.handle((done, failure) -> failure)
+                .thenCompose(ignored -> send(offsets, readFrom, asked, transaction));
+        return last;
+    }
+
+    /** Reports the outcome of a commit that began at {@code asked} to the metrics and the interceptors. */
+    public void report(Map<TopicPartition, CommittedOffset> offsets, long asked, @Nullable Throwable failure) {
         if (failure != null) {
             errors.add(1);
             return;
@@ -86,7 +100,10 @@ public final class GroupOffsets {
     }
 
     private CompletableFuture<Void> send(
-            Map<TopicPartition, CommittedOffset> offsets, Map<TopicPartition, UUID> readFrom, long asked) {
+            Map<TopicPartition, CommittedOffset> offsets,
+            Map<TopicPartition, UUID> readFrom,
+            long asked,
+            @Nullable ProducerIdentity transaction) {
         watch(offsets.keySet());
         return core.change(new WhenKnown(offsets.keySet(), readFrom.keySet()), asked, coordinator -> {
             MemberIdentity identity = member.get();
@@ -101,9 +118,14 @@ public final class GroupOffsets {
                 UUID now = ids.get(partition.topic());
                 return now == null || !now.equals(readFrom.getOrDefault(partition, now));
             });
-            return present.isEmpty()
-                    ? CompletableFuture.allOf()
-                    : core.network().groups().commit(coordinator, group, identity, present, ids);
+            if (present.isEmpty()) {
+                return CompletableFuture.allOf();
+            }
+            return transaction == null
+                    ? core.network().groups().commit(coordinator, group, identity, present, ids)
+                    : core.network()
+                            .transactions()
+                            .addOffsets(coordinator, transaction, group, new MemberOffsets(identity, present, ids));
         });
     }
 

@@ -83,6 +83,8 @@ final class Batches<K, V> {
         first.attempts = 0;
         first.unsent = List.of();
         first.acknowledged = 0;
+        first.handled = false;
+        first.blockedBy = null;
         queue.retry(task, Duration.ZERO);
         return true;
     }

@@ -1,6 +1,8 @@
 package io.thalweg.client.internal.runtime.listen;
 
+import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.producer.ProducerRecord;
+import io.thalweg.client.internal.runtime.produce.SerializedRecord;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,4 +21,26 @@ final class Delivery {
     List<Delivery> followers = List.of();
     /** The record was part of a batch that failed, and is handled by itself. */
     boolean alone;
+
+    // --- Only for an exactly-once listener. ---
+
+    /** The handler has returned or is skipped, so it is not called again even if there is no output. */
+    boolean handled;
+
+    /** The record is a redelivery for another group. */
+    boolean skipped;
+
+    /** The serialized form of {@link #unsent}, while the task is staged. */
+    List<SerializedRecord> prepared = List.of();
+
+    /** Why a transaction could not send the output, until a worker has dealt with that. */
+    @Nullable
+    ThalwegException rejection;
+
+    /** The index in {@link #unsent} of the record that was rejected last. */
+    int rejected;
+
+    /** The last rejection, if it lasts until an operator creates the topic or grants a permission. */
+    @Nullable
+    ThalwegException blockedBy;
 }

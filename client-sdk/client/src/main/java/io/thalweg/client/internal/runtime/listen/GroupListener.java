@@ -9,11 +9,13 @@ import io.thalweg.client.api.consumer.Isolation;
 import io.thalweg.client.api.listener.Listener;
 import io.thalweg.client.api.listener.ListenerHealth;
 import io.thalweg.client.api.producer.Producer;
+import io.thalweg.client.api.producer.ProducerSettings;
 import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.client.internal.runtime.cluster.Answers;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
 import io.thalweg.client.internal.runtime.consume.PollConsumer;
+import io.thalweg.client.internal.runtime.produce.TransactionWriter;
 import io.thalweg.client.internal.scheduling.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,6 +47,7 @@ public final class GroupListener implements Listener {
     private final ListenerStatus status;
     private final ListenerMeters meters;
     private final @Nullable DeadLetterTopic deadLetters;
+    private final @Nullable TransactionCommitter transactions;
     private final Thread poller;
     private final List<Thread> workers = new ArrayList<>();
     /** Completes before {@link #stopped}, so that no callback of the application holds up a close. */
@@ -51,13 +55,17 @@ public final class GroupListener implements Listener {
 
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
 
-    /** {@code producers} is asked for one, if there is a dead-letter topic. */
+    /**
+     * @param producers is asked for one, if there is a dead-letter topic
+     * @param writers is asked for one, if the listener is exactly-once
+     */
     public GroupListener(
             ClientCore core,
             ListenerSettings<?, ?> settings,
             String name,
             Admin admin,
-            Supplier<Producer<byte[], byte[]>> producers) {
+            Supplier<Producer<byte[], byte[]>> producers,
+            Function<ProducerSettings<?, ?>, TransactionWriter> writers) {
         this.core = core;
         group = settings.group();
         String topic = settings.deadLetters();
@@ -72,7 +80,21 @@ public final class GroupListener implements Listener {
         status = new ListenerStatus(core, settings, queue, surelyMember);
         meters = new ListenerMeters(core, group, queue);
         Intake intake = new Intake(consumer, queue, core.clocks(), deadLetters);
-        PollLoop loop = new PollLoop(settings, consumer, intake, queue, status, core.clocks());
+        transactions = settings.exactlyOnce()
+                ? new TransactionCommitter(
+                        core,
+                        settings,
+                        intake,
+                        queue,
+                        status,
+                        meters,
+                        writers.apply(OutputTransaction.SETTINGS),
+                        name + "-committer")
+                : null;
+        Committer committer = transactions != null
+                ? transactions
+                : new OffsetCommitter(consumer, intake, status, core.clocks(), settings.commitInterval());
+        PollLoop loop = new PollLoop(settings, consumer, intake, committer, queue, status, core.clocks());
         poller = new Thread(() -> run(loop), name);
         poller.setDaemon(false);
         RecordProcessor<?, ?> processor = new RecordProcessor<>(core, settings, queue, status, meters, deadLetters);
@@ -90,9 +112,15 @@ public final class GroupListener implements Listener {
     private void run(PollLoop loop) {
         try {
             workers.forEach(Thread::start);
+            if (transactions != null) {
+                transactions.start();
+            }
             loop.run();
         } catch (RuntimeException | Error e) {
             status.fail(ThalwegException.from(e));
+        }
+        if (transactions != null) {
+            transactions.close();
         }
         if (deadLetters != null) {
             // What it still holds belongs to records that come again, so it is not worth a long wait.

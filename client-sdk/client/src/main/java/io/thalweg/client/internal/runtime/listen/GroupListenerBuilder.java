@@ -34,6 +34,7 @@ public final class GroupListenerBuilder<K, V> implements ListenerBuilder<K, V> {
     private OffsetReset reset = OffsetReset.EARLIEST;
     private Duration sessionTimeout = Duration.ofSeconds(10);
     private String staticId = "";
+    private boolean exactlyOnce;
 
     public GroupListenerBuilder(
             Deserializer<? extends K> keys,
@@ -118,6 +119,12 @@ public final class GroupListenerBuilder<K, V> implements ListenerBuilder<K, V> {
     }
 
     @Override
+    public ListenerBuilder<K, V> exactlyOnce() {
+        exactlyOnce = true;
+        return this;
+    }
+
+    @Override
     public Listener startBatches(int maxRecords, BatchHandler<K, V> handler) {
         return start(new Batching<>(maxRecords, handler));
     }
@@ -142,6 +149,7 @@ public final class GroupListenerBuilder<K, V> implements ListenerBuilder<K, V> {
                 retry,
                 deadLetters,
                 drain,
-                commitInterval));
+                commitInterval,
+                exactlyOnce));
     }
 }

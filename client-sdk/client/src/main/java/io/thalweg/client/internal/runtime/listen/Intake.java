@@ -11,7 +11,6 @@ import io.thalweg.client.internal.runtime.consume.ConsumerControl;
 import io.thalweg.client.internal.runtime.consume.PollConsumer;
 import io.thalweg.client.internal.scheduling.Scheduler;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +18,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +36,7 @@ final class Intake {
     private final WorkQueue queue;
     private final Clocks clocks;
     private final Set<TopicPartition> unopened = new HashSet<>();
-    private final Map<TopicPartition, UUID> topicIds = new HashMap<>();
+    private final Map<TopicPartition, UUID> topicIds = new ConcurrentHashMap<>();
     private @Nullable DeadLetterTopic unprepared;
     private @Nullable CompletableFuture<Map<TopicPartition, CommittedOffset>> lookup;
     private long nextLookupNanos;
@@ -88,6 +88,12 @@ final class Intake {
 
     private boolean isRecreated(TopicPartition partition, UUID topicId) {
         return !topicIds.computeIfAbsent(partition, first -> topicId).equals(topicId);
+    }
+
+    /** Returns the id of the topic that the queue's records of this partition are from. Any thread may ask. */
+    @Nullable
+    UUID topicId(TopicPartition partition) {
+        return topicIds.get(partition);
     }
 
     /** Lets commits pass offsets without records, and keep the start that the reset policy has chosen. */

@@ -40,7 +40,15 @@ final class ListenerMeters {
         retries.add(1);
     }
 
-    void finished(boolean asDeadLetter) {
+    /** Counts a record and the rest of its batch. */
+    void finished(Delivery delivery) {
+        if (!delivery.skipped) {
+            finished(delivery.letter != null);
+            delivery.followers.forEach(follower -> finished(false));
+        }
+    }
+
+    private void finished(boolean asDeadLetter) {
         (asDeadLetter ? dead : handled).add(1);
         (asDeadLetter ? ownDead : ownHandled).increment();
     }

@@ -27,7 +27,8 @@ public record ListenerSettings<K, V>(
         Retry retry,
         @Nullable String deadLetters,
         Duration drain,
-        Duration commitInterval) {
+        Duration commitInterval,
+        boolean exactlyOnce) {
     private static final int MOST_WORKERS = 10_000;
     private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]{1,249}");
 

@@ -2,7 +2,6 @@ package io.thalweg.client.internal.runtime.listen;
 
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
-import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.RebalanceListener;
 import io.thalweg.client.internal.runtime.cluster.Answers;
@@ -12,7 +11,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -40,6 +38,7 @@ final class PollLoop implements RebalanceListener {
             ListenerSettings<?, ?> settings,
             Consumer<?, ?> consumer,
             Intake intake,
+            Committer committer,
             WorkQueue queue,
             ListenerStatus status,
             Clocks clocks) {
@@ -47,7 +46,7 @@ final class PollLoop implements RebalanceListener {
         this.consumer = consumer;
         this.control = intake.control();
         this.intake = intake;
-        this.committer = new Committer(consumer, status, clocks, settings.commitInterval());
+        this.committer = committer;
         this.queue = queue;
         this.status = status;
         this.clocks = clocks;
@@ -62,7 +61,7 @@ final class PollLoop implements RebalanceListener {
                 poll(tick);
                 if (committer.isDue()) {
                     intake.notePositions();
-                    committer.commit(intake.finished());
+                    committer.commit();
                 }
                 status.refresh();
                 if (Thread.interrupted()) {
@@ -110,14 +109,19 @@ final class PollLoop implements RebalanceListener {
         if (Collections.disjoint(owned, partitions)) {
             return;
         }
-        Map<TopicPartition, CommittedOffset> finished;
+        CompletableFuture<Void> commit;
         try {
             drain(partitions);
-            finished = intake.finished();
+            commit = committer.commitRevoked(partitions);
+            if (settings.exactlyOnce()) {
+                awaitCommit(commit); // Dropping a partition aborts its transaction.
+            }
         } finally {
             drop(partitions);
         }
-        awaitCommit(committer.commit(finished));
+        if (!settings.exactlyOnce()) {
+            awaitCommit(commit);
+        }
         committer.forget(partitions);
     }
 
@@ -151,7 +155,7 @@ final class PollLoop implements RebalanceListener {
                 return;
             }
             if (committer.isDue()) {
-                committer.commit(intake.finished());
+                committer.commit();
             }
         }
     }

@@ -7,10 +7,13 @@ import io.thalweg.client.api.listener.DeadLetter;
 import io.thalweg.client.api.observe.Interceptor;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.producer.RecordMetadata;
+import io.thalweg.client.internal.routing.ClusterView;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
+import io.thalweg.client.internal.runtime.produce.SerializedRecord;
 import io.thalweg.client.internal.scheduling.Task;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +25,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * What a worker does with a task: deserialize, handle, send the output or a dead letter. Each path ends with exactly
- * one {@code finish} or {@code retry} at the queue. The worker does not wait for acknowledgements. Thread-safe.
+ * one {@code finish}, {@code stage} or {@code retry} at the queue. The worker does not wait for acknowledgements. An
+ * exactly-once listener stages the output for the {@link TransactionCommitter} instead of sending it. Thread-safe.
  */
 final class RecordProcessor<K, V> {
     private static final Logger LOG = LoggerFactory.getLogger(RecordProcessor.class);
@@ -65,14 +69,25 @@ final class RecordProcessor<K, V> {
     }
 
     private void process(Task<Delivery> task) {
-        if (!task.attachment().unsent.isEmpty()) {
+        Delivery delivery = task.attachment();
+        ThalwegException rejection = delivery.rejection;
+        if (rejection != null) {
+            delivery.rejection = null;
+            delivery.blockedBy = Failures.needsOperator(rejection) ? rejection : null;
+            notSent(task, rejection);
+        } else if (delivery.handled || !delivery.unsent.isEmpty()) {
             send(task);
-            return;
-        }
-        if (DeadLetter.isForOtherGroup(task.record(), settings.group())) {
+        } else if (!DeadLetter.isForOtherGroup(task.record(), settings.group())) {
+            attempt(task);
+        } else if (settings.exactlyOnce()) {
+            delivery.skipped = true;
+            stage(task);
+        } else {
             queue.finish(task);
-            return;
         }
+    }
+
+    private void attempt(Task<Delivery> task) {
         task.attachment().attempts++;
         ConsumerRecord<K, V> record;
         try {
@@ -179,12 +194,16 @@ final class RecordProcessor<K, V> {
 
     private static void hold(Delivery delivery, DeadLetterTopic topic, ProducerRecord<byte[], byte[]> letter) {
         delivery.letter = letter;
+        delivery.rejected = 0;
+        delivery.blockedBy = null;
         delivery.unsent = List.of(new Send<>(topic.producer(), letter));
     }
 
     private void send(Task<Delivery> task) {
         List<Send<?, ?>> unsent = task.attachment().unsent;
-        if (unsent.isEmpty()) {
+        if (settings.exactlyOnce()) {
+            stage(task);
+        } else if (unsent.isEmpty()) {
             finish(task);
         } else if (!queue.owns(task)) {
             queue.retry(task, Duration.ZERO); // It comes again only if the partition turns out to be ours.
@@ -194,6 +213,36 @@ final class RecordProcessor<K, V> {
             CompletableFuture.allOf(outcomes.toArray(CompletableFuture<?>[]::new))
                     .whenComplete((done, failure) -> sent(task, outcomes));
         }
+    }
+
+    private void stage(Task<Delivery> task) {
+        Delivery delivery = task.attachment();
+        delivery.handled = true;
+        ThalwegException blocked = delivery.blockedBy;
+        if (blocked != null
+                && isUnavailable(delivery.unsent.get(delivery.rejected).record().topic())) {
+            notSent(task, blocked); // Another attempt would only abort the transaction of other records.
+            return;
+        }
+        delivery.blockedBy = null;
+        List<SerializedRecord> prepared = new ArrayList<>(delivery.unsent.size());
+        try {
+            delivery.unsent.forEach(send -> prepared.add(send.prepare(core)));
+        } catch (RuntimeException e) {
+            TransactionCommitter.discard(prepared);
+            delivery.rejected = prepared.size();
+            notSent(task, ThalwegException.from(e));
+            return;
+        }
+        delivery.prepared = prepared;
+        if (!queue.stage(task)) {
+            TransactionCommitter.discard(prepared);
+        }
+    }
+
+    private boolean isUnavailable(String topic) {
+        ClusterView view = core.watch().view();
+        return view.isMissing(topic) || view.forbidden(topic) != null;
     }
 
     private void sent(Task<Delivery> task, List<CompletableFuture<RecordMetadata>> outcomes) {
@@ -228,11 +277,11 @@ final class RecordProcessor<K, V> {
     private void outputRejected(Task<Delivery> task, ThalwegException failure) {
         Delivery delivery = task.attachment();
         ErrorReason reason = failure.reason();
-        String topic = delivery.unsent.get(0).record().topic();
+        String topic = delivery.unsent.get(delivery.rejected).record().topic();
         ThalwegException named = ThalwegException.of(
                 reason,
-                "output record " + (delivery.acknowledged + 1) + " for topic " + topic + " was rejected: "
-                        + failure.getMessage(),
+                "output record " + (delivery.acknowledged + delivery.rejected + 1) + " for topic " + topic
+                        + " was rejected: " + failure.getMessage(),
                 failure.details(),
                 failure);
         boolean invalid = deadLetters == null
@@ -286,8 +335,7 @@ final class RecordProcessor<K, V> {
     }
 
     private void finish(Task<Delivery> task) {
-        meters.finished(task.attachment().letter != null);
-        task.attachment().followers.forEach(follower -> meters.finished(false));
+        meters.finished(task.attachment());
         queue.finish(task);
     }
 

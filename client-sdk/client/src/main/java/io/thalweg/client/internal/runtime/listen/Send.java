@@ -1,9 +1,16 @@
 package io.thalweg.client.internal.runtime.listen;
 
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.producer.PreparedRecord;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.producer.RecordMetadata;
+import io.thalweg.client.internal.runtime.cluster.ClientCore;
+import io.thalweg.client.internal.runtime.produce.SerializedRecord;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** A record and the producer that shall send it. */
 record Send<K, V>(Producer<K, V> producer, ProducerRecord<K, V> record) {
@@ -13,5 +20,33 @@ record Send<K, V>(Producer<K, V> producer, ProducerRecord<K, V> record) {
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
+    }
+
+    /** Serializes the record for a transaction of that client. */
+    SerializedRecord prepare(ClientCore client) {
+        PreparedRecord prepared;
+        try {
+            prepared = producer.prepare(record);
+        } catch (UnsupportedOperationException e) {
+            throw foreign(e);
+        }
+        if (!(prepared instanceof SerializedRecord serialized)) {
+            throw foreign(null);
+        }
+        if (!serialized.client().equals(client)) {
+            ThalwegException rejection = foreign(null);
+            serialized.report(null, rejection);
+            throw rejection;
+        }
+        return serialized;
+    }
+
+    private ThalwegException foreign(@Nullable Throwable cause) {
+        return ThalwegException.of(
+                ErrorReason.INVALID_CONFIG,
+                "an exactly-once listener can only use producers of its own client, and a wrapper must forward Producer.prepare; this one is a "
+                        + producer.getClass().getName(),
+                Map.of("topic", record.topic()),
+                cause);
     }
 }

@@ -3,6 +3,8 @@ package io.thalweg.client.internal.runtime.listen;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
 import io.thalweg.client.internal.scheduling.Scheduler;
+import io.thalweg.client.internal.scheduling.Selection;
+import io.thalweg.client.internal.scheduling.Staging;
 import io.thalweg.client.internal.scheduling.Task;
 import java.time.Duration;
 import java.util.HashMap;
@@ -23,7 +25,9 @@ final class WorkQueue {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition workable = lock.newCondition();
     private final Condition changed = lock.newCondition();
+    private final Condition committable = lock.newCondition();
     private final Scheduler<Delivery> scheduler;
+    private final Staging<Delivery> staging;
     private final Map<Thread, Task<Delivery>> running = new HashMap<>();
     private final Clocks clocks;
     private final BooleanSupplier surelyMember;
@@ -31,9 +35,11 @@ final class WorkQueue {
     private int idle;
     private volatile boolean paused;
     private boolean stopped;
+    private boolean committerWoken;
 
     WorkQueue(ListenerSettings<?, ?> settings, Clocks clocks, BooleanSupplier surelyMember, Runnable wakePoller) {
         this.scheduler = new Scheduler<>(settings.ordering(), settings.maxInFlight(), MAX_BYTES);
+        this.staging = new Staging<>(scheduler);
         this.clocks = clocks;
         this.surelyMember = surelyMember;
         this.wakePoller = wakePoller;
@@ -138,6 +144,54 @@ final class WorkQueue {
         if (relieved) {
             wakePoller.run();
         }
+    }
+
+    /** See {@link Staging#stage}. */
+    boolean stage(Task<Delivery> task) {
+        lock.lock();
+        try {
+            boolean staged = staging.stage(task, task.attachment().followers.size());
+            wakeWorker();
+            changed.signalAll();
+            committable.signal();
+            return staged;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    <R> R withStaging(Function<Staging<Delivery>, R> action) {
+        return ask(tasks -> {
+            R result = action.apply(staging);
+            wakeWorker();
+            return result;
+        });
+    }
+
+    /** Finishes the tasks of a transaction, which makes room for more records. */
+    void committed(Selection<Delivery> selection) {
+        change(tasks -> staging.committed(selection));
+        wakePoller.run();
+    }
+
+    /** Waits a moment, unless a task is staged or {@link #wakeCommitter} was called. */
+    void awaitStaged(Duration timeout) {
+        lock.lock();
+        try {
+            if (staging.isEmpty() && !committerWoken) {
+                waitFor(committable, Clocks.nanosOf(timeout));
+            }
+            committerWoken = false;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    void wakeCommitter() {
+        change(tasks -> {
+            committerWoken = true;
+            committable.signal();
+        });
     }
 
     void retry(Task<Delivery> task, Duration delay) {

@@ -59,8 +59,8 @@ public final class Interceptors {
         return result;
     }
 
-    private <K, V> ProducerRecord<K, V> intercept(
-            ProducerRecord<K, V> record, CompletionStage<RecordMetadata> outcome) {
+    /** Returns what the interceptors make of a record. The caller completes {@code outcome}. */
+    public <K, V> ProducerRecord<K, V> intercept(ProducerRecord<K, V> record, CompletionStage<RecordMetadata> outcome) {
         ProducerRecord<K, V> current = record;
         for (Interceptor interceptor : all) {
             try {

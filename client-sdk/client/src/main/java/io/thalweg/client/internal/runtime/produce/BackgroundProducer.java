@@ -3,6 +3,7 @@ package io.thalweg.client.internal.runtime.produce;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.producer.BatchingSettings;
+import io.thalweg.client.api.producer.PreparedRecord;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.producer.ProducerSettings;
@@ -80,21 +81,76 @@ public final class BackgroundProducer<K, V> implements Producer<K, V> {
             loop.fail(future, e);
             return future;
         }
-        enqueue(record, raw, future);
+        enqueue(
+                record.topic(),
+                new TopicQueue.Waiting(
+                        raw, record.partition(), future, core.clocks().nowNanos()));
         return future;
     }
 
-    private void enqueue(ProducerRecord<K, V> record, RawRecord raw, CompletableFuture<RecordMetadata> future) {
-        TopicQueue topic = loop.topic(record.topic(), firstPartition);
-        long now = core.clocks().nowNanos();
+    @Override
+    public PreparedRecord prepare(ProducerRecord<K, V> record) {
+        Objects.requireNonNull(record, "the record must not be null");
+        if (closed.get()) {
+            throw closedProducer();
+        }
+        CompletableFuture<RecordMetadata> outcome = intercepted ? new CompletableFuture<>() : null;
         try {
-            PartitionQueue queue = topic.append(new TopicQueue.Waiting(raw, record.partition(), future, now));
+            ProducerRecord<K, V> last =
+                    outcome == null ? record : core.interceptors().intercept(record, outcome);
+            return new SerializedRecord(
+                    core,
+                    last.topic(),
+                    last.partition(),
+                    serializer.serialize(last).owned(),
+                    settings,
+                    outcome);
+        } catch (ThalwegException e) {
+            meters.failed(1, e);
+            if (outcome != null) {
+                outcome.completeExceptionally(e);
+            }
+            throw e;
+        }
+    }
+
+    /** Queues a serialized record. Throws if the producer is closed or has no memory for it. */
+    CompletableFuture<RecordMetadata> submit(SerializedRecord record) {
+        try {
+            if (closed.get()) {
+                throw closedProducer();
+            }
+            reserve(record.raw());
+        } catch (ThalwegException e) {
+            meters.failed(1, e);
+            throw e;
+        }
+        CompletableFuture<RecordMetadata> future = new CompletableFuture<>();
+        loop.compress(record.topic(), record.settings().batching().compression());
+        enqueue(
+                record.topic(),
+                new TopicQueue.Waiting(
+                        record.raw(),
+                        record.partition(),
+                        future,
+                        core.clocks().nowNanos(),
+                        record.settings().partitioner()));
+        return future;
+    }
+
+    SendLoop loop() {
+        return loop;
+    }
+
+    private void enqueue(String name, TopicQueue.Waiting entry) {
+        TopicQueue topic = loop.topic(name, firstPartition);
+        try {
+            PartitionQueue queue = topic.append(entry);
             if (queue != null) {
                 loop.look(queue);
             }
         } catch (Throwable e) {
-            budget.release(raw.maxSize());
-            loop.fail(future, ThalwegException.from(e));
+            loop.refuse(entry, ThalwegException.from(e));
         }
     }
 
@@ -158,6 +214,17 @@ public final class BackgroundProducer<K, V> implements Producer<K, V> {
         } else {
             awaitDelivery(ended, timeout);
         }
+        release();
+    }
+
+    /** Fails the pending records without waiting for them. */
+    void closeNow() {
+        closed.set(true);
+        budget.close();
+        release();
+    }
+
+    private void release() {
         loop.stop();
         meters.close();
         onClosed.run();

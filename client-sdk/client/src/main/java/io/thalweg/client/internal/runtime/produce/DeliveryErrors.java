@@ -106,8 +106,7 @@ final class DeliveryErrors {
     ThalwegException notCompressed(Throwable cause) {
         return ThalwegException.of(
                 ErrorReason.INVALID_CONFIG,
-                "records cannot be compressed with "
-                        + loop.settings().batching().compression() + " here: " + cause,
+                "records cannot be compressed with " + loop.compression(partition.topic()) + " here: " + cause,
                 Map.of("topic", partition.topic()),
                 cause);
     }
@@ -128,6 +127,15 @@ final class DeliveryErrors {
     static ThalwegException noTopic(String topic) {
         return ThalwegException.of(
                 ErrorReason.TOPIC_NOT_FOUND, "there is no topic " + topic, Map.of("topic", topic), null);
+    }
+
+    /** For records of a transaction whose topic was deleted. */
+    static ThalwegException topicDeleted(String topic) {
+        return ThalwegException.of(
+                ErrorReason.TRANSACTION_ABORTED,
+                "topic " + topic + " was deleted during the transaction",
+                Map.of("topic", topic),
+                null);
     }
 
     /** For records whose time is over before any broker has described their topic. */

@@ -99,7 +99,8 @@ final class Outstanding {
         if (!idempotent || current == null) {
             return ProducerStamp.NONE;
         }
-        ProducerStamp stamp = new ProducerStamp(current.id(), current.epoch(), nextSequence);
+        ProducerStamp stamp =
+                new ProducerStamp(current.id(), current.epoch(), nextSequence, current.transactionNumber());
         nextSequence += records;
         return stamp;
     }

@@ -16,6 +16,7 @@ import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
 import io.thalweg.client.internal.runtime.cluster.Loop;
 import io.thalweg.client.internal.runtime.port.ProduceCommand;
+import io.thalweg.client.internal.runtime.port.ProducerIdentity;
 import io.thalweg.codec.compression.Codec;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -56,7 +57,6 @@ final class SendLoop {
     private final MemoryBudget budget;
     private final ProducerMeters meters;
     private final InFlightLimit inFlightLimit;
-    private final Codec codec;
     private final Loop loop;
     private final long deliveryNanos;
     private final long lingerNanos;
@@ -66,6 +66,8 @@ final class SendLoop {
     private final AtomicBoolean draining = new AtomicBoolean();
     private final Map<TopicPartition, PartitionSender> senders = new LinkedHashMap<>();
     private final Map<BrokerAddress, BrokerConnection> connections = new HashMap<>();
+    private final Map<String, Compression> compressions = new ConcurrentHashMap<>();
+    private volatile @Nullable ProducerIdentity transaction;
     private final Map<String, Long> missingSince = new HashMap<>();
     /** Topics that were flushed before they were known. */
     private final Set<String> flushedEarly = new HashSet<>();
@@ -85,7 +87,6 @@ final class SendLoop {
         this.lingerNanos = Clocks.nanosOf(settings.batching().linger());
         this.inFlightLimit = new InFlightLimit(lingerNanos);
         this.deliveryNanos = Clocks.nanosOf(settings.delivery().deliveryTimeout());
-        this.codec = codecOf(settings.batching().compression());
         this.loop = new Loop(name);
         this.identities = new ProducerIdentities(core::initProducer, loop::execute);
         core.watch().addListener(viewListener);
@@ -158,6 +159,32 @@ final class SendLoop {
             flushed.complete(null);
         }
         return flushed;
+    }
+
+    /** Later records belong to this transaction. All earlier records must have their outcome. */
+    void begin(ProducerIdentity next) {
+        transaction = next;
+    }
+
+    /** Overrides the producer's compression for the next batches of a topic. */
+    void compress(String topic, Compression compression) {
+        if (compression(topic) != compression) {
+            compressions.put(topic, compression);
+        }
+    }
+
+    /** Fails all records without an outcome. Completes when the loop has done that. */
+    CompletableFuture<Void> discard(ThalwegException cause) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        boolean accepted = loop.execute(() -> {
+            topics.values().forEach(topic -> topic.takeWaiting().forEach(entry -> refuse(entry, cause)));
+            List.copyOf(senders.values()).forEach(sender -> sender.failAll(cause));
+            done.complete(null);
+        });
+        if (!accepted) {
+            done.complete(null);
+        }
+        return done;
     }
 
     /** Fails all that is left and ends the thread. */
@@ -235,6 +262,12 @@ final class SendLoop {
             if (sender != null) {
                 all.addAll(sender.giveBack());
             }
+        }
+        if (transaction != null) {
+            // The transaction's acknowledged records are gone, so the rest must not go to a new topic of that name.
+            ThalwegException cause = DeliveryErrors.topicDeleted(topic);
+            all.forEach(entry -> refuse(entry, cause));
+            all.clear();
         }
         return all;
     }
@@ -318,8 +351,18 @@ final class SendLoop {
         return meters;
     }
 
-    Codec codec() {
-        return codec;
+    Compression compression(String topic) {
+        return compressions.getOrDefault(topic, settings.batching().compression());
+    }
+
+    Codec codec(String topic) {
+        return codecOf(compression(topic));
+    }
+
+    /** The identity of all batches if the producer is transactional, otherwise null. */
+    @Nullable
+    ProducerIdentity transaction() {
+        return transaction;
     }
 
     ProducerIdentities identities() {

@@ -36,6 +36,7 @@ final class SequenceRecovery {
     /** The batches in flight get another sequence as soon as there is a producer id. */
     private boolean resealing;
 
+    private @Nullable ProducerIdentity lastTransaction;
     private Doubt doubt = Doubt.NONE;
 
     SequenceRecovery(SendLoop loop, PartitionSender sender, BatchSeed seed, DeliveryErrors errors) {
@@ -118,6 +119,10 @@ final class SequenceRecovery {
 
     /** Takes a producer id if the partition needs one. False if there is none yet, or if there will be none. */
     boolean identify() {
+        ProducerIdentity transaction = loop.transaction();
+        if (transaction != null) {
+            return identifyIn(transaction);
+        }
         if (!outstanding.needsIdentity()) {
             return true;
         }
@@ -135,9 +140,21 @@ final class SequenceRecovery {
         return true;
     }
 
+    /** Each transaction starts at sequence 0. It has only one identity, so it fails if the sequence is lost. */
+    private boolean identifyIn(ProducerIdentity transaction) {
+        if (!transaction.equals(lastTransaction)) {
+            lastTransaction = transaction;
+            outstanding.identify(transaction);
+        } else if (outstanding.needsIdentity()) {
+            sender.failAll(errors.sequenceBroken());
+            return false;
+        }
+        return true;
+    }
+
     /** Gives the batch the next sequence, and completes its bytes. */
     void seal(ProducerBatch batch) {
-        batch.seal(loop.codec(), seed, outstanding.stamp(batch.count()));
+        batch.seal(loop.codec(sender.queue().partition().topic()), seed, outstanding.stamp(batch.count()));
         sender.queue().sealed(batch);
     }
 

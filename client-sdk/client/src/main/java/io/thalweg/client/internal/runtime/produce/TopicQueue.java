@@ -51,11 +51,24 @@ final class TopicQueue {
         this.roundRobin = new AtomicInteger(firstPartition);
     }
 
-    /** A record whose topic is not known yet. */
-    record Waiting(RawRecord record, int partition, CompletableFuture<RecordMetadata> future, long createdNanos) {
+    /**
+     * A record whose topic is not known yet.
+     *
+     * @param partitioner null for the producer's partitioner
+     */
+    record Waiting(
+            RawRecord record,
+            int partition,
+            CompletableFuture<RecordMetadata> future,
+            long createdNanos,
+            @Nullable Partitioner partitioner) {
+        Waiting(RawRecord record, int partition, CompletableFuture<RecordMetadata> future, long createdNanos) {
+            this(record, partition, future, createdNanos, null);
+        }
+
         /** Independent of the arrays that the caller may fill anew. */
         private Waiting owned() {
-            return new Waiting(record.owned(), partition, future, createdNanos);
+            return new Waiting(record.owned(), partition, future, createdNanos, partitioner);
         }
     }
 
@@ -101,7 +114,8 @@ final class TopicQueue {
         }
         int chosen = entry.partition;
         if (chosen == ProducerRecord.ANY_PARTITION) {
-            chosen = choose(entry.record.key(), known.length);
+            chosen = choose(
+                    entry.partitioner == null ? partitioner : entry.partitioner, entry.record.key(), known.length);
             if (chosen == Partitioner.STICKY) {
                 return appendSticky(entry, known);
             }
@@ -113,10 +127,10 @@ final class TopicQueue {
     }
 
     /** An application's partitioner may do anything, also throw checked exceptions: not all languages declare them. */
-    private int choose(byte @Nullable [] key, int count) {
+    private int choose(Partitioner chooser, byte @Nullable [] key, int count) {
         int chosen;
         try {
-            chosen = partitioner.partition(topic, key, count);
+            chosen = chooser.partition(topic, key, count);
         } catch (Throwable e) {
             throw ThalwegException.of(
                     ErrorReason.INVALID_REQUEST,
@@ -273,13 +287,20 @@ final class TopicQueue {
         }
     }
 
+    /** Takes all records that wait for the topic. */
+    List<Waiting> takeWaiting() {
+        synchronized (lock) {
+            List<Waiting> all = waiting;
+            waiting = new ArrayList<>();
+            return all;
+        }
+    }
+
     /** Takes no more records; returns those that wait for the topic. */
     List<Waiting> close(ThalwegException cause) {
         synchronized (lock) {
             closedFor = cause;
-            List<Waiting> left = waiting;
-            waiting = new ArrayList<>();
-            return left;
+            return takeWaiting();
         }
     }
 }
