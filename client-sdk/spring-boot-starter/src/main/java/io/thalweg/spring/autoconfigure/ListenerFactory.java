@@ -144,6 +144,9 @@ record ListenerFactory(
         ifSet(defaults.commitInterval(), builder::commitInterval);
         ifSet(defaults.reset(), builder::reset);
         ifSet(defaults.sessionTimeout(), builder::sessionTimeout);
+        if (defaults.exactlyOnce()) {
+            builder.exactlyOnce();
+        }
         // Two listeners of one group and instance must not displace each other.
         attributes
                 .value("thalweg.listener.static-id", defaults.staticId(), String.class)

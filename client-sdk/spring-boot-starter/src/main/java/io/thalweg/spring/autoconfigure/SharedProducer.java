@@ -1,5 +1,6 @@
 package io.thalweg.spring.autoconfigure;
 
+import io.thalweg.client.api.producer.PreparedRecord;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.producer.RecordMetadata;
@@ -64,6 +65,11 @@ final class SharedProducer {
         @Override
         public RecordMetadata sendAndWait(ProducerRecord<Object, Object> record) {
             return declaring(record, producer::sendAndWait);
+        }
+
+        @Override
+        public PreparedRecord prepare(ProducerRecord<Object, Object> record) {
+            return declaring(record, producer::prepare);
         }
 
         private <R> R declaring(

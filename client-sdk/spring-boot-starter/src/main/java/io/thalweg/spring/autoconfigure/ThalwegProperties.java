@@ -95,6 +95,7 @@ record ThalwegProperties(
      * @param reset Where to start without a committed offset.
      * @param sessionTimeout Time after which an unresponsive member is removed from its group.
      * @param staticId Id of this instance for static group membership.
+     * @param exactlyOnce Whether listeners write their output, dead letters and offsets in transactions.
      */
     record Listening(
             @DefaultValue("true") boolean autoStartup,
@@ -110,7 +111,8 @@ record ThalwegProperties(
             @Nullable Duration commitInterval,
             @Nullable OffsetReset reset,
             @Nullable Duration sessionTimeout,
-            @Nullable String staticId) {}
+            @Nullable String staticId,
+            boolean exactlyOnce) {}
 
     /** Boot's {@code PropertyMapper} would do, but it treats null differently in 3.5 and 4. */
     static <T> void ifSet(@Nullable T value, java.util.function.Consumer<T> setter) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.thalweg.client.api.Position;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.listener.Listener;
@@ -111,6 +112,33 @@ final class ListenerApplicationsIT {
         @Bean
         Checkout checkout() {
             return new Till();
+        }
+    }
+
+    static class Cashier {
+        @ThalwegListener(topics = "carts", group = "cashier", sendTo = "receipts")
+        List<Event> pay(String cart) {
+            return List.of(new Paid(cart.length()));
+        }
+    }
+
+    @Test
+    void shouldWriteResultsInTransactionsIfExactlyOnceIsSet() {
+        topic("carts", "apple");
+        topic("receipts");
+        TopicPartition receipts = new TopicPartition("receipts", 0);
+
+        try (var context = run(Cashier.class, "--thalweg.listener.exactly-once=true")) {
+            context.getBean(Cashier.class);
+
+            assertThat(read("receipts", 1)).containsExactly("[{\"type\":\"Paid\",\"cents\":5}]");
+            assertThat(cluster.client()
+                            .admin()
+                            .listOffsets(Map.of(receipts, Position.latest()))
+                            .join())
+                    .as("a commit marker follows the record")
+                    .hasEntrySatisfying(
+                            receipts, end -> assertThat(end.offset()).isEqualTo(2));
         }
     }
 
