@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.group.GroupDescription;
+import io.thalweg.harness.ReleaseOnly;
 import io.thalweg.system.chaos.cluster.BrokerSet;
 import io.thalweg.system.chaos.cluster.Patience;
 import io.thalweg.system.chaos.network.Command;
@@ -21,7 +22,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -51,8 +55,33 @@ final class OrderWorkerIT {
 
     @Test
     void shouldLoseAndReorderNothingInPlainJavaAndInSpringBoot() {
-        Path jar = HOME.resolve("client-sdk/spring-boot-examples/boot-4/target/order-worker.jar");
-        assertThat(jar).as("`mvn package -DskipTests` builds it").exists();
+        withCluster((workload, checks) -> {
+            workload.faults("plain Java", plain(OrderWorker.class)).run(checks, false);
+            workload.faults("Spring Boot", boot()).run(checks, false);
+            workload.faults("exactly once", plain(ExactlyOnceOrderWorker.class)).killInstanceAndCoordinator(checks);
+        });
+    }
+
+    @Test
+    @ReleaseOnly("takes three minutes; the other test also kills an exactly-once instance and its coordinator")
+    void shouldWriteEachInvoiceOnceUnderEveryFault() {
+        withCluster((workload, checks) -> {
+            workload.faults("exactly once", plain(ExactlyOnceOrderWorker.class)).run(checks, true);
+            workload.faults("exactly once in Spring Boot", boot("--thalweg.listener.exactly-once=true"))
+                    .run(checks, true);
+            for (int round = 0; round < 3; round++) {
+                workload.faults("exactly once", plain(ExactlyOnceOrderWorker.class))
+                        .killInstanceAndCoordinator(checks);
+            }
+        });
+    }
+
+    /** Creates the faults for a kind of worker, whose arguments depend on the bootstrap addresses. */
+    private interface Workload {
+        Faults faults(String worker, Function<String, List<String>> arguments);
+    }
+
+    private void withCluster(BiConsumer<Workload, SoftAssertions> test) {
         try (BrokerSet brokers = BrokerSet.of(HOME, folder, "6s", BrokerSet.SIZE, NetworkKind.LOOPBACK)) {
             heal(brokers);
             try (ThalwegClient client = ThalwegClient.builder()
@@ -60,16 +89,23 @@ final class OrderWorkerIT {
                     .connectTimeout(PATIENCE)
                     .connect()) {
                 OrderLedger ledger = new OrderLedger(client);
-                List<String> plain = List.of(
-                        "-cp", System.getProperty("java.class.path"), OrderWorker.class.getName(), brokers.bootstrap());
-                List<String> boot = List.of("-jar", jar.toString(), "--thalweg.bootstrap=" + brokers.bootstrap());
-
-                SoftAssertions.assertSoftly(checks -> {
-                    new Faults("plain Java", plain, brokers, client.admin(), ledger).run(checks);
-                    new Faults("Spring Boot", boot, brokers, client.admin(), ledger).run(checks);
-                });
+                Workload workload = (worker, arguments) ->
+                        new Faults(worker, arguments.apply(brokers.bootstrap()), brokers, client.admin(), ledger);
+                SoftAssertions.assertSoftly(checks -> test.accept(workload, checks));
             }
         }
+    }
+
+    private static Function<String, List<String>> plain(Class<?> main) {
+        return bootstrap -> List.of("-cp", System.getProperty("java.class.path"), main.getName(), bootstrap);
+    }
+
+    private static Function<String, List<String>> boot(String... settings) {
+        Path jar = HOME.resolve("client-sdk/spring-boot-examples/boot-4/target/order-worker.jar");
+        assertThat(jar).as("`mvn package -DskipTests` builds it").exists();
+        return bootstrap -> Stream.concat(
+                        Stream.of("-jar", jar.toString(), "--thalweg.bootstrap=" + bootstrap), Stream.of(settings))
+                .toList();
     }
 
     private static void heal(BrokerSet brokers) {
@@ -97,7 +133,7 @@ final class OrderWorkerIT {
             this.ledger = ledger;
         }
 
-        void run(SoftAssertions checks) {
+        void run(SoftAssertions checks, boolean exactlyOnce) {
             List<Tally> harmless = List.of(
                     during(
                             "broker killed",
@@ -107,10 +143,25 @@ final class OrderWorkerIT {
                             "coordinator killed",
                             () -> brokers.broker(group().coordinator()).kill()),
                     during("instance stopped (SIGTERM)", () -> end(Process::destroy)));
-            during("instance frozen", this::freeze);
-            during("instance killed", () -> end(Process::destroyForcibly));
+            List<Tally> abrupt = List.of(
+                    during("instance frozen", this::freeze),
+                    during("instance killed", () -> end(Process::destroyForcibly)));
             end(Process::destroy);
             checks.assertThat(harmless).as(worker).allMatch(tally -> tally.doubled() == 0);
+            if (exactlyOnce) {
+                checks.assertThat(abrupt).as(worker).allMatch(tally -> tally.doubled() == 0);
+            }
+        }
+
+        void killInstanceAndCoordinator(SoftAssertions checks) {
+            Tally tally = during("instance and coordinator killed", () -> {
+                int coordinator = group().coordinator();
+                ledger.send(RATE); // Keeps the instance busy.
+                end(Process::destroyForcibly);
+                brokers.broker(coordinator).kill();
+            });
+            end(Process::destroy);
+            checks.assertThat(tally.doubled()).as(worker).isZero();
         }
 
         private Tally during(String fault, Runnable action) {
