@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +44,9 @@ final class EnlistProtocol {
         var draft = new DecisionDraft();
         ledger.add(state, partitions, true, draft);
         draft.prove();
-        draft.then(() -> ledger.waits.respondWhen(state, () -> !ledger.owesMarker(state, partitions), true, reply));
+        // The request's epoch counts: an abort or an init during the wait does not stop the client from writing.
+        BooleanSupplier marked = () -> !ledger.owesMarker(state, request.transaction(), partitions);
+        draft.then(() -> ledger.waits.respondWhen(state, marked, true, reply));
         ledger.submit(draft);
     }
 
@@ -76,7 +79,9 @@ final class EnlistProtocol {
             return Objection.invalid(state.id, "the partition was not added to the open transaction");
         }
         List<PartitionId> partitions = List.of(enlistment.participant());
-        return ledger.owesMarker(state, partitions) ? Objection.concurrent(state.id) : checkLimits(state, partitions);
+        return ledger.owesMarker(state, ref, partitions)
+                ? Objection.concurrent(state.id)
+                : checkLimits(state, partitions);
     }
 
     /** A participant has a transaction open. It has written already, so no limit applies. */

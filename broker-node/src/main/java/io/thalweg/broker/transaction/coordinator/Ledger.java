@@ -162,10 +162,10 @@ final class Ledger {
 
     // ---- transactions
 
-    /** Whether a decided transaction of the current epoch has yet to reach one of the partitions. */
-    boolean owesMarker(IdState state, Collection<PartitionId> partitions) {
+    /** Whether a decided transaction with the epoch of {@code ref} has yet to reach one of the partitions. */
+    boolean owesMarker(IdState state, TransactionRef ref, Collection<PartitionId> partitions) {
         for (Transaction earlier : state.ending) {
-            if (earlier.ref.hasEpochOf(state.current) && partitions.stream().anyMatch(earlier.unmarked::contains)) {
+            if (earlier.ref.hasEpochOf(ref) && partitions.stream().anyMatch(earlier.unmarked::contains)) {
                 return rules.keeps(Rule.ADD_AFTER_MARKER);
             }
         }
