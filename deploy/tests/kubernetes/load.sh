@@ -8,7 +8,10 @@ declare -A writers readers written
 in_client() { kubectl --namespace "$client_namespace" exec client "$@"; }
 
 # With TLS, Thalweg's client authenticates with its service account, and kcat with the admin secret.
+# The pod meets the restricted Pod Security Standard, because the upgrade from 0.1.0 runs it in the brokers' namespace.
 start_client_pod() {
+  local container='command: [sleep, infinity], volumeMounts: [{name: client, mountPath: /run/client}]'
+  container+=', securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}'
   writers=() readers=() written=() tls_options=() kcat_options=()
   bootstrap=thalweg.$namespace.svc:7400 kafka_bootstrap=thalweg.$namespace.svc:9092
   quietly thalweg topic create load --partitions 4 --replicas 3
@@ -25,9 +28,10 @@ kind: Pod
 metadata: {name: client}
 spec:
   enableServiceLinks: false
+  securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
   containers:
-    - {name: thalweg, image: "$image", command: [sleep, infinity], volumeMounts: [{name: client, mountPath: /run/client}]}
-    - {name: kcat, image: "local/kcat:1", command: [sleep, infinity], volumeMounts: [{name: client, mountPath: /run/client}]}
+    - {name: thalweg, image: "$image", $container}
+    - {name: kcat, image: "local/kcat:1", $container}
   volumes:
     - name: client
       projected: {sources: [{serviceAccountToken: {audience: thalweg, path: token}}, {configMap: {name: client-ca}}]}

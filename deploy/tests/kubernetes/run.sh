@@ -25,6 +25,7 @@ default_plan=(
   "helm-plain:install,restart"
   "helm-tls:upgrade-0.2.0,chart,external,scale"
   "kustomize-plain:upgrade-0.1.0"
+  "helm-tls:install,eviction,lost-volume"
 )
 common=restart,eviction,lost-volume,scale
 full_plan=(
