@@ -25,6 +25,7 @@ import io.thalweg.broker.rpc.produce.ProduceParts;
 import io.thalweg.broker.rpc.produce.ProducerIds;
 import io.thalweg.broker.rpc.produce.RewriteQueues;
 import io.thalweg.broker.runtime.access.PartitionAccess;
+import io.thalweg.broker.runtime.link.TransactionCoordinators;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.stream.Payload;
 import java.security.SecureRandom;
@@ -68,6 +69,7 @@ final class ClientServices {
             Payload.Source memory) {}
 
     private final Sources sources;
+    private final TransactionCoordinators coordinators;
     private final ProducerIds producerIds;
     private final NodeAuthorization authorization;
     private final SecurityCensus census;
@@ -79,6 +81,7 @@ final class ClientServices {
 
     ClientServices(
             Sources sources,
+            TransactionCoordinators coordinators,
             NodeAuthorization authorization,
             SecurityCensus census,
             NodeStatistics statistics,
@@ -86,6 +89,7 @@ final class ClientServices {
             ExecutorService readers,
             ScheduledExecutorService timer) {
         this.sources = sources;
+        this.coordinators = coordinators;
         this.producerIds = new ProducerIds(sources.blocks());
         this.authorization = authorization;
         this.census = census;
@@ -120,7 +124,7 @@ final class ClientServices {
                 List.of(fetch(name), admin(name), groups(name), transactions(name), access(), statistics.forClients());
         return new KafkaParts(
                 self(),
-                new KafkaParts.DataPath(produceParts(name), producerIds, sources.memory()),
+                new KafkaParts.DataPath(produceParts(name), producerIds, coordinators, sources.memory()),
                 sources.groups().access(),
                 new NativeCalls(services, gate, handlers, timer),
                 new FreshImages(new MetadataChanges(sources.membership().proposer(), sources.view())),

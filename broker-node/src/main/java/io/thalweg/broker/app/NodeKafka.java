@@ -16,6 +16,7 @@ import io.thalweg.broker.kafka.fetch.FetchApis;
 import io.thalweg.broker.kafka.group.GroupApis;
 import io.thalweg.broker.kafka.produce.ProduceApis;
 import io.thalweg.broker.kafka.security.SecurityApis;
+import io.thalweg.broker.kafka.transaction.TransactionApis;
 import io.thalweg.broker.rpc.authorization.AccessGate;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +39,7 @@ final class NodeKafka {
         AdminApis.addTo(table, parts, newTopics);
         ClassicApis.addTo(table, parts);
         GroupApis.addTo(table, parts, settings.consumerSessionTimeout());
+        TransactionApis.addTo(table, parts, security.authorization().audit());
         SecurityApis.addTo(table, parts);
         GroupAudit.addTo(table, security.authorization().audit());
         var admissions = new KafkaAdmission.Parts(
@@ -46,6 +48,11 @@ final class NodeKafka {
                 security.openSessions(),
                 new AnonymousAnswers(parts.self(), parts.view()::image),
                 task -> parts.timer().schedule(task, KafkaAdmission.LOGIN_SECONDS, TimeUnit.SECONDS));
-        return new KafkaService(table, admissions, parts.listener(), parts.nanos());
+        return new KafkaService(
+                table,
+                admissions,
+                parts.listener(),
+                parts.nanos(),
+                parts.groups().transactions()::nextConnection);
     }
 }

@@ -2,18 +2,24 @@ package io.thalweg.broker.group;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import java.util.function.Predicate;
 
 /**
  * A topic pattern of a client: RE2 syntax, so that matching takes linear time, and bounded counted repetitions, because
  * each copy of what is repeated costs memory and {@code (((a{100}){100}){100}){100}} would have a hundred million.
  */
-final class TopicPattern {
+public final class TopicPattern {
     /** Bound on the product of all counted repetitions of a pattern. */
     private static final long MOST_COPIES = 1_000;
 
     private static final java.util.regex.Pattern REPETITION = java.util.regex.Pattern.compile("\\{(\\d+)(?:,(\\d*))?}");
 
     private TopicPattern() {}
+
+    /** Tests whether a whole name matches. Throws as {@link #compile} does. */
+    public static Predicate<String> matcher(String text) {
+        return compile(text)::matches;
+    }
 
     /** @throws IllegalArgumentException if the text is no pattern, or one that costs too much */
     static Pattern compile(String text) {

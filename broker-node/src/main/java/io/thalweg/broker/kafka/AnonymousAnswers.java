@@ -6,10 +6,13 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Endpoint;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import thalweg.shaded.kafka.common.message.FindCoordinatorRequestData;
+import thalweg.shaded.kafka.common.message.InitProducerIdRequestData;
 import thalweg.shaded.kafka.common.message.MetadataResponseData;
 import thalweg.shaded.kafka.common.protocol.ApiKeys;
 import thalweg.shaded.kafka.common.protocol.ApiMessage;
 import thalweg.shaded.kafka.common.protocol.Errors;
+import thalweg.shaded.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 
 /**
  * Answers to a client without a valid credential in {@code enforce}. They are made from the request alone, and no
@@ -28,7 +31,9 @@ public final class AnonymousAnswers {
     /** Null if the request has no answer, or one that cannot carry an error. */
     @Nullable
     ApiMessage to(ApiMessage request, short version, Failure why) {
-        Errors error = errorOf(ApiKeys.forId(request.apiKey()));
+        Errors error = namesTransactionalId(request)
+                ? Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED
+                : errorOf(ApiKeys.forId(request.apiKey()));
         try {
             ApiMessage answer = ErrorAnswers.of(request, version, error.exception(why.message()));
             return answer instanceof MetadataResponseData metadata ? withThisBroker(metadata) : answer;
@@ -51,6 +56,12 @@ public final class AnonymousAnswers {
         return answer.setErrorCode(Errors.NONE.code());
     }
 
+    private static boolean namesTransactionalId(ApiMessage request) {
+        return (request instanceof FindCoordinatorRequestData find
+                        && find.keyType() == CoordinatorType.TRANSACTION.id())
+                || (request instanceof InitProducerIdRequestData init && init.transactionalId() != null);
+    }
+
     /** Clients know for each API only some errors as final. */
     private static Errors errorOf(ApiKeys api) {
         return switch (api) {
@@ -62,6 +73,8 @@ public final class AnonymousAnswers {
             case OFFSET_COMMIT, OFFSET_FETCH, OFFSET_DELETE, DESCRIBE_GROUPS, DELETE_GROUPS ->
                 Errors.GROUP_AUTHORIZATION_FAILED;
             case CONSUMER_GROUP_HEARTBEAT, CONSUMER_GROUP_DESCRIBE -> Errors.GROUP_AUTHORIZATION_FAILED;
+            case ADD_PARTITIONS_TO_TXN, ADD_OFFSETS_TO_TXN, END_TXN, TXN_OFFSET_COMMIT, DESCRIBE_TRANSACTIONS ->
+                Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
             default -> Errors.CLUSTER_AUTHORIZATION_FAILED;
         };
     }

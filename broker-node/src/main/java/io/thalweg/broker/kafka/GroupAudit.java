@@ -17,6 +17,8 @@ import thalweg.shaded.kafka.common.message.OffsetCommitRequestData;
 import thalweg.shaded.kafka.common.message.OffsetCommitResponseData;
 import thalweg.shaded.kafka.common.message.OffsetDeleteRequestData;
 import thalweg.shaded.kafka.common.message.OffsetDeleteResponseData;
+import thalweg.shaded.kafka.common.message.TxnOffsetCommitRequestData;
+import thalweg.shaded.kafka.common.message.TxnOffsetCommitResponseData;
 import thalweg.shaded.kafka.common.protocol.ApiKeys;
 import thalweg.shaded.kafka.common.protocol.Errors;
 
@@ -40,13 +42,18 @@ public final class GroupAudit {
         this.audit = audit;
     }
 
-    /** The table must already have the group APIs. */
+    /** The table must already have the APIs of groups and transactions. */
     public static void addTo(ApiTable table, AuditLog log) {
         var audit = new GroupAudit(log);
         table.observe(
                 ApiKeys.OFFSET_COMMIT, OffsetCommitRequestData.class, OffsetCommitResponseData.class, audit::commit);
         table.observe(
                 ApiKeys.OFFSET_DELETE, OffsetDeleteRequestData.class, OffsetDeleteResponseData.class, audit::delete);
+        table.observe(
+                ApiKeys.TXN_OFFSET_COMMIT,
+                TxnOffsetCommitRequestData.class,
+                TxnOffsetCommitResponseData.class,
+                audit::commitInTransaction);
         table.observe(ApiKeys.LEAVE_GROUP, LeaveGroupRequestData.class, LeaveGroupResponseData.class, audit::leave);
     }
 
@@ -68,6 +75,26 @@ public final class GroupAudit {
             }
         }
         outcomes.write(call, ApiKeys.OFFSET_COMMIT, request.groupId(), audit::recordFrequent);
+    }
+
+    /** A transaction can also reset offsets. They take effect only if it commits. */
+    private void commitInTransaction(
+            TxnOffsetCommitRequestData request, TxnOffsetCommitResponseData response, KafkaCall call) {
+        if (request.generationIdOrMemberEpoch() >= 0) {
+            return;
+        }
+        var outcomes = new Outcomes("partitions", "offsets");
+        for (int at = 0; at < response.topics().size(); at++) {
+            var asked = request.topics().get(at);
+            var results = response.topics().get(at).partitions();
+            for (int index = 0; index < results.size(); index++) {
+                var position = asked.partitions().get(index);
+                outcomes.add(
+                        results.get(index).errorCode(),
+                        asked.name() + "-" + position.partitionIndex() + "=" + position.committedOffset());
+            }
+        }
+        outcomes.write(call, ApiKeys.TXN_OFFSET_COMMIT, request.groupId(), audit::recordFrequent);
     }
 
     private void delete(OffsetDeleteRequestData request, OffsetDeleteResponseData response, KafkaCall call) {

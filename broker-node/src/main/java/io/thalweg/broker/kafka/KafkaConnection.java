@@ -62,6 +62,7 @@ public final class KafkaConnection {
     private final KafkaTransport transport;
     private final KafkaAdmission admission;
     private final SocketAddress remoteAddress;
+    private final long number;
     private final ArrayDeque<Open> open = new ArrayDeque<>();
     private final Map<Class<?>, Object> states = new ConcurrentHashMap<>();
     private final Set<Runnable> closeListeners = ConcurrentHashMap.newKeySet();
@@ -90,16 +91,22 @@ public final class KafkaConnection {
             KafkaCall call,
             CompletableFuture<? extends ApiMessage> answer) {}
 
-    KafkaConnection(KafkaService service, KafkaTransport transport, KafkaAdmission.Parts admissions) {
+    KafkaConnection(KafkaService service, KafkaTransport transport, KafkaAdmission.Parts admissions, long number) {
         this.service = service;
         this.transport = transport;
         this.admission = new KafkaAdmission(admissions, this, transport);
         this.remoteAddress = transport.remoteAddress();
+        this.number = number;
     }
 
     /** What metrics and the audit log call an API. */
     public static String methodName(ApiKeys api) {
         return Objects.requireNonNull(METHOD_NAMES.get(api));
+    }
+
+    /** A later connection has a higher number, by which coordinators recognize late requests. From any thread. */
+    public long number() {
+        return number;
     }
 
     /** From any thread. */

@@ -9,6 +9,7 @@ import io.thalweg.broker.rpc.produce.ProducerIds;
 import io.thalweg.broker.rpc.statistics.BrokerReports;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.group.GroupAccess;
+import io.thalweg.broker.runtime.link.TransactionCoordinators;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.stream.Payload;
@@ -56,9 +57,14 @@ public record KafkaParts(
      * What writing and reading need.
      *
      * @param produce the same as for our own producers, with hints to the Kafka ports
+     * @param coordinators the way to the coordinator of a transaction, on any broker
      * @param memory for what goes from the disk to the network
      */
-    public record DataPath(ProduceParts produce, ProducerIds producerIds, Payload.Source memory) {}
+    public record DataPath(
+            ProduceParts produce,
+            ProducerIds producerIds,
+            TransactionCoordinators coordinators,
+            Payload.Source memory) {}
 
     public ImageView view() {
         return data.produce().view();

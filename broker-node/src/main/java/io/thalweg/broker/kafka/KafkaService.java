@@ -20,10 +20,18 @@ public final class KafkaService {
     private final KafkaAdmission.Parts admissions;
     private final RequestListener listener;
     private final LongSupplier nanos;
+    private final LongSupplier connectionNumbers;
     private final AtomicLong nextWarningNanos;
     private final BatchMemory batchMemory;
 
-    public KafkaService(ApiTable apis, KafkaAdmission.Parts admissions, RequestListener listener, LongSupplier nanos) {
+    /** @param connectionNumbers gives each new connection its {@link KafkaConnection#number} */
+    public KafkaService(
+            ApiTable apis,
+            KafkaAdmission.Parts admissions,
+            RequestListener listener,
+            LongSupplier nanos,
+            LongSupplier connectionNumbers) {
+        this.connectionNumbers = connectionNumbers;
         this.apis = apis;
         this.admissions = admissions;
         this.listener = listener;
@@ -34,7 +42,7 @@ public final class KafkaService {
 
     /** A client has connected; for its event loop. */
     public KafkaConnection connect(KafkaTransport transport) {
-        KafkaConnection connection = new KafkaConnection(this, transport, admissions);
+        KafkaConnection connection = new KafkaConnection(this, transport, admissions, connectionNumbers.getAsLong());
         connection.admission().awaitLogin();
         return connection;
     }

@@ -6,10 +6,12 @@ import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.producer.ActiveProducer;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.runtime.access.Outcome;
+import io.thalweg.broker.transaction.OpenTransaction;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicNames;
 import io.thalweg.metadata.model.access.Operation;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,6 +31,7 @@ import thalweg.shaded.kafka.common.protocol.Errors;
  */
 final class DescribeProducersApi implements ApiTable.Handler<DescribeProducersRequestData> {
     private static final int NO_EPOCH = -1;
+    private static final long NO_OFFSET = -1;
 
     private final KafkaParts parts;
     private final LedPartitions led;
@@ -80,9 +83,14 @@ final class DescribeProducersApi implements ApiTable.Handler<DescribeProducersRe
     }
 
     private void fill(PartitionResponse result, PartitionId partition, Outcome<List<ActiveProducer>> producers) {
+        Map<Long, Long> firstOpenOffsets = new HashMap<>();
+        for (OpenTransaction open : parts.partitions().openTransactions(partition)) {
+            firstOpenOffsets.merge(open.producerId(), open.firstOffset(), Math::min);
+        }
         try {
             result.setActiveProducers(led.found(producers, partition).stream()
-                    .map(DescribeProducersApi::state)
+                    .map(producer -> state(producer)
+                            .setCurrentTxnStartOffset(firstOpenOffsets.getOrDefault(producer.id(), NO_OFFSET)))
                     .toList());
         } catch (LedPartitions.Refused e) {
             result.setErrorCode(e.error().code());

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.thalweg.broker.rpc.fetch.ReadMemory;
 import io.thalweg.broker.runtime.access.CommittedBatches;
 import io.thalweg.broker.runtime.access.Outcome;
+import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.metadata.model.PartitionId;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
@@ -17,7 +18,7 @@ final class EarlyRead {
     private static final Logger LOG = LoggerFactory.getLogger(EarlyRead.class);
 
     /** What a client is expected to ask for next. */
-    record Range(PartitionId partition, long offset, int maxBytes) {}
+    record Range(PartitionId partition, long offset, int maxBytes, ReadMode mode) {}
 
     /** Reads as {@code PartitionAccess.read} does. */
     @FunctionalInterface
@@ -66,18 +67,19 @@ final class EarlyRead {
     /**
      * Closes this read, and hands its batches over if they are what a read would give now.
      *
-     * @param maxBytes what the answer has room for
+     * @param wanted its {@code maxBytes} is what the answer has room for
      * @param owner gets the memory of the batches
      * @return null if the caller must read
      */
-    synchronized @Nullable CommittedBatches take(long offset, long leaderEpoch, int maxBytes, ReadMemory owner) {
+    synchronized @Nullable CommittedBatches take(Range wanted, long leaderEpoch, ReadMemory owner) {
         CommittedBatches read = batches;
         // A read that has reached the end of the log lacks what was committed since.
         boolean fits = read != null
-                && offset == range.offset()
-                && read.bytes() <= maxBytes
+                && wanted.offset() == range.offset()
+                && wanted.mode() == range.mode()
+                && read.bytes() <= wanted.maxBytes()
                 && read.leaderEpoch() == leaderEpoch
-                && read.nextOffset() < read.highWatermark();
+                && read.nextOffset() < (range.mode().committed() ? read.lastStableOffset() : read.highWatermark());
         if (fits) {
             owner.adopt(memory);
         }

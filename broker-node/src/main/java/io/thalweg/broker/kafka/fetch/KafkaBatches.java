@@ -11,7 +11,10 @@ import io.thalweg.broker.runtime.access.CommittedBatches;
 import io.thalweg.codec.compression.Codec;
 import java.nio.ByteBuffer;
 import thalweg.shaded.kafka.common.record.TimestampType;
+import thalweg.shaded.kafka.common.record.internal.ControlRecordType;
 import thalweg.shaded.kafka.common.record.internal.DefaultRecordBatch;
+import thalweg.shaded.kafka.common.record.internal.EndTransactionMarker;
+import thalweg.shaded.kafka.common.record.internal.MemoryRecords;
 
 /**
  * Collects what a Kafka client gets of one partition's stored batches. Kafka records are passed on untouched behind a
@@ -19,10 +22,14 @@ import thalweg.shaded.kafka.common.record.internal.DefaultRecordBatch;
  */
 final class KafkaBatches {
 
+    /** No producer has this id, so the marker that moves a client on ends no transaction. */
+    private static final long MARKER_PRODUCER_ID = Long.MAX_VALUE;
+
     private final RecordBuffers buffers = new RecordBuffers();
     private final int maxBytes;
     private final boolean readsZstd;
     private long nextOffset;
+    private long sentEnd;
     private int records;
     private int convertedRecords;
     private boolean full;
@@ -30,6 +37,7 @@ final class KafkaBatches {
     /** @param maxBytes exceeded only by the first batch */
     KafkaBatches(long offset, int maxBytes, boolean readsZstd) {
         this.nextOffset = offset;
+        this.sentEnd = offset;
         this.maxBytes = maxBytes;
         this.readsZstd = readsZstd;
     }
@@ -64,6 +72,7 @@ final class KafkaBatches {
             buffers.add(batch.recordBytes());
             records += batch.recordCount();
             nextOffset = batch.nextOffset();
+            sentEnd = nextOffset;
         } else {
             convert(batch);
         }
@@ -83,6 +92,9 @@ final class KafkaBatches {
             records += converted.records();
             convertedRecords += converted.records();
             nextOffset = converted.nextOffset();
+            if (converted.records() > 0) {
+                sentEnd = nextOffset;
+            }
             full = nextOffset < batch.nextOffset();
         } catch (MalformedBatchException e) {
             if (isEmpty()) {
@@ -111,6 +123,25 @@ final class KafkaBatches {
                 false);
         buffers.add(header.flip());
         nextOffset = offset;
+        sentEnd = offset;
+    }
+
+    /**
+     * As {@link #skipTo}, for a client that knows control batches. KafkaJS moves past a marker but not past an empty
+     * batch, so it would fetch the offsets of an aborted transaction forever.
+     */
+    void skipByMarkerTo(long offset) {
+        var marker = new EndTransactionMarker(ControlRecordType.COMMIT, 0);
+        buffers.add(MemoryRecords.withEndTransactionMarker(
+                        offset - 1, 0, KafkaIds.UNKNOWN, MARKER_PRODUCER_ID, (short) 0, marker)
+                .buffer());
+        nextOffset = offset;
+        sentEnd = offset;
+    }
+
+    /** The offset that the client fetches next. It does not know of control batches after the last batch sent. */
+    long sentEnd() {
+        return sentEnd;
     }
 
     boolean isEmpty() {

@@ -7,6 +7,7 @@ import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.fetch.OffsetLookup;
 import io.thalweg.broker.runtime.access.PartitionPositions;
+import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.Operation;
@@ -25,7 +26,8 @@ import thalweg.shaded.kafka.common.protocol.Errors;
 
 /**
  * Handles ListOffsets, on a reader thread. The beginning is the log start, so it never passes a position that can be
- * fetched. The end omits trailing control batches, so that a consumer of all records has no lag.
+ * fetched. The end omits trailing control batches, so that a consumer of all records has no lag. For
+ * {@code read_committed}, the end is at most the last stable offset.
  */
 final class ListOffsetsApi implements ApiTable.Handler<ListOffsetsRequestData> {
 
@@ -53,6 +55,9 @@ final class ListOffsetsApi implements ApiTable.Handler<ListOffsetsRequestData> {
         static final Found NOTHING = new Found(-1, -1);
     }
 
+    /** What applies to all partitions of a request. */
+    private record Search(ReadMode mode, long deadlineNanos) {}
+
     ListOffsetsApi(KafkaParts parts) {
         this.parts = parts;
         this.led = new LedPartitions(parts);
@@ -61,13 +66,14 @@ final class ListOffsetsApi implements ApiTable.Handler<ListOffsetsRequestData> {
 
     @Override
     public CompletableFuture<ListOffsetsResponseData> answer(ListOffsetsRequestData request, KafkaCall call) {
-        long deadlineNanos = parts.nanos().getAsLong() + LONGEST_NANOS;
+        var search = new Search(
+                Isolation.mode(request.isolationLevel()), parts.nanos().getAsLong() + LONGEST_NANOS);
         return CompletableFuture.supplyAsync(
                 () -> {
                     ListOffsetsResponseData response = new ListOffsetsResponseData();
                     for (ListOffsetsTopic topic : request.topics()) {
                         var answers = topic.partitions().stream()
-                                .map(partition -> answer(topic.name(), partition, call, deadlineNanos))
+                                .map(partition -> answer(topic.name(), partition, call, search))
                                 .toList();
                         response.topics()
                                 .add(new ListOffsetsTopicResponse()
@@ -80,16 +86,16 @@ final class ListOffsetsApi implements ApiTable.Handler<ListOffsetsRequestData> {
     }
 
     private ListOffsetsPartitionResponse answer(
-            String name, ListOffsetsPartition wanted, KafkaCall call, long deadlineNanos) {
+            String name, ListOffsetsPartition wanted, KafkaCall call, Search search) {
         var answer = new ListOffsetsPartitionResponse().setPartitionIndex(wanted.partitionIndex());
         try {
-            requireTime(deadlineNanos);
+            requireTime(search.deadlineNanos());
             if (call.version() < firstVersionWith(wanted.timestamp())) {
                 throw new LedPartitions.Refused(Errors.UNSUPPORTED_VERSION);
             }
             Topic topic = led.topic(call.caller(), Operation.DESCRIBE, name);
             PartitionPositions positions = led.positions(topic, wanted.partitionIndex(), wanted.currentLeaderEpoch());
-            Found found = find(positions, wanted.timestamp(), deadlineNanos);
+            Found found = find(positions, wanted.timestamp(), search);
             if (call.version() >= FIRST_VERSION_WITH_EPOCH && found.offset() >= 0) {
                 // Consumers commit this epoch with the offset, and a Thalweg client that resumes there validates it.
                 long epoch = parts.partitions()
@@ -115,7 +121,7 @@ final class ListOffsetsApi implements ApiTable.Handler<ListOffsetsRequestData> {
         }
     }
 
-    private Found find(PartitionPositions positions, long timestamp, long deadlineNanos) throws LedPartitions.Refused {
+    private Found find(PartitionPositions positions, long timestamp, Search search) throws LedPartitions.Refused {
         PartitionId partition = positions.partition();
         // As in Kafka without tiered storage, all records are local.
         if (timestamp == EARLIEST || timestamp == EARLIEST_LOCAL) {
@@ -129,20 +135,22 @@ final class ListOffsetsApi implements ApiTable.Handler<ListOffsetsRequestData> {
             throw new LedPartitions.Refused(Errors.OFFSET_NOT_AVAILABLE);
         }
         if (timestamp == LATEST) {
-            return new Found(positions.recordsEnd(), -1);
+            return new Found(Isolation.end(positions, search.mode()), -1);
         }
-        return timestamp == MAX_TIMESTAMP ? withLatestTime(partition, deadlineNanos) : firstFrom(partition, timestamp);
+        return timestamp == MAX_TIMESTAMP
+                ? withLatestTime(partition, search)
+                : firstFrom(partition, timestamp, search.mode());
     }
 
     /** No index has it, so the time is searched for: in doubling steps, then by halves. */
-    private Found withLatestTime(PartitionId partition, long deadlineNanos) throws LedPartitions.Refused {
-        Found latest = firstFrom(partition, 0);
+    private Found withLatestTime(PartitionId partition, Search search) throws LedPartitions.Refused {
+        Found latest = firstFrom(partition, 0, search.mode());
         long tooLate = Long.MAX_VALUE;
         long step = 1;
         while (latest.offset() >= 0 && tooLate - latest.timeMillis() > 1) {
-            requireTime(deadlineNanos);
+            requireTime(search.deadlineNanos());
             long time = latest.timeMillis() + Math.min(step, (tooLate - latest.timeMillis()) / 2);
-            Found later = firstFrom(partition, time);
+            Found later = firstFrom(partition, time, search.mode());
             if (later.offset() < 0) {
                 tooLate = time;
             } else {
@@ -153,11 +161,14 @@ final class ListOffsetsApi implements ApiTable.Handler<ListOffsetsRequestData> {
         return latest;
     }
 
-    private Found firstFrom(PartitionId partition, long timeMillis) throws LedPartitions.Refused {
+    private Found firstFrom(PartitionId partition, long timeMillis, ReadMode mode) throws LedPartitions.Refused {
         try {
             ListOffsetsResponse found = lookup.answer(
                     partition,
-                    ListOffsetsRequest.newBuilder().setTimeMillis(timeMillis).build());
+                    ListOffsetsRequest.newBuilder()
+                            .setTimeMillis(timeMillis)
+                            .setReadUncommitted(!mode.committed())
+                            .build());
             return found.getTimeMillis() < timeMillis
                     ? Found.NOTHING
                     : new Found(found.getOffset(), found.getTimeMillis());

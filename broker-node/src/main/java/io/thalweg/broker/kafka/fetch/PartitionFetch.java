@@ -6,6 +6,7 @@ import io.thalweg.broker.record.MalformedBatchException;
 import io.thalweg.broker.rpc.fetch.ReadMemory;
 import io.thalweg.broker.runtime.access.CommittedBatches;
 import io.thalweg.broker.runtime.access.PartitionPositions;
+import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.proto.v1.ErrorReason;
@@ -29,6 +30,7 @@ final class PartitionFetch {
     private final KafkaParts parts;
     private final LedPartitions led;
     private final ReadAhead ahead;
+    private final ReadMode mode;
     private final Topic topic;
     private final FetchPartition wanted;
     private final PartitionData answer;
@@ -38,10 +40,17 @@ final class PartitionFetch {
     /** Where the client stands after the answer. */
     private long nextOffset;
 
-    PartitionFetch(KafkaParts parts, ReadAhead ahead, Topic topic, FetchPartition wanted, PartitionData answer) {
+    PartitionFetch(
+            KafkaParts parts,
+            ReadAhead ahead,
+            ReadMode mode,
+            Topic topic,
+            FetchPartition wanted,
+            PartitionData answer) {
         this.parts = parts;
         this.led = new LedPartitions(parts);
         this.ahead = ahead;
+        this.mode = mode;
         this.topic = topic;
         this.wanted = wanted;
         this.answer = answer;
@@ -78,7 +87,7 @@ final class PartitionFetch {
     /** How many bytes wait for the client, counted no further than that. Up to 1 it reads nothing. */
     long available(int enough) {
         try {
-            long end = positions().recordsEnd();
+            long end = Isolation.end(positions(), mode);
             if (enough <= 1) {
                 return wanted.fetchOffset() < end ? 1 : 0;
             }
@@ -106,15 +115,14 @@ final class PartitionFetch {
         try {
             PartitionPositions positions = positions();
             long offset = wanted.fetchOffset();
-            // Whoever stands among the control batches at the end is at the end.
-            long end = Math.max(positions.recordsEnd(), Math.min(offset, positions.highWatermark()));
-            answer.setHighWatermark(end).setLastStableOffset(end).setLogStartOffset(positions.logStart());
+            long end = reportEnds(positions);
             if (offset >= end || room <= 0) {
                 return 0;
             }
             int maxBytes = Math.max(1, Math.min(room, wanted.partitionMaxBytes()));
             KafkaBatches batches = new KafkaBatches(offset, maxBytes, version >= FIRST_VERSION_WITH_ZSTD);
-            CommittedBatches early = ahead.take(id(), offset, positions.leaderEpoch(), maxBytes, memory);
+            CommittedBatches early =
+                    ahead.take(new EarlyRead.Range(id(), offset, maxBytes, mode), positions.leaderEpoch(), memory);
             if (early != null) {
                 batches.add(early);
             }
@@ -123,10 +131,12 @@ final class PartitionFetch {
             if (!isFirst && bytes > room) {
                 return DOES_NOT_FIT;
             }
-            nextOffset = batches.nextOffset();
-            // More may have been committed since the positions were looked at.
-            end = Math.max(end, batches.isEmpty() ? end : positions().recordsEnd());
-            answer.setHighWatermark(end).setLastStableOffset(end).setRecords(batches.buffers());
+            nextOffset = batches.sentEnd();
+            if (!batches.isEmpty()) {
+                // More may have been committed since the positions were looked at.
+                reportEnds(positions());
+            }
+            answer.setRecords(batches.buffers());
             parts.listener().onFetched(topic.id(), batches.records(), bytes);
             if (batches.convertedRecords() > 0) {
                 parts.listener().onConverted(batches.convertedRecords(), true);
@@ -141,6 +151,20 @@ final class PartitionFetch {
         return 0;
     }
 
+    /** Puts the partition's offsets into the response, and returns the offset up to which the client may read. */
+    private long reportEnds(PartitionPositions positions) {
+        // Whoever stands among the control batches at the end is at the end.
+        long end = Math.max(positions.recordsEnd(), Math.min(wanted.fetchOffset(), positions.highWatermark()));
+        answer.setHighWatermark(end)
+                .setLastStableOffset(Math.min(end, positions.lastStableOffset()))
+                .setLogStartOffset(positions.logStart());
+        return reportedEnd();
+    }
+
+    private long reportedEnd() {
+        return mode.committed() ? answer.lastStableOffset() : answer.highWatermark();
+    }
+
     /** Whether the answer moves the client on. */
     boolean wasServed() {
         return nextOffset > wanted.fetchOffset();
@@ -149,9 +173,9 @@ final class PartitionFetch {
     /** What the client will ask for next; null at the end, or if the batches are larger than it asks for. */
     EarlyRead.@Nullable Range rest() {
         boolean oversized = answer.records().sizeInBytes() > wanted.partitionMaxBytes();
-        return hasFailed() || oversized || nextOffset >= answer.highWatermark()
+        return hasFailed() || oversized || nextOffset >= reportedEnd()
                 ? null
-                : new EarlyRead.Range(id(), nextOffset, Math.max(1, wanted.partitionMaxBytes()));
+                : new EarlyRead.Range(id(), nextOffset, Math.max(1, wanted.partitionMaxBytes()), mode);
     }
 
     private void collect(KafkaBatches batches, long end, int maxBytes, IntFunction<ByteBuffer> memory)
@@ -160,13 +184,18 @@ final class PartitionFetch {
             batches.add(read(batches.nextOffset(), maxBytes, memory));
         }
         if (batches.isEmpty() && batches.nextOffset() > wanted.fetchOffset()) {
-            batches.skipTo(Math.min(batches.nextOffset(), end));
+            long next = Math.min(batches.nextOffset(), end);
+            if (mode.committed()) {
+                batches.skipByMarkerTo(next);
+            } else {
+                batches.skipTo(next);
+            }
         }
     }
 
     private CommittedBatches read(long offset, int maxBytes, IntFunction<ByteBuffer> memory)
             throws LedPartitions.Refused {
-        return led.found(parts.partitions().read(id(), offset, OptionalLong.empty(), maxBytes, memory), id());
+        return led.found(parts.partitions().read(id(), offset, OptionalLong.empty(), maxBytes, memory, mode), id());
     }
 
     /** Only a leader that surely leads says that an offset is beyond the log: a newer one's may be longer. */

@@ -99,7 +99,12 @@ final class PendingFetch {
                     : led.topic(call.caller(), Operation.READ, wanted.topic());
             for (int i = 0; i < answers.size(); i++) {
                 partitions.add(new PartitionFetch(
-                        parts, ahead, topic, wanted.partitions().get(i), answers.get(i)));
+                        parts,
+                        ahead,
+                        Isolation.mode(request.isolationLevel()),
+                        topic,
+                        wanted.partitions().get(i),
+                        answers.get(i)));
             }
         } catch (LedPartitions.Refused e) {
             hasRefusedTopic = true;

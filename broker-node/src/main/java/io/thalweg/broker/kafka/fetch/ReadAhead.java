@@ -48,7 +48,13 @@ final class ReadAhead {
         static Shared of(KafkaParts parts) {
             return new Shared(
                     (range, memory) -> parts.partitions()
-                            .read(range.partition(), range.offset(), OptionalLong.empty(), range.maxBytes(), memory),
+                            .read(
+                                    range.partition(),
+                                    range.offset(),
+                                    OptionalLong.empty(),
+                                    range.maxBytes(),
+                                    memory,
+                                    range.mode()),
                     parts.data().memory(),
                     parts.readers(),
                     task -> parts.timer()
@@ -108,13 +114,13 @@ final class ReadAhead {
     }
 
     /**
-     * The batches from that offset on, if they were read ahead in that epoch and fit. Waits for a running read.
+     * The wanted batches, if they were read ahead in that epoch and fit. Waits for a running read.
      *
      * @param owner gets their memory
      */
     @Nullable
-    CommittedBatches take(PartitionId partition, long offset, long leaderEpoch, int maxBytes, ReadMemory owner) {
-        EarlyRead read = reads.get(partition);
-        return read == null ? null : read.take(offset, leaderEpoch, maxBytes, owner);
+    CommittedBatches take(EarlyRead.Range wanted, long leaderEpoch, ReadMemory owner) {
+        EarlyRead read = reads.get(wanted.partition());
+        return read == null ? null : read.take(wanted, leaderEpoch, owner);
     }
 }

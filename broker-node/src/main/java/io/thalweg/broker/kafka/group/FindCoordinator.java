@@ -1,12 +1,13 @@
 package io.thalweg.broker.kafka.group;
 
-import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaErrors;
 import io.thalweg.broker.kafka.KafkaIds;
+import io.thalweg.broker.kafka.KafkaTransactions;
 import io.thalweg.broker.kafka.NativeCalls;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.runtime.group.GroupCoordinators;
+import io.thalweg.broker.transaction.coordinator.TransactionalId;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Endpoint;
@@ -15,18 +16,23 @@ import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.proto.v1.FindCoordinatorRequest;
+import io.thalweg.proto.v1.FindTransactionCoordinatorRequest;
 import io.thalweg.proto.v1.GroupServiceGrpc;
+import io.thalweg.proto.v1.TransactionServiceGrpc;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntUnaryOperator;
+import java.util.function.Supplier;
+import thalweg.shaded.kafka.common.errors.ApiException;
 import thalweg.shaded.kafka.common.errors.RetriableException;
 import thalweg.shaded.kafka.common.message.FindCoordinatorRequestData;
 import thalweg.shaded.kafka.common.message.FindCoordinatorResponseData;
 import thalweg.shaded.kafka.common.message.FindCoordinatorResponseData.Coordinator;
 import thalweg.shaded.kafka.common.protocol.Errors;
 
-/** Tells who coordinates groups. The first request creates the coordinator topic. Thread-safe. */
+/** Finds coordinators of groups and transactions. The first request creates the coordinator topic. Thread-safe. */
 final class FindCoordinator {
     private static final int FIRST_BATCHED_VERSION = 4;
     private static final byte GROUP = 0;
@@ -52,51 +58,77 @@ final class FindCoordinator {
     }
 
     private CompletableFuture<List<Coordinator>> find(byte type, List<String> keys, KafkaCall call) {
-        if (type != GROUP) {
-            return CompletableFuture.completedFuture(
-                    keys.stream().map(key -> unsupported(type, key)).toList());
+        var creation = new AtomicReference<CompletableFuture<?>>();
+        return GroupCalls.each(keys, key -> switch (type) {
+            case GROUP -> ofGroup(key, call, creation);
+            case TRANSACTION -> ofTransaction(key, call, creation);
+            default ->
+                CompletableFuture.completedFuture(
+                        refused(key, Errors.INVALID_REQUEST, "Thalweg has no coordinators of type " + type + "."));
+        });
+    }
+
+    private CompletableFuture<Coordinator> ofGroup(
+            String key, KafkaCall call, AtomicReference<CompletableFuture<?>> creation) {
+        var request = FindCoordinatorRequest.newBuilder().setGroup(key).build();
+        return GroupCalls.group(call.caller(), Operation.DESCRIBE, key)
+                .thenCompose(group -> withTopic(
+                                creation,
+                                () -> nativeCalls.call(call, GroupServiceGrpc.getFindCoordinatorMethod(), request))
+                        .thenApply(image -> find(key, group::coordinatorPartition, image)))
+                .exceptionally(problem -> refused(key, error(problem), KafkaErrors.message(problem)));
+    }
+
+    private CompletableFuture<Coordinator> ofTransaction(
+            String key, KafkaCall call, AtomicReference<CompletableFuture<?>> creation) {
+        TransactionalId id;
+        try {
+            id = KafkaTransactions.findable(key, call.caller(), view.image());
+        } catch (ApiException e) {
+            return CompletableFuture.completedFuture(refused(key, Errors.forException(e), KafkaErrors.message(e)));
         }
-        var creation = new AtomicReference<CompletableFuture<ClusterImage>>();
-        return GroupCalls.each(
-                keys,
-                key -> GroupCalls.group(call.caller(), Operation.DESCRIBE, key)
-                        .thenCompose(group -> withTopic(group, call, creation).thenApply(image -> find(group, image)))
-                        .exceptionally(problem -> refused(key, error(problem), KafkaErrors.message(problem))));
+        var request = FindTransactionCoordinatorRequest.newBuilder()
+                .setTransactionalId(key)
+                .build();
+        return withTopic(
+                        creation,
+                        () -> nativeCalls.call(
+                                call, TransactionServiceGrpc.getFindTransactionCoordinatorMethod(), request))
+                .thenApply(image -> find(key, id::coordinatorPartition, image))
+                .exceptionally(problem -> refused(key, error(problem), KafkaErrors.message(problem)));
     }
 
     /** An image with the coordinator topic. All keys of a request share one attempt to create it. */
     private CompletableFuture<ClusterImage> withTopic(
-            GroupId group, KafkaCall call, AtomicReference<CompletableFuture<ClusterImage>> creation) {
+            AtomicReference<CompletableFuture<?>> creation, Supplier<CompletableFuture<?>> create) {
         ClusterImage image = view.image();
         if (image.topic(GroupCoordinators.TOPIC) != null) {
             return CompletableFuture.completedFuture(image);
         }
         if (creation.get() == null) {
-            var request = FindCoordinatorRequest.newBuilder().setGroup(group.value());
-            creation.set(nativeCalls
-                    .call(call, GroupServiceGrpc.getFindCoordinatorMethod(), request.build())
-                    .thenApply(created -> view.image()));
+            creation.set(create.get());
         }
-        return Objects.requireNonNull(creation.get());
+        return Objects.requireNonNull(creation.get()).thenApply(created -> view.image());
     }
 
-    private static Coordinator find(GroupId group, ClusterImage image) {
+    /** @param index gives the key's coordinator partition for a number of partitions */
+    private static Coordinator find(String key, IntUnaryOperator index, ClusterImage image) {
         Topic topic = Objects.requireNonNull(image.topic(GroupCoordinators.TOPIC));
-        Partition partition = image.partition(new PartitionId(
-                topic.id(), group.coordinatorPartition(topic.partitions().size())));
+        Partition partition = image.partition(
+                new PartitionId(topic.id(), index.applyAsInt(topic.partitions().size())));
         BrokerId leader = partition == null ? null : partition.leader();
         if (leader == null) {
-            return refused(group.value(), Errors.COORDINATOR_NOT_AVAILABLE, "The group currently has no coordinator.");
+            return refused(key, Errors.COORDINATOR_NOT_AVAILABLE, "There is currently no coordinator.");
         }
         Endpoint endpoint = KafkaIds.endpoint(image.broker(leader));
         if (endpoint == null) {
             return refused(
-                    group.value(),
+                    key,
                     Errors.COORDINATOR_NOT_AVAILABLE,
-                    "Broker " + leader.value() + " coordinates the group, but is down or has no listener.kafka.bind.");
+                    "Broker " + leader.value() + " is the coordinator, but is down or has no listener.kafka.bind.");
         }
         return new Coordinator()
-                .setKey(group.value())
+                .setKey(key)
                 .setNodeId(leader.value())
                 .setHost(endpoint.host())
                 .setPort(endpoint.port())
@@ -107,20 +139,6 @@ final class FindCoordinator {
     private static Errors error(Throwable problem) {
         Errors error = GroupErrors.of(problem);
         return error.exception() instanceof RetriableException ? Errors.COORDINATOR_NOT_AVAILABLE : error;
-    }
-
-    /**
-     * For transactions, {@code CLUSTER_AUTHORIZATION_FAILED} is the one error at which both the Java client and
-     * librdkafka give up and show the message. After any other, one of them hides the text or asks until its timeout.
-     */
-    private static Coordinator unsupported(byte type, String key) {
-        return type == TRANSACTION
-                ? refused(
-                        key,
-                        Errors.CLUSTER_AUTHORIZATION_FAILED,
-                        "Thalweg does not support transactions. Remove transactional.id; in Kafka Streams, use"
-                                + " processing.guarantee=at_least_once.")
-                : refused(key, Errors.INVALID_REQUEST, "Thalweg has no coordinators of type " + type + ".");
     }
 
     private static Coordinator refused(String key, Errors error, String message) {

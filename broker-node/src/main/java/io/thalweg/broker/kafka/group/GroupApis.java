@@ -28,12 +28,7 @@ public final class GroupApis {
                 5,
                 FindCoordinatorRequestData.class,
                 new FindCoordinator(parts.view(), parts.nativeCalls())::answer);
-        table.add(
-                ApiKeys.OFFSET_COMMIT,
-                2,
-                9,
-                OffsetCommitRequestData.class,
-                new OffsetCommit(parts.view(), parts.freshImages(), calls)::answer);
+        table.add(ApiKeys.OFFSET_COMMIT, 2, 9, OffsetCommitRequestData.class, new OffsetCommit(parts)::answer);
         table.add(
                 ApiKeys.OFFSET_FETCH,
                 1,

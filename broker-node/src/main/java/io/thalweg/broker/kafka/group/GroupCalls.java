@@ -6,19 +6,26 @@ import io.thalweg.broker.kafka.classic.CoordinatorErrors;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.runtime.group.GroupAccess;
+import io.thalweg.broker.runtime.group.GroupCoordinators;
 import io.thalweg.broker.runtime.group.GroupListener;
 import io.thalweg.broker.runtime.group.GroupRefusal;
 import io.thalweg.broker.security.authorization.Right;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.Operation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import thalweg.shaded.kafka.common.protocol.Errors;
 
 /** What all requests about groups do: check the right and the name, and ask the coordinator. Thread-safe. */
-final class GroupCalls {
+public final class GroupCalls {
     /** So many groups of one request are asked for at a time, so that it cannot fill the coordinators' mailboxes. */
     private static final int AT_ONCE = 128;
 
@@ -29,7 +36,7 @@ final class GroupCalls {
     }
 
     /** The group of that name. The right is checked before the name is. */
-    static CompletableFuture<GroupId> group(Caller caller, Operation operation, String name) {
+    public static CompletableFuture<GroupId> group(Caller caller, Operation operation, String name) {
         try {
             caller.require(Right.group(operation, name));
             return CompletableFuture.completedFuture(new GroupId(name));
@@ -41,7 +48,7 @@ final class GroupCalls {
     }
 
     /** The answers for the groups of a request, in their order. No answer may fail. */
-    static <G, A> CompletableFuture<List<A>> each(List<G> groups, Function<G, CompletableFuture<A>> answer) {
+    public static <G, A> CompletableFuture<List<A>> each(List<G> groups, Function<G, CompletableFuture<A>> answer) {
         List<A> answers = new ArrayList<>();
         CompletableFuture<Void> done = CompletableFuture.allOf();
         for (int from = 0; from < groups.size(); from += AT_ONCE) {
@@ -53,6 +60,16 @@ final class GroupCalls {
             });
         }
         return done.thenApply(all -> answers);
+    }
+
+    /** Whether these coordinator partitions include all that the broker leads. A list without one would look whole. */
+    public static boolean includesAllLed(Set<Integer> listed, BrokerId self, ClusterImage image) {
+        Topic topic = image.topic(GroupCoordinators.TOPIC);
+        return topic == null
+                || IntStream.range(0, topic.partitions().size())
+                        .filter(index -> !listed.contains(index))
+                        .mapToObj(index -> image.partition(new PartitionId(topic.id(), index)))
+                        .noneMatch(partition -> partition != null && self.equals(partition.leader()));
     }
 
     /** The coordinator's answer; a refusal fails it with one of Kafka's exceptions. */

@@ -7,12 +7,12 @@ import thalweg.shaded.kafka.common.errors.ApiException;
 import thalweg.shaded.kafka.common.protocol.Errors;
 
 /** Which of Kafka's errors a client of a coordinator understands. Pure. */
-final class GroupErrors {
+public final class GroupErrors {
 
     private GroupErrors() {}
 
     /** For what a future failed with. Whatever may pass makes the client look for the coordinator and ask again. */
-    static Errors of(Throwable problem) {
+    public static Errors of(Throwable problem) {
         Throwable cause = problem instanceof CompletionException ? problem.getCause() : problem;
         if (cause instanceof ApiException) {
             return KafkaErrors.of(problem);

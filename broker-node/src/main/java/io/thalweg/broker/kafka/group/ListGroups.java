@@ -4,11 +4,7 @@ import io.thalweg.broker.group.GroupDescription;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.runtime.group.GroupAccess;
-import io.thalweg.broker.runtime.group.GroupCoordinators;
-import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
-import io.thalweg.metadata.model.PartitionId;
-import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.ResourceType;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +12,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import thalweg.shaded.kafka.common.message.ListGroupsRequestData;
 import thalweg.shaded.kafka.common.message.ListGroupsResponseData;
 import thalweg.shaded.kafka.common.message.ListGroupsResponseData.ListedGroup;
@@ -41,7 +36,7 @@ final class ListGroups {
         var listed = new CompletableFuture<Map<Integer, List<GroupDescription>>>();
         groups.list(listed::complete);
         return listed.thenApply(shards -> {
-            if (!isComplete(shards.keySet())) {
+            if (!GroupCalls.includesAllLed(shards.keySet(), self, view.image())) {
                 return new ListGroupsResponseData().setErrorCode(Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
             }
             return new ListGroupsResponseData()
@@ -52,17 +47,6 @@ final class ListGroups {
                             .filter(group -> states.test(group.groupState()) && types.test(group.groupType()))
                             .toList());
         });
-    }
-
-    /** A list that lacks a partition which this broker leads would look whole. */
-    private boolean isComplete(Set<Integer> answered) {
-        ClusterImage image = view.image();
-        Topic topic = image.topic(GroupCoordinators.TOPIC);
-        return topic == null
-                || IntStream.range(0, topic.partitions().size())
-                        .filter(index -> !answered.contains(index))
-                        .mapToObj(index -> image.partition(new PartitionId(topic.id(), index)))
-                        .noneMatch(partition -> partition != null && self.equals(partition.leader()));
     }
 
     private static Predicate<String> filter(List<String> wanted) {

@@ -8,6 +8,7 @@ import io.thalweg.broker.group.classic.ClassicError;
 import io.thalweg.broker.group.classic.ClassicIdentity;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaIds;
+import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.admin.FreshImages;
 import io.thalweg.metadata.image.ClusterImage;
@@ -34,22 +35,35 @@ import thalweg.shaded.kafka.common.requests.OffsetCommitRequest;
  * Stores positions for members of either of Kafka's protocols, and for tools. A partition that is wrong by itself gets
  * its own error; the others are stored together or not at all. Thread-safe.
  */
-final class OffsetCommit {
+public final class OffsetCommit {
     private static final int FIRST_VERSION_WITH_MEMBER_EPOCH = 9;
 
     private final ImageView view;
     private final FreshImages freshImages;
     private final GroupCalls calls;
 
-    OffsetCommit(ImageView view, FreshImages freshImages, GroupCalls calls) {
-        this.view = view;
-        this.freshImages = freshImages;
-        this.calls = calls;
+    /** Stores the valid offsets of a request, all or none. */
+    @FunctionalInterface
+    public interface Store {
+        CompletableFuture<Errors> store(GroupId group, Map<PartitionId, CommittedOffset> offsets);
+    }
+
+    public OffsetCommit(KafkaParts parts) {
+        this.view = parts.view();
+        this.freshImages = parts.freshImages();
+        this.calls = new GroupCalls(parts.groups());
     }
 
     CompletableFuture<OffsetCommitResponseData> answer(OffsetCommitRequestData request, KafkaCall call) {
+        return commit(request, call, (group, offsets) -> store(group, request, call.version(), offsets));
+    }
+
+    /** Checks the group, the topics and the offsets of a request. The store checks the member. */
+    public CompletableFuture<OffsetCommitResponseData> commit(
+            OffsetCommitRequestData request, KafkaCall call, Store store) {
         return GroupCalls.group(call.caller(), Operation.READ, request.groupId())
-                .thenCompose(group -> imageFor(request).thenCompose(image -> commit(group, request, call, image)))
+                .thenCompose(
+                        group -> imageFor(request).thenCompose(image -> commit(group, request, call, image, store)))
                 .exceptionally(problem -> OffsetCommitRequest.getErrorResponse(request, GroupErrors.of(problem)));
     }
 
@@ -62,7 +76,7 @@ final class OffsetCommit {
     }
 
     private CompletableFuture<OffsetCommitResponseData> commit(
-            GroupId group, OffsetCommitRequestData request, KafkaCall call, ClusterImage image) {
+            GroupId group, OffsetCommitRequestData request, KafkaCall call, ClusterImage image, Store store) {
         var response = new OffsetCommitResponseData();
         Map<PartitionId, CommittedOffset> offsets = new LinkedHashMap<>();
         List<OffsetCommitResponsePartition> taken = new ArrayList<>();
@@ -86,12 +100,10 @@ final class OffsetCommit {
         if (offsets.isEmpty()) {
             return CompletableFuture.completedFuture(response);
         }
-        return store(group, request, call.version(), offsets)
-                .exceptionally(GroupErrors::of)
-                .thenApply(error -> {
-                    taken.forEach(answer -> answer.setErrorCode(error.code()));
-                    return response;
-                });
+        return store.store(group, offsets).exceptionally(GroupErrors::of).thenApply(error -> {
+            taken.forEach(answer -> answer.setErrorCode(error.code()));
+            return response;
+        });
     }
 
     /** A request does not say which protocol its member speaks; at most one of the two knows the member. */

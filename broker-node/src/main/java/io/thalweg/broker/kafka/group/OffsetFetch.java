@@ -1,6 +1,8 @@
 package io.thalweg.broker.kafka.group;
 
 import io.thalweg.broker.group.CommittedOffset;
+import io.thalweg.broker.group.GroupId;
+import io.thalweg.broker.group.transactional.StableOffsets;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaIds;
 import io.thalweg.broker.rpc.ImageView;
@@ -14,6 +16,7 @@ import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.access.Operation;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,8 +39,8 @@ import thalweg.shaded.kafka.common.message.OffsetFetchResponseData.OffsetFetchRe
 import thalweg.shaded.kafka.common.protocol.Errors;
 
 /**
- * Tells the positions of groups, whichever kind of client has committed them. Without transactions every position is
- * stable. Thread-safe.
+ * Returns the offsets of groups, whichever kind of client has committed them. With {@code require_stable}, a partition
+ * whose offset an open transaction may replace has an error instead. Thread-safe.
  */
 final class OffsetFetch {
     private static final int FIRST_VERSION_WITH_GROUP_ERROR = 2;
@@ -57,11 +60,12 @@ final class OffsetFetch {
         if (call.version() >= FIRST_BATCHED_VERSION) {
             Map<String, OffsetFetchRequestGroup> once = new LinkedHashMap<>();
             request.groups().forEach(group -> once.putIfAbsent(group.groupId(), group));
-            return GroupCalls.each(List.copyOf(once.values()), group -> fetch(group, call.caller()))
+            return GroupCalls.each(
+                            List.copyOf(once.values()), group -> fetch(group, request.requireStable(), call.caller()))
                     .thenApply(groups -> new OffsetFetchResponseData().setGroups(groups));
         }
         OffsetFetchRequestGroup asked = batched(request);
-        return fetch(asked, call.caller()).thenApply(group -> {
+        return fetch(asked, request.requireStable(), call.caller()).thenApply(group -> {
             if (group.errorCode() != Errors.NONE.code() && call.version() < FIRST_VERSION_WITH_GROUP_ERROR) {
                 Errors error = Errors.forCode(group.errorCode());
                 named(asked).forEach((name, indexes) -> group.topics().add(without(name, indexes, error)));
@@ -70,16 +74,16 @@ final class OffsetFetch {
         });
     }
 
-    private CompletableFuture<OffsetFetchResponseGroup> fetch(OffsetFetchRequestGroup asked, Caller caller) {
+    private CompletableFuture<OffsetFetchResponseGroup> fetch(
+            OffsetFetchRequestGroup asked, boolean stable, Caller caller) {
         var response = new OffsetFetchResponseGroup().setGroupId(asked.groupId());
         return GroupCalls.group(caller, Operation.DESCRIBE, asked.groupId())
-                .thenCompose(group -> calls.<SortedMap<PartitionId, CommittedOffset>>ask(
-                        (groups, answer) -> groups.offsets(group, Set.of(), answer)))
+                .thenCompose(group -> read(group, asked, stable))
                 .thenCompose(stored -> {
                     // Read after the answer: the image of a coordinator has every topic that its positions are in.
                     ClusterImage image = view.image();
                     return asked.topics() == null
-                            ? tell(visible(stored.keySet(), caller, image), stored, name -> true, image)
+                            ? tell(visible(partitions(stored), caller, image), stored, name -> true, image)
                             : tell(
                                     named(asked),
                                     stored,
@@ -91,11 +95,43 @@ final class OffsetFetch {
                         problem -> response.setErrorCode(GroupErrors.of(problem).code()));
     }
 
+    private CompletableFuture<StableOffsets> read(GroupId group, OffsetFetchRequestGroup asked, boolean stable) {
+        if (stable) {
+            Set<PartitionId> wanted = wanted(asked, view.image());
+            return calls.ask((groups, answer) -> groups.transactions().stableOffsets(group, wanted, answer));
+        }
+        return calls.<SortedMap<PartitionId, CommittedOffset>>ask(
+                        (groups, answer) -> groups.offsets(group, Set.of(), answer))
+                .thenApply(offsets -> new StableOffsets(offsets, Set.of()));
+    }
+
+    /**
+     * The partitions for whose pending offsets the coordinator waits, so that other members cause no delay. Empty
+     * stands for all, which is also safe if the image lacks a topic that the coordinator knows a moment later.
+     */
+    private static Set<PartitionId> wanted(OffsetFetchRequestGroup asked, ClusterImage image) {
+        Set<PartitionId> wanted = new HashSet<>();
+        for (Map.Entry<String, Set<Integer>> named : named(asked).entrySet()) {
+            var topic = new NamedTopic(image.topic(named.getKey()), true);
+            for (int index : named.getValue()) {
+                PartitionId partition = topic.partition(index);
+                if (partition == null) {
+                    return Set.of();
+                }
+                wanted.add(partition);
+            }
+        }
+        return wanted;
+    }
+
+    private static Set<PartitionId> partitions(StableOffsets stored) {
+        Set<PartitionId> all = new LinkedHashSet<>(stored.offsets().keySet());
+        all.addAll(stored.unstable());
+        return all;
+    }
+
     private CompletableFuture<List<OffsetFetchResponseTopics>> tell(
-            Map<String, Set<Integer>> wanted,
-            Map<PartitionId, CommittedOffset> stored,
-            Predicate<String> allowed,
-            ClusterImage image) {
+            Map<String, Set<Integer>> wanted, StableOffsets stored, Predicate<String> allowed, ClusterImage image) {
         List<OffsetFetchResponseTopics> topics = new ArrayList<>();
         Map<PartitionId, OffsetFetchResponsePartitions> ofOwnClients = new HashMap<>();
         wanted.forEach((name, indexes) -> {
@@ -104,8 +140,11 @@ final class OffsetFetch {
             topics.add(answers);
             for (OffsetFetchResponsePartitions answer : answers.partitions()) {
                 PartitionId partition = topic.allowed() ? topic.partition(answer.partitionIndex()) : null;
-                CommittedOffset position = partition == null ? null : stored.get(partition);
-                if (position != null) {
+                CommittedOffset position =
+                        partition == null ? null : stored.offsets().get(partition);
+                if (partition != null && stored.unstable().contains(partition)) {
+                    answer.setErrorCode(Errors.UNSTABLE_OFFSET_COMMIT.code());
+                } else if (position != null) {
                     answer.setCommittedOffset(position.offset())
                             .setCommittedLeaderEpoch(KafkaIds.leaderEpoch(position.leaderEpoch()))
                             .setMetadata(position.metadata());

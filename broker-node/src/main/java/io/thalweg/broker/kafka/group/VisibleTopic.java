@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
 import thalweg.shaded.kafka.common.Uuid;
 
 /** Partitions of one topic that exists, and that the caller may describe. */
-record VisibleTopic(Uuid id, String name, List<Integer> partitions) {
+public record VisibleTopic(Uuid id, String name, List<Integer> partitions) {
 
-    static List<VisibleTopic> of(Collection<PartitionId> partitions, Caller caller, ClusterImage image) {
+    public static List<VisibleTopic> of(Collection<PartitionId> partitions, Caller caller, ClusterImage image) {
         List<VisibleTopic> visible = new ArrayList<>();
         byTopic(partitions).forEach((id, indexes) -> {
             Topic topic = image.topic(id);

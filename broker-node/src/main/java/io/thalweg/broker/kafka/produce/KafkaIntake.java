@@ -1,6 +1,7 @@
 package io.thalweg.broker.kafka.produce;
 
 import com.google.protobuf.ByteString;
+import io.thalweg.broker.kafka.KafkaTransactions;
 import io.thalweg.broker.record.BatchCheck;
 import io.thalweg.broker.record.BatchProblem;
 import io.thalweg.broker.record.BatchRecords;
@@ -13,6 +14,8 @@ import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.authorization.TopicCheck;
 import io.thalweg.broker.rpc.produce.BatchIntake;
 import io.thalweg.broker.runtime.access.AppendRequest;
+import io.thalweg.broker.transaction.TransactionalWrite;
+import io.thalweg.broker.transaction.coordinator.TransactionalId;
 import io.thalweg.codec.compression.Codec;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.FeatureLevel;
@@ -23,6 +26,8 @@ import io.thalweg.proto.v1.ErrorReason;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+import thalweg.shaded.kafka.common.errors.ApiException;
 import thalweg.shaded.kafka.common.message.ProduceRequestData;
 import thalweg.shaded.kafka.common.protocol.Errors;
 
@@ -31,6 +36,7 @@ final class KafkaIntake {
 
     static final int FIRST_VERSION = 3;
     private static final int FIRST_VERSION_WITH_ZSTD = 7;
+    private static final int FIRST_VERSION_THAT_ADDS_PARTITIONS = 12;
 
     /** A refusal for which Kafka has a more exact error than our reasons lead to. */
     static final class RefusedException extends Exception {
@@ -69,12 +75,15 @@ final class KafkaIntake {
     private final ClusterImage image;
     private final ProduceRequestData request;
     private final short version;
+    private final Caller caller;
     private final TopicCheck rights;
+    private @Nullable TransactionalId transactionalId;
 
     KafkaIntake(ClusterImage image, ProduceRequestData request, short version, Caller caller) {
         this.image = image;
         this.request = request;
         this.version = version;
+        this.caller = caller;
         this.rights = new TopicCheck(caller, Operation.WRITE);
     }
 
@@ -85,8 +94,49 @@ final class KafkaIntake {
         PartitionId partition = PartitionLookup.partition(image, topic, index).id();
         RecordBatch batch = validate(bytes, partition, topic.config().maxMessageBytes());
         requireKeys(topic, batch);
-        return new AppendRequest(
+        var append = new AppendRequest(
                 partition, batch, acks, OptionalLong.empty(), BatchIntake.timeoutMillis(request.timeoutMs()));
+        return batch.isTransactional() ? append.in(transaction(acks)) : append;
+    }
+
+    /** As in Kafka, the request's transactional id is ignored for a plain batch. */
+    private TransactionalWrite transaction(Acks acks) throws RefusedException {
+        TransactionalId id = transactionalId();
+        if (acks != Acks.ALL) {
+            throw invalid(Errors.INVALID_REQUIRED_ACKS, "A transactional batch needs acks=all.");
+        }
+        TransactionalWrite write =
+                KafkaTransactions.write(id, version >= FIRST_VERSION_THAT_ADDS_PARTITIONS, caller, image);
+        if (write == null) {
+            throw new RefusedException(
+                    Errors.NOT_ENOUGH_REPLICAS,
+                    ErrorReason.ERROR_REASON_OVERLOADED,
+                    "This broker does not know the transaction's coordinator yet.");
+        }
+        return write;
+    }
+
+    private TransactionalId transactionalId() throws RefusedException {
+        if (transactionalId != null) {
+            return transactionalId;
+        }
+        String name = request.transactionalId();
+        if (name == null) {
+            throw invalid(
+                    Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, "A transactional batch needs a transactional id.");
+        }
+        try {
+            transactionalId = KafkaTransactions.writable(name, caller, image);
+            return transactionalId;
+        } catch (ApiException e) {
+            Errors error = Errors.forException(e);
+            ErrorReason reason = switch (error) {
+                case TRANSACTIONAL_ID_AUTHORIZATION_FAILED -> ErrorReason.ERROR_REASON_FORBIDDEN;
+                case UNSUPPORTED_VERSION -> ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED;
+                default -> ErrorReason.ERROR_REASON_INVALID_REQUEST;
+            };
+            throw new RefusedException(error, reason, String.valueOf(e.getMessage()));
+        }
     }
 
     /** Checks what is known before the batch is received, so that a rejected batch needs no memory. */
@@ -134,9 +184,6 @@ final class KafkaIntake {
     private void requireServed() throws RefusedException {
         if (version < FIRST_VERSION) {
             throw invalid(Errors.UNSUPPORTED_VERSION, "Clients older than Kafka 0.11 are not supported.");
-        }
-        if (request.transactionalId() != null && !request.transactionalId().isEmpty()) {
-            throw invalid(Errors.UNSUPPORTED_VERSION, "Transactions are not supported; leave transactional.id unset.");
         }
         if (image.counters().featureLevel() < FeatureLevel.KAFKA_RECORDS) {
             throw new RefusedException(

@@ -1,8 +1,12 @@
 package io.thalweg.broker.kafka.produce;
 
 import io.thalweg.broker.kafka.KafkaErrors;
+import io.thalweg.broker.kafka.KafkaTransactions;
 import io.thalweg.broker.record.BatchProblem;
 import io.thalweg.broker.rpc.Failure;
+import io.thalweg.broker.rpc.TransactionFailures;
+import io.thalweg.broker.transaction.TransactionError;
+import io.thalweg.proto.v1.ErrorReason;
 import thalweg.shaded.kafka.common.protocol.Errors;
 
 /** Where a producer needs another error than {@link KafkaErrors} gives. Pure. */
@@ -11,6 +15,11 @@ final class ProduceErrors {
     private ProduceErrors() {}
 
     static Errors of(Failure failure) {
+        TransactionError ofTransaction = TransactionFailures.errorOf(failure);
+        // In Produce, clients retry after none of the errors that name a coordinator.
+        if (ofTransaction != null && failure.reason() != ErrorReason.ERROR_REASON_OVERLOADED) {
+            return KafkaTransactions.error(ofTransaction);
+        }
         return switch (failure.reason()) {
             case ERROR_REASON_FORBIDDEN -> Errors.TOPIC_AUTHORIZATION_FAILED;
             case ERROR_REASON_INVALID_REQUEST -> Errors.INVALID_RECORD;

@@ -350,14 +350,6 @@ class KafkaGroupsIT {
         }
     }
 
-    @Test
-    void shouldTellATransactionalProducerWhyItCannotStart() {
-        try (var producer = cluster.producer("transactional.id", name)) {
-            assertThatThrownBy(producer::initTransactions)
-                    .hasStackTraceContaining("Thalweg does not support transactions");
-        }
-    }
-
     /** Last, because coordinators move back for a while after it. */
     @Test
     @Order(Integer.MAX_VALUE)

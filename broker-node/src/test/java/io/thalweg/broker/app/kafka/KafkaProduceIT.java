@@ -46,7 +46,6 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.utils.Utils;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -57,7 +56,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Kafka's producers write to a cluster of three, and native clients read it. */
 final class KafkaProduceIT {
 
-    private static final int NEWEST = 11;
+    private static final int NEWEST = 12;
 
     @TempDir
     static Path folder;
@@ -150,7 +149,7 @@ final class KafkaProduceIT {
     void shouldStoreARepeatedBatchOnceAndTellEachFaultOfASequenceApart() {
         Log log = new Log("sequences", Map.of());
         try (RawKafka raw = cluster.raw(log.leader)) {
-            long id = initProducerId(raw, null).producerId();
+            long id = initProducerId(raw).producerId();
 
             PartitionProduceResponse unknown = log.produce(raw, sent(Codec.NONE, id, 0, 7, threeRecords()));
             long first =
@@ -173,7 +172,7 @@ final class KafkaProduceIT {
     void shouldNotCallAProducerUnknownWhoseFirstBatchWasRefused() {
         Log log = new Log("first", Map.of("max.message.bytes", "1000"));
         try (RawKafka raw = cluster.raw(log.leader)) {
-            long id = initProducerId(raw, null).producerId();
+            long id = initProducerId(raw).producerId();
 
             assertThat(error(log.produce(raw, sent(Codec.NONE, id, 0, 0, records(2, 600)))))
                     .isEqualTo(Errors.MESSAGE_TOO_LARGE);
@@ -186,7 +185,7 @@ final class KafkaProduceIT {
     void shouldCallAProducerUnknownAlthoughALaterBatchOfItWasRefused() {
         Log log = new Log("later", Map.of());
         try (RawKafka raw = cluster.raw(log.leader)) {
-            long id = initProducerId(raw, null).producerId();
+            long id = initProducerId(raw).producerId();
 
             assertThat(error(log.produce(
                             raw, sent(Codec.NONE, id, 0, 9, records(1, 9)).put(70, (byte) 1))))
@@ -201,7 +200,7 @@ final class KafkaProduceIT {
     void shouldLetAnOldClientResumeItsSequenceWithTheRetryOfItsOldestBatch() {
         Log log = new Log("resumed", Map.of());
         try (RawKafka raw = cluster.raw(log.leader)) {
-            long id = initProducerId(raw, null).producerId();
+            long id = initProducerId(raw).producerId();
             IntFunction<PartitionProduceResponse> send = sequence -> only(raw.ask(
                     log.request(-1, sent(Codec.NONE, id, 0, sequence, records(1, sequence))),
                     7,
@@ -223,7 +222,7 @@ final class KafkaProduceIT {
         Log log = new Log("renumbered", Map.of());
         try (RawKafka raw = cluster.raw(log.leader)) {
             raw.ask(new ApiVersionsRequestData(), 3, ApiVersionsResponseData.class);
-            long id = initProducerId(raw, null).producerId();
+            long id = initProducerId(raw).producerId();
             for (int attempt = 0; attempt < 2; attempt++) {
                 ProduceRequestData request = log.request(-1, sent(Codec.NONE, id, 0, 7, records(1, 1)));
 
@@ -310,24 +309,8 @@ final class KafkaProduceIT {
         assertThat(log.readNatively()).hasSize(1);
     }
 
-    @Test
-    void shouldRefuseTransactions() {
-        Log log = new Log("transactions", Map.of());
-        try (RawKafka raw = cluster.raw(log.leader)) {
-            ProduceRequestData request =
-                    log.request(-1, sent(Codec.NONE, threeRecords())).setTransactionalId("mine");
-
-            assertThat(initProducerId(raw, "mine").errorCode()).isEqualTo(Errors.UNSUPPORTED_VERSION.code());
-            assertThat(only(raw.ask(request, NEWEST, ProduceResponseData.class)).errorMessage())
-                    .startsWith("Transactions are not supported");
-        }
-    }
-
-    private static InitProducerIdResponseData initProducerId(RawKafka raw, @Nullable String transactionalId) {
-        return raw.ask(
-                new InitProducerIdRequestData().setTransactionalId(transactionalId),
-                5,
-                InitProducerIdResponseData.class);
+    private static InitProducerIdResponseData initProducerId(RawKafka raw) {
+        return raw.ask(new InitProducerIdRequestData().setTransactionalId(null), 5, InitProducerIdResponseData.class);
     }
 
     private static TopicProduceData topic(String name, ByteBuffer... batches) {

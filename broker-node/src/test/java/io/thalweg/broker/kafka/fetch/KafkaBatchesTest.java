@@ -79,6 +79,32 @@ final class KafkaBatchesTest {
                 .satisfies(batch -> assertThat(batch.nextOffset()).isEqualTo(40));
     }
 
+    @Test
+    void shouldMoveACommittedReaderOnByAMarker() {
+        KafkaBatches batches = new KafkaBatches(1, 1 << 20, true);
+
+        batches.skipByMarkerTo(40);
+
+        assertThat(batches.sentEnd()).isEqualTo(40);
+        assertThat(MemoryRecords.readableRecords(bytes(batches)).batches())
+                .singleElement()
+                .satisfies(batch -> {
+                    batch.ensureValid();
+                    assertThat(batch.isControlBatch()).isTrue();
+                    assertThat(batch.nextOffset()).isEqualTo(40);
+                });
+    }
+
+    @Test
+    void shouldExpectTheNextFetchAfterTheLastBatchSent() {
+        KafkaBatches batches = new KafkaBatches(0, 1 << 20, true);
+
+        batches.add(read(9, stored(Codec.NONE, 0)));
+
+        assertThat(batches.nextOffset()).isEqualTo(9);
+        assertThat(batches.sentEnd()).isEqualTo(3);
+    }
+
     private static RecordBatch stored(Codec codec, long offset) {
         return KafkaLibrary.stored(KafkaLibrary.sent(codec, KafkaLibrary.records(3, 100)), SEED, offset);
     }

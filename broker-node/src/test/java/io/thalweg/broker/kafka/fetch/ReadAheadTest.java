@@ -6,6 +6,7 @@ import io.thalweg.broker.rpc.fetch.ReadMemory;
 import io.thalweg.broker.rpc.fetch.WatchedPool;
 import io.thalweg.broker.runtime.access.CommittedBatches;
 import io.thalweg.broker.runtime.access.Outcome;
+import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
@@ -75,8 +76,21 @@ final class ReadAheadTest {
     void shouldDropAReadThatTheAnswerHasNoRoomFor() {
         readAhead(range(0, 20));
 
-        assertThat(ahead.take(partition(0), 20, EPOCH, RANGE_BYTES - 1, owner)).isNull();
+        assertThat(ahead.take(
+                        new EarlyRead.Range(partition(0), 20, RANGE_BYTES - 1, ReadMode.KAFKA_UNCOMMITTED),
+                        EPOCH,
+                        owner))
+                .isNull();
+        assertAllIsFree(1);
+    }
 
+    @Test
+    void shouldNotGiveUncommittedRecordsToACommittedReader() {
+        readAhead(range(0, 20));
+
+        assertThat(ahead.take(
+                        new EarlyRead.Range(partition(0), 20, RANGE_BYTES, ReadMode.KAFKA_COMMITTED), EPOCH, owner))
+                .isNull();
         assertAllIsFree(1);
     }
 
@@ -170,7 +184,7 @@ final class ReadAheadTest {
     }
 
     private @Nullable CommittedBatches take(int partition, long offset, long epoch) {
-        return ahead.take(partition(partition), offset, epoch, RANGE_BYTES, owner);
+        return ahead.take(range(partition, offset), epoch, owner);
     }
 
     private void assertAllIsFree(int reads) {
@@ -195,7 +209,7 @@ final class ReadAheadTest {
     }
 
     private static EarlyRead.Range range(int partition, long offset) {
-        return new EarlyRead.Range(partition(partition), offset, RANGE_BYTES);
+        return new EarlyRead.Range(partition(partition), offset, RANGE_BYTES, ReadMode.KAFKA_UNCOMMITTED);
     }
 
     private static PartitionId partition(int index) {

@@ -8,6 +8,8 @@ import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.authorization.ScriptedAccess;
 import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.broker.security.authorization.Right;
+import io.thalweg.broker.transaction.Enlistment;
+import io.thalweg.broker.transaction.TransactionalWrite;
 import io.thalweg.codec.compression.Codec;
 import io.thalweg.metadata.apply.Applied;
 import io.thalweg.metadata.apply.CommandApply;
@@ -27,9 +29,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import thalweg.shaded.kafka.common.compress.Compression;
 import thalweg.shaded.kafka.common.message.ProduceRequestData;
 import thalweg.shaded.kafka.common.protocol.Errors;
+import thalweg.shaded.kafka.common.record.internal.MemoryRecords;
+import thalweg.shaded.kafka.common.record.internal.SimpleRecord;
 
 final class KafkaIntakeTest {
 
@@ -74,6 +80,61 @@ final class KafkaIntakeTest {
 
         access.change(edit -> edit.put(ScriptedAccess.allow("alice", Right.topic(Operation.WRITE, "orders"))));
         assertThat(read(access, "orders", 11).batch().recordCount()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldAddThePartitionToATransactionFromVersion12() throws Exception {
+        ScriptedAccess access = new ScriptedAccess(clusterOfLevel(FeatureLevel.TRANSACTIONS));
+
+        assertThat(readTransactional(access, "billing", -1, 11).transaction())
+                .isEqualTo(new TransactionalWrite(Enlistment.Kind.VERIFY, 0, "alice"));
+        assertThat(readTransactional(access, "billing", -1, 12).transaction())
+                .isEqualTo(new TransactionalWrite(Enlistment.Kind.ADD, 0, "alice"));
+    }
+
+    @Test
+    void shouldRefuseATransactionBelowItsFeatureLevel() {
+        assertThatThrownBy(() -> readTransactional(new ScriptedAccess(finalised()), "billing", -1, 12))
+                .hasMessageContaining("thalweg cluster features --finalise 3");
+    }
+
+    @Test
+    void shouldRefuseATransactionalBatchWithoutAValidIdOrAllAcks() {
+        ScriptedAccess access = new ScriptedAccess(clusterOfLevel(FeatureLevel.TRANSACTIONS));
+
+        assertTransactionRefused(access, null, -1, Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
+        assertTransactionRefused(access, "", -1, Errors.INVALID_REQUEST);
+        assertTransactionRefused(access, "__member/m/billing", -1, Errors.INVALID_REQUEST);
+        assertTransactionRefused(access, "billing", 1, Errors.INVALID_REQUIRED_ACKS);
+    }
+
+    @Test
+    void shouldNeedThePermissionToWriteWithTheTransactionalId() throws Exception {
+        ScriptedAccess access = new ScriptedAccess(clusterOfLevel(FeatureLevel.TRANSACTIONS));
+        access.change(edit -> edit.mode(AccessMode.ENFORCE));
+        access.change(edit -> edit.put(ScriptedAccess.allow("alice", Right.topic(Operation.WRITE, "orders"))));
+        access.change(
+                edit -> edit.put(ScriptedAccess.allow("alice", Right.transactionalId(Operation.WRITE, "billing"))));
+
+        assertTransactionRefused(access, "other", -1, Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
+        assertThat(readTransactional(access, "billing", -1, 12).batch().isTransactional())
+                .isTrue();
+    }
+
+    private static void assertTransactionRefused(ScriptedAccess access, @Nullable String id, int acks, Errors error) {
+        assertThatThrownBy(() -> readTransactional(access, id, acks, 12))
+                .isInstanceOfSatisfying(
+                        KafkaIntake.RefusedException.class,
+                        e -> assertThat(e.error()).isEqualTo(error));
+    }
+
+    private static AppendRequest readTransactional(ScriptedAccess access, @Nullable String id, int acks, int version)
+            throws Exception {
+        var request = new ProduceRequestData().setTransactionalId(id).setAcks((short) acks);
+        var records = MemoryRecords.withTransactionalRecords(
+                Compression.NONE, 7, (short) 0, 0, new SimpleRecord(new byte[1]));
+        return new KafkaIntake(access.view.image(), request, (short) version, access.caller("alice"))
+                .read("orders", 0, records.buffer());
     }
 
     private void assertRefused(ScriptedAccess access, String topic, Errors error) {

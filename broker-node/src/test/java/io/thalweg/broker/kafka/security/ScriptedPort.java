@@ -109,7 +109,7 @@ final class ScriptedPort implements KafkaTransport, AuthenticationListener, Requ
                 0,
                 HeartbeatRequestData.class,
                 (request, call) -> serve(call, CompletableFuture.completedFuture(new HeartbeatResponseData())));
-        connection = new KafkaService(table, admissions, this, () -> 0).connect(this);
+        connection = new KafkaService(table, admissions, this, () -> 0, () -> 1).connect(this);
     }
 
     private <A> A serve(KafkaCall call, A answer) {

@@ -3,10 +3,12 @@ package io.thalweg.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.compatibility.program.JavaClient;
+import io.thalweg.compatibility.program.JavaTransactions;
 import io.thalweg.compatibility.rig.Cluster;
 import io.thalweg.compatibility.rig.Jars;
 import io.thalweg.compatibility.rig.Program;
 import io.thalweg.compatibility.rig.SharedCluster;
+import io.thalweg.harness.ReleaseOnly;
 import java.io.File;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -65,17 +67,37 @@ final class JavaClientsIT {
         assertThat(cluster.read("too-old")).isEmpty();
     }
 
+    /** The oldest client uses transaction version 1, and the newest version 2. */
     @Test
-    void shouldTellATransactionalProducerAtOnceThatThereAreNoTransactions() {
-        String said = client(NEWEST)
-                .with(cluster.bootstrap(), "transactions", "transact")
-                .fail();
+    void shouldRunTransactionsOfTheOldestAndTheNewestClient() {
+        assertTransactions(oldVersions().get(0));
+        assertTransactions(NEWEST);
+    }
 
-        assertThat(said).containsIgnoringCase("transaction").doesNotContain("TimeoutException");
+    @Test
+    @ReleaseOnly("the oldest and the newest client cover both transaction versions")
+    void shouldRunTransactionsOfTheOtherClients() {
+        oldVersions().stream().skip(1).forEach(this::assertTransactions);
+    }
+
+    private void assertTransactions(String version) {
+        String topic = "transactions-" + version;
+        cluster.createTopic(topic, 1);
+
+        String output = Program.java(classPath(version), JavaTransactions.class.getName())
+                .with(cluster.bootstrap(), topic)
+                .run();
+
+        assertThat(output.lines()).containsExactly("the first producer is fenced", "the group is at 1", "committed");
+        assertThat(cluster.values(topic)).containsExactly("committed");
     }
 
     private static Program client(String version, String... jvmOptions) {
-        String jars = Jars.classPath(version.equals(NEWEST) ? "tools" : "clients", version);
-        return Program.java("target/test-classes" + File.pathSeparator + jars, JavaClient.class.getName(), jvmOptions);
+        return Program.java(classPath(version), JavaClient.class.getName(), jvmOptions);
+    }
+
+    private static String classPath(String version) {
+        return "target/test-classes" + File.pathSeparator
+                + Jars.classPath(version.equals(NEWEST) ? "tools" : "clients", version);
     }
 }

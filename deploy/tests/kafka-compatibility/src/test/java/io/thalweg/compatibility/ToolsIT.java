@@ -137,10 +137,10 @@ final class ToolsIT {
     }
 
     @Test
-    void shouldAdvertiseNoTransactions() {
+    void shouldListTheSupportedApis() {
         assertThat(Tool.BROKER_API_VERSIONS.on(cluster, "").run())
                 .containsPattern("Produce\\(0\\): 0 to \\d+")
-                .contains("EndTxn(26): UNSUPPORTED");
+                .contains("EndTxn(26): 0 to 5", "ShareFetch(78): UNSUPPORTED");
     }
 
     /** A topic with the values 0 to 9; returns their offsets. */

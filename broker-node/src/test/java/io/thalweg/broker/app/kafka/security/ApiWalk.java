@@ -37,7 +37,9 @@ final class ApiWalk {
     /** What a known user without any rule is answered. */
     private static Set<Errors> rowOf(ApiKeys api) {
         return switch (api) {
-            case INIT_PRODUCER_ID, DESCRIBE_CLUSTER, LIST_GROUPS -> Set.of();
+            case INIT_PRODUCER_ID, DESCRIBE_CLUSTER, LIST_GROUPS, LIST_TRANSACTIONS -> Set.of();
+            case ADD_PARTITIONS_TO_TXN, ADD_OFFSETS_TO_TXN, END_TXN, TXN_OFFSET_COMMIT, DESCRIBE_TRANSACTIONS ->
+                Set.of(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
             case PRODUCE,
                     FETCH,
                     LIST_OFFSETS,
@@ -67,6 +69,7 @@ final class ApiWalk {
                     LIST_PARTITION_REASSIGNMENTS,
                     ALTER_PARTITION_REASSIGNMENTS,
                     ELECT_LEADERS,
+                    WRITE_TXN_MARKERS,
                     DESCRIBE_ACLS,
                     CREATE_ACLS,
                     DELETE_ACLS,

@@ -106,6 +106,7 @@ final class AuditIT {
             HEARTBEAT CONSUMER_GROUP_HEARTBEAT CONSUMER_GROUP_DESCRIBE DESCRIBE_GROUPS LIST_GROUPS OFFSET_FETCH
             DESCRIBE_CONFIGS DESCRIBE_CLUSTER DESCRIBE_LOG_DIRS LIST_PARTITION_REASSIGNMENTS ELECT_LEADERS
             DESCRIBE_ACLS DESCRIBE_USER_SCRAM_CREDENTIALS DESCRIBE_CLIENT_QUOTAS DESCRIBE_PRODUCERS
+            ADD_PARTITIONS_TO_TXN ADD_OFFSETS_TO_TXN END_TXN DESCRIBE_TRANSACTIONS LIST_TRANSACTIONS
             API_VERSIONS SASL_HANDSHAKE SASL_AUTHENTICATE""";
 
     /** API, the name in its request and the start of the line, in the order of the requests. */
@@ -120,6 +121,8 @@ final class AuditIT {
             ALTER_PARTITION_REASSIGNMENTS | kafka | done ReassignPartition topic:kafka
             OFFSET_COMMIT                 | kafka | done KafkaOffsetCommit group:kafka partitions=1 offsets=[kafka-0=0]
             OFFSET_COMMIT                 | none  | failed KafkaOffsetCommit group:none UNKNOWN_TOPIC_OR_PARTITION
+            TXN_OFFSET_COMMIT             | kafka | failed KafkaTxnOffsetCommit group:kafka INVALID_PRODUCER_ID_MAPPING
+            WRITE_TXN_MARKERS             | kafka | done KafkaWriteTxnMarkers topic:kafka partition=0 producer=0
             LEAVE_GROUP                   | kafka | failed KafkaLeaveGroup group:kafka UNKNOWN_MEMBER_ID
             OFFSET_DELETE                 | kafka | done KafkaOffsetDelete group:kafka partitions=1 offsets=[kafka-0]
             OFFSET_DELETE                 | none  | failed KafkaOffsetDelete group:none GROUP_ID_NOT_FOUND

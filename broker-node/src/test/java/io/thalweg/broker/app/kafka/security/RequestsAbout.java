@@ -24,6 +24,7 @@ import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
+import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -36,6 +37,7 @@ import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
@@ -53,7 +55,7 @@ import org.apache.kafka.common.requests.DescribeAclsRequest;
 /**
  * For each API a request that reads or harms one thing, or all.
  *
- * @param name of a topic, a group and a user
+ * @param name of a topic, a group, a transactional id and a user
  * @param id of the topic
  */
 record RequestsAbout(String name, Uuid id, short version) {
@@ -77,6 +79,20 @@ record RequestsAbout(String name, Uuid id, short version) {
             case OFFSET_FOR_LEADER_EPOCH -> epochEnd();
             case DESCRIBE_PRODUCERS -> producers();
             case INIT_PRODUCER_ID -> new InitProducerIdRequestData().setTransactionalId(null);
+            default -> ofTransactions(api);
+        };
+    }
+
+    private ApiMessage ofTransactions(ApiKeys api) {
+        var requests = new TransactionRequests(name, 0, (short) 0);
+        return switch (api) {
+            case ADD_PARTITIONS_TO_TXN -> requests.addPartition();
+            case ADD_OFFSETS_TO_TXN -> requests.addOffsets();
+            case END_TXN -> requests.end(false);
+            case TXN_OFFSET_COMMIT -> requests.commitOffset(0);
+            case DESCRIBE_TRANSACTIONS -> new DescribeTransactionsRequestData().setTransactionalIds(List.of(name));
+            case LIST_TRANSACTIONS -> new ListTransactionsRequestData();
+            case WRITE_TXN_MARKERS -> requests.marker(false);
             default -> ofGroups(api);
         };
     }

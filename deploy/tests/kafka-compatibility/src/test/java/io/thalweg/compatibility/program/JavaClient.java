@@ -43,7 +43,7 @@ public final class JavaClient {
                 case "write" -> client.write(words[1]);
                 case "read" -> client.read(Integer.parseInt(words[1]));
                 case "greet" -> client.greet();
-                case "transact" -> client.transact();
+
                 default -> throw new IllegalArgumentException(step);
             }
         }
@@ -72,12 +72,6 @@ public final class JavaClient {
     private void greet() throws ExecutionException, InterruptedException {
         try (var producer = producer(Map.of())) {
             producer.send(new ProducerRecord<>(topic, "hello")).get();
-        }
-    }
-
-    private void transact() {
-        try (var producer = producer(Map.of("transactional.id", topic))) {
-            producer.initTransactions();
         }
     }
 
