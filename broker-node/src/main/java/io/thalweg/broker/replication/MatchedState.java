@@ -148,8 +148,11 @@ final class MatchedState implements ReplicaState, LeaderMessage.Handler {
             context.replacement().completed();
         }
         // What lies below the start of a compacted or internal log goes only when its copy further on is here.
-        if (caughtUp || !(context.view().compacted() || context.view().internal() || log.isIncomplete())) {
-            log.startAt(logStart);
+        boolean mayStart =
+                caughtUp || !(context.view().compacted() || context.view().internal() || log.isIncomplete());
+        if (mayStart && log.startAt(logStart)) {
+            // The aborts below the start are forgotten next, so a crash must not bring their batches back.
+            log.persist(context.outbox());
         }
     }
 

@@ -64,6 +64,20 @@ final class FollowerStatesTest {
     }
 
     @Test
+    void shouldStoreANewLogStartBeforeAnyoneSeesIt() {
+        match();
+        fixture.replica.onLeaderMessage(stream(2), data(2, stamped(0, 30), stamped(1, 30)));
+
+        List<ReplicaAction> actions =
+                fixture.replica.onLeaderMessage(stream(2), new LeaderMessage.Watermark(EPOCH, 1, 2));
+
+        assertThat(fixture.replica.positions().logStart()).isEqualTo(1);
+        assertThat(only(ReplicaAction.StorePositions.class, actions))
+                .extracting(ReplicaAction.StorePositions::logStart)
+                .containsExactly(1L);
+    }
+
+    @Test
     void shouldAcknowledgeWhenTheDiskHasIt() {
         match();
         fixture.replica.onLeaderMessage(stream(2), data(0, stamped(0, 30)));
