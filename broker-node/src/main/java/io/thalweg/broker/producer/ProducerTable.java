@@ -46,6 +46,8 @@ public final class ProducerTable {
 
     /** Null until the first marker. */
     private @Nullable PendingMarkers markers;
+
+    private int markersSinceSweep;
     /** No committed producer's last append is older than this. */
     private long noneOlderThanMillis = Long.MIN_VALUE;
 
@@ -367,6 +369,13 @@ public final class ProducerTable {
         stable.put(marker.producerId(), state == null ? new ProducerState(0, List.of(), ended) : state.after(ended));
         noneOlderThanMillis = Math.min(noneOlderThanMillis, marker.appendTimeMillis());
         dirty.add(marker.producerId());
+        if (++markersSinceSweep >= FinishedProducers.interval(stable.size())) {
+            markersSinceSweep = 0;
+            for (long producerId : FinishedProducers.surplus(stable, marker.appendTimeMillis())) {
+                stable.remove(producerId);
+                dirty.add(producerId);
+            }
+        }
     }
 
     /** Forgets the producers whose last committed append is older than the time. */

@@ -2,6 +2,7 @@ package io.thalweg.broker.producer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.ControlRecords;
 import io.thalweg.broker.record.RecordBatch;
@@ -72,6 +73,55 @@ final class TransactionalProducerTableTest {
         assertThat(table.rows(ProducerRows.FIRST, 1_000).rows()).isEmpty();
     }
 
+    @Test
+    void shouldStayBoundedIfEachTransactionHasANewProducer() {
+        for (int producer = 100; producer < 10_000; producer++) {
+            transact(producer, producer * 1_000L);
+        }
+
+        assertThat(table.rows(ProducerRows.FIRST, Integer.MAX_VALUE).rows())
+                .hasSizeBetween(FinishedProducers.KEPT, 2 * FinishedProducers.KEPT);
+        assertThat(table.lastEndedNumber(9_999)).isEqualTo(1);
+        assertThat(table.takeDirtyRows()).filteredOn(row -> row.value() == null).hasSizeGreaterThan(7_000);
+    }
+
+    @Test
+    void shouldKeepFinishedProducersWhoseBatchesMayStillArrive() {
+        for (int producer = 100; producer < 4_000; producer++) {
+            transact(producer, producer);
+        }
+
+        assertThat(table.lastEndedNumber(100)).isEqualTo(1);
+    }
+
+    @Test
+    void shouldKeepOldProducersThatWillContinueTheirSequence() {
+        append(batch(7, 0));
+        append(marker(7));
+        append(batch(8, 1));
+        append(marker(8));
+        append(TransactionFixtures.batch(SEED, 6, 1, 0, "open"));
+        append(new BatchBuilder(SEED)
+                .producer(7, 0, 0)
+                .add(new byte[1], new byte[1], 1)
+                .build());
+
+        for (int producer = 100; producer < 4_000; producer++) {
+            transact(producer, producer * 1_000L);
+        }
+
+        assertThat(table.lastEndedNumber(100)).isZero();
+        assertThat(ActiveProducer.of(table.rows(ProducerRows.FIRST, 1_000)))
+                .extracting(ActiveProducer::id)
+                .startsWith(PRODUCER, 6L, 7L);
+    }
+
+    private void transact(long producer, long timeMillis) {
+        append(TransactionFixtures.batch(SEED, producer, 1, 0, "a"), timeMillis);
+        append(ControlRecords.transactionMarker(SEED, new TransactionMarker(producer, 1, true)), timeMillis);
+        table.committed(end);
+    }
+
     private ProducerTable copy() {
         ProducerTable copy = new ProducerTable();
         table.rows(ProducerRows.FIRST, 10_000).rows().forEach(copy::adopt);
@@ -79,7 +129,11 @@ final class TransactionalProducerTableTest {
     }
 
     private void append(RecordBatch batch) {
-        batch.stamp(end, 1, 1_000 + end);
+        append(batch, 1_000 + end);
+    }
+
+    private void append(RecordBatch batch, long timeMillis) {
+        batch.stamp(end, 1, timeMillis);
         end = batch.nextOffset();
         table.appended(batch);
     }
