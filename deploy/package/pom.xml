@@ -30,37 +30,44 @@
   </properties>
 
   <dependencies>
-    <!-- Jib copies the runtime scope into the image, so no library of the product may have the test scope here. -->
+    <!-- Use only the test scope: Jib would add any other dependency to the image, with the native libraries of all platforms.
+         BoringSSL is excluded because Netty's BOM forces the runtime scope on its jars. -->
     <dependency>
       <groupId>io.thalweg</groupId>
       <artifactId>thalweg-cli</artifactId>
-      <scope>runtime</scope>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-tcnative-boringssl-static</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.thalweg</groupId>
       <artifactId>thalweg-broker-node</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.thalweg</groupId>
-      <artifactId>thalweg-client</artifactId>
-      <classifier>unshaded</classifier>
-      <scope>runtime</scope>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-tcnative-boringssl-static</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.thalweg</groupId>
       <artifactId>thalweg-streams</artifactId>
-      <scope>runtime</scope>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
-      <scope>runtime</scope>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
-      <scope>runtime</scope>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>
@@ -201,6 +208,46 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- Not in the profile dist, because Jib needs these jars too. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>distribution-linux-libraries</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>${project.basedir}/StripNatives.java</argument>
+                <argument>${distribution.lib}</argument>
+                <argument>${linux.lib}</argument>
+                <argument>amd64</argument>
+                <argument>arm64</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>declared-is-used</id>
+            <configuration>
+              <ignoredUnusedDeclaredDependencies combine.children="append">
+                <!-- Declared so that Maven builds the distribution first. -->
+                <dependency>io.thalweg:thalweg-cli:*:*</dependency>
+              </ignoredUnusedDeclaredDependencies>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- The image on a base from a registry: mvn -pl deploy/package -am -DskipTests package jib:buildTar -->
         <groupId>com.google.cloud.tools</groupId>
         <artifactId>jib-maven-plugin</artifactId>
@@ -217,7 +264,7 @@
             <user>10001:10001</user>
             <workingDirectory>/opt/thalweg</workingDirectory>
             <environment>
-              <THALWEG_CLASSPATH>/app/resources:/app/classes:/app/libs/*</THALWEG_CLASSPATH>
+              <THALWEG_CLASSPATH>/app/libs/*</THALWEG_CLASSPATH>
               <THALWEG_CONTAINER>true</THALWEG_CONTAINER>
             </environment>
             <labels>
@@ -238,6 +285,10 @@
           </container>
           <extraDirectories>
             <paths>
+              <path>
+                <from>${linux.lib}</from>
+                <into>/app/libs</into>
+              </path>
               <path>
                 <from>${checkout}/deploy/bin</from>
                 <into>/opt/thalweg/deploy/bin</into>
@@ -397,24 +448,6 @@
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
-              <execution>
-                <id>distribution-linux-libraries</id>
-                <phase>prepare-package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${java.home}/bin/java</executable>
-                  <arguments>
-                    <argument>-XX:TieredStopAtLevel=1</argument>
-                    <argument>${project.basedir}/StripNatives.java</argument>
-                    <argument>${distribution.lib}</argument>
-                    <argument>${linux.lib}</argument>
-                    <argument>amd64</argument>
-                    <argument>arm64</argument>
-                  </arguments>
-                </configuration>
-              </execution>
               <execution>
                 <id>distribution-deb-changelog</id>
                 <phase>prepare-package</phase>

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# What hosts.sh and containers.sh share. Sourced, not run.
+# What the scripts of this directory share. Sourced, not run.
 
 checkout=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../../..")
 
