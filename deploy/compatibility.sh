@@ -21,6 +21,7 @@ home=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$home/deploy/compatibility/stored-data.sh"
 . "$home/deploy/compatibility/rolling-upgrade.sh"
 . "$home/deploy/compatibility/command-line.sh"
+. "$home/deploy/compatibility/transactions.sh"
 
 check_release() {
   local started=$SECONDS

@@ -100,7 +100,9 @@ check_rolling_upgrade() {
   finish_load
   passed "rolling upgrade: of $(cat "$work"/*load.sent | grep -c '') records, none is lost, duplicated or out of order"
   check_command_line
+  check_transactions_are_refused
   check_feature_level
   check_kafka_records
+  check_transactions
   down
 }

@@ -300,6 +300,39 @@ test("a group with a member refuses a reset", async () => {
   member.kill();
 });
 
+test("a partition names the transaction that holds it back, and an abort releases its records", async () => {
+  await create("invoices");
+  await produce("invoices", "before");
+  const application = cluster.holdTransaction("billing/1", "invoices", "uncommitted");
+  await soon(async () => {
+    const { positions } = await cluster.call("AdminService/DescribeTopic", { name: "invoices" });
+    assert.ok(Date.now() - Number(positions[0]?.blockingTransaction?.startTimeMillis) > 1000);
+  });
+  application.kill("SIGKILL");
+  await produce("invoices", "after");
+
+  await user.open("topics/invoices");
+  await user.sees("An open transaction hides the newest records of 1 partition");
+  await user.sees("before");
+  assert.equal(await user.page.getByText(/^(uncommitted|after)$/).count(), 0);
+  await user.follow("Partitions");
+  await user.follow("from offset 1 by a transaction");
+  await user.follow("billing/1");
+  await user.seesIn("Partitions", "invoices-0held back from offset 12");
+  await user.findsAccessible();
+  await user.follow("Transactions");
+  await user.seesColumn("Transactions", 2, ["open"]);
+
+  await user.follow("billing/1");
+  await user.submit("Abort transaction");
+  await user.sees("Transaction of billing/1 aborted");
+  await soon(async () => {
+    await user.open("topics/invoices");
+    await user.sees("before");
+    assert.deepEqual(await user.page.getByText(/^(uncommitted|after)$/).allTextContents(), ["after"]);
+  });
+});
+
 test("a browser that calls by another name than loopback reads, and changes nothing", async () => {
   await user.open("topics", cluster.url().replace("127.0.0.1", OTHER_NAME));
   await user.seesIn("Topics", "orders");

@@ -3,7 +3,16 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import protobuf from "protobufjs";
 
-const FILES = ["v1/access", "v1/admin", "v1/cluster", "v1/group", "v1/statistics", "console/console"];
+const FILES = [
+  "v1/access",
+  "v1/admin",
+  "v1/cluster",
+  "v1/fetch",
+  "v1/group",
+  "v1/statistics",
+  "v1/transaction",
+  "console/console",
+];
 
 function typeOf(name: string): string {
   if (name === "google.rpc.Status") return "{ code: number; message: string }";

@@ -50,6 +50,19 @@ test('writes with each codec, and tells an empty value from none', async (t) => 
   assert.deepEqual(await stored(open(t), 0), Array(4).fill(['', undefined]).flat());
 });
 
+test('reads committed transactions, and skips aborted ones', async (t) => {
+  const client = open(t);
+  await client.send({ topic: 'ledger', partition: 0, value: 'last' });
+  const values = [];
+
+  for await (const record of client.read({ topic: 'ledger', partition: 0 })) {
+    values.push(record.value?.toString());
+    if (values.at(-1) === 'last') break;
+  }
+
+  assert.deepEqual(values, ['first', 'second', 'last']);
+});
+
 test('stores a batch once although its answer is lost', async (t) => {
   const client = open(t);
   loseAnswers(t, 'CONNECTION_LOST', 'TIMED_OUT');

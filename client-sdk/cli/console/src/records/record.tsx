@@ -33,8 +33,11 @@ export function LinkedRecord({
       new Failure("RECORD_NOT_FOUND", why, "check the link, or look at the records that are there");
     if (id && id !== idOf(topic))
       throw missing("the topic of this record was deleted; the current topic of that name is a new one");
-    const end = (await describeTopic(topic.name, signal)).partitions[partition]?.log?.end;
-    if (!(offset < (end ?? Number.POSITIVE_INFINITY))) throw missing(`partition ${partition} has no offset ${offset}`);
+    const log = (await describeTopic(topic.name, signal)).partitions[partition]?.log;
+    if (log && offset >= log.end && offset < log.highWatermark)
+      throw missing(`offset ${offset} cannot be read until the transaction that is open at offset ${log.end} ends`);
+    if (!(offset < (log?.end ?? Number.POSITIVE_INFINITY)))
+      throw missing(`partition ${partition} has no offset ${offset}`);
     return readRecord(topic, partition, offset, signal);
   };
   const around = link(["topics", topic.name], { partition: String(partition), offset: String(offset + 10) });

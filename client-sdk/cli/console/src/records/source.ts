@@ -74,6 +74,8 @@ function scanning(topic: Topic, query: Query, decoding: Decoding): Scan {
   };
 }
 
+const BRIEF_MILLIS = 1000;
+
 async function logsOf(name: string, query: Query, signal: AbortSignal) {
   let { partitions } = await describeTopic(name, signal);
   // A leader that is new, or busy, tells its positions a moment later.
@@ -90,12 +92,20 @@ async function logsOf(name: string, query: Query, signal: AbortSignal) {
     );
   const logs = chosen.flatMap(({ partition, log }) => (log ? [{ partition, ...log }] : []));
   const silent = chosen.length - logs.length;
-  return {
-    logs,
-    notes: silent
-      ? [`skipped ${plural(silent, "partition")} whose leader does not respond; see the overview, then search again`]
-      : [],
-  };
+  // Transactions of a running application end within moments, and are not worth a note.
+  const blocked = chosen.filter(
+    ({ blocking }) => blocking && Date.now() - Number(blocking.startTimeMillis) > BRIEF_MILLIS,
+  ).length;
+  const notes = [];
+  if (silent)
+    notes.push(
+      `skipped ${plural(silent, "partition")} whose leader does not respond; see the overview, then search again`,
+    );
+  if (blocked)
+    notes.push(
+      `an open transaction hides the newest records of ${plural(blocked, "partition")}; see the partitions tab`,
+    );
+  return { logs, notes };
 }
 
 /** Searches what was committed when it began. */

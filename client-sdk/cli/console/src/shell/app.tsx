@@ -13,6 +13,8 @@ import { OverviewPage } from "../overview/page";
 import { BrokerPage } from "../overview/settings";
 import { TopicsPage } from "../topics/list";
 import { TopicPage } from "../topics/page";
+import { TransactionsPage } from "../transactions/list";
+import { TransactionPage } from "../transactions/page";
 import { Announcements } from "../ui/dialog";
 import { Empty, Heading, Icon, type IconName, Loading, Problem } from "../ui/parts";
 import { Finder } from "./finder";
@@ -71,6 +73,8 @@ function Page({ path: [section, name, ...rest], query }: Route) {
       return name ? <TopicPage name={name} path={rest} query={query} /> : <TopicsPage />;
     case "groups":
       return name ? <GroupPage name={name} /> : <GroupsPage />;
+    case "transactions":
+      return name ? <TransactionPage id={name} /> : <TransactionsPage key={query.producer} producer={query.producer} />;
     case "dead-letters":
       return name ? <DeadLettersPage topic={name} query={query} /> : <DeadLetterTopics />;
     case "access":
@@ -110,6 +114,7 @@ function Sidebar({ section, skip }: { section: string; skip: () => void }) {
         {entry("", "pulse", "Overview")}
         {entry("topics", "topics", "Topics")}
         {entry("groups", "groups", "Groups")}
+        {entry("transactions", "transactions", "Transactions")}
         {entry("dead-letters", "letter", "Dead letters")}
         {session.user && entry("access", "lock", "Access")}
         {!session.user && session.loginPossible && entry("login", "lock", "Log in")}

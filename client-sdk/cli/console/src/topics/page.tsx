@@ -16,7 +16,7 @@ import { precision, useUsage } from "./usage";
 
 const TABS = { records: "Records", partitions: "Partitions", groups: "Groups", settings: "Settings" };
 
-const kept = ({ log }: Partition) => (log ? log.end - log.start : 0);
+const kept = ({ log }: Partition) => (log ? log.highWatermark - log.start : 0);
 
 const bytes = (partition: Partition) => Number(partition.sizeBytes ?? 0);
 const sizeOf = (all: Partition[]) => `${all.every((each) => each.sizeBytes) ? "" : "≥ "}${size(sum(all, bytes))}`;
@@ -71,6 +71,19 @@ export function TopicPage({ name, path: [tab = "records", partition, offset], qu
   );
 }
 
+const HELD_BACK: Column<Partition> = {
+  title: "Held back",
+  value: ({ log }) => (log ? log.highWatermark - log.end : 0),
+  cell: ({ blocking }) =>
+    blocking ? (
+      <a href={link(["transactions"], { producer: blocking.producerId })}>
+        from offset {count(blocking.firstOffset)} by a transaction
+      </a>
+    ) : (
+      "–"
+    ),
+};
+
 function Partitions({ topic }: { topic: Topic }) {
   const most = Math.max(...topic.partitions.map(bytes));
   const columns: Column<Partition>[] = [
@@ -86,7 +99,8 @@ function Partitions({ topic }: { topic: Topic }) {
     },
     { title: "Replicas", value: (row) => row.inSync.length - row.replicas.length, cell: replicas },
     { title: "Log start", kind: "number minor", cell: ({ log }) => (log ? count(log.start) : "–") },
-    { title: "High watermark", kind: "number minor", cell: ({ log }) => (log ? count(log.end) : "–") },
+    { title: "High watermark", kind: "number minor", cell: ({ log }) => (log ? count(log.highWatermark) : "–") },
+    ...(topic.partitions.some((row) => row.blocking) ? [HELD_BACK] : []),
     {
       title: "Size",
       kind: "number measure minor",

@@ -1,9 +1,11 @@
 import { call } from "../core/api";
-import type { PartitionInfo, TopicInfo } from "../protos";
+import type { BlockingTransaction, PartitionInfo, TopicInfo } from "../protos";
 
 export interface Partition extends PartitionInfo {
-  /** What can be read; absent if no leader answers. */
-  log?: { start: number; end: number };
+  /** What can be read, which ends at the last stable offset; absent if no leader answers. */
+  log?: { start: number; end: number; highWatermark: number };
+  /** The open transaction that keeps the end below the high watermark. */
+  blocking?: BlockingTransaction;
   /** Of one replica; absent if the leader does not tell. */
   sizeBytes?: string;
 }
@@ -18,9 +20,11 @@ export async function describeTopic(name: string, signal: AbortSignal): Promise<
   if (!topic) throw new Error("the response has no topic");
   const partitions = topic.partitions.map((partition, index) => {
     const at = positions[index];
-    return at && !at.error
-      ? { ...partition, sizeBytes: at.sizeBytes, log: { start: Number(at.logStart), end: Number(at.highWatermark) } }
-      : partition;
+    if (!at || at.error) return partition;
+    const blocking = at.blockingTransaction;
+    const highWatermark = Number(at.highWatermark);
+    const log = { start: Number(at.logStart), end: Number(blocking?.firstOffset ?? highWatermark), highWatermark };
+    return { ...partition, sizeBytes: at.sizeBytes, log, blocking };
   });
   return { ...topic, partitions };
 }

@@ -107,6 +107,16 @@ export class Cluster {
     return child;
   }
 
+  /** Starts an application that writes one record and keeps its transaction open. */
+  holdTransaction(id: string, topic: string, value: string) {
+    const program = [resolve("test/support/HoldTransaction.java"), this.env.THALWEG_BOOTSTRAP ?? "", id, topic, value];
+    const child = spawn("java", ["-XX:TieredStopAtLevel=1", "-cp", resolve("../target/thalweg/lib/*"), ...program], {
+      stdio: ["pipe", "ignore", "inherit"],
+    });
+    this.children.push(child);
+    return child;
+  }
+
   /** Later calls are made as `admin`. */
   async logIn() {
     this.key = (await this.call("ConsoleService/LogIn", { secret: this.adminSecret() })).key;

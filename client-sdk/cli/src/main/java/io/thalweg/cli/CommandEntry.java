@@ -21,6 +21,7 @@ import io.thalweg.cli.quota.QuotaCommands;
 import io.thalweg.cli.record.RecordCommands;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.cli.topic.TopicCommands;
+import io.thalweg.cli.transaction.TransactionCommands;
 import io.thalweg.cli.user.UserCommands;
 import java.util.List;
 import java.util.function.Function;
@@ -49,6 +50,7 @@ record CommandEntry(String name, String description, Function<Terminal, CommandL
             new CommandEntry("produce", "Send one record per line of standard input.", RecordCommands::assembleProduce),
             new CommandEntry("consume", "Print the records of a topic.", RecordCommands::assembleConsume),
             new CommandEntry("group", "List, describe, reset and delete consumer groups.", GroupCommands::assemble),
+            new CommandEntry("transaction", TransactionCommands.DESCRIPTION, TransactionCommands::assemble),
             new CommandEntry("dead-letter", DeadLetterCommands.DESCRIPTION, DeadLetterCommands::assemble),
             new CommandEntry("partition", "Describe, reassign and recover partitions.", PartitionCommands::assemble),
             new CommandEntry("broker", "List, describe and drain brokers.", BrokerCommands::assembleBroker),

@@ -1,6 +1,7 @@
 package io.thalweg.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.thalweg.client.ThalwegClient;
@@ -63,6 +64,7 @@ final class NodeClientIT {
             NewTopic compacted = NewTopic.named("compacted").config("cleanup.policy", "compact");
             cluster.client().admin().createTopic(compacted).join();
 
+            writeTransactions(cluster.client());
             String tests = "node --test target/test/documents.test.js target/test/tls.test.js"
                     + " target/test/cluster/client.test.js";
             try (var node = new NodeProcess(tests, environment(cluster))) {
@@ -94,6 +96,20 @@ final class NodeClientIT {
 
             assertThat(relayed).isEqualTo(sent);
             assertThat(client.admin().describeGroup("relay").join().members()).isEmpty();
+        }
+    }
+
+    /** Commits, aborts and commits one record each in the topic "ledger". */
+    private static void writeTransactions(ThalwegClient client) {
+        client.admin().createTopic(NewTopic.named("ledger").partitions(1)).join();
+        try (var producer = client.producer(Serdes.string(), Serdes.string()).transactional("ledger")) {
+            producer.inTransaction(transaction -> transaction.send("ledger", "key", "first"));
+            assertThatIllegalStateException()
+                    .isThrownBy(() -> producer.inTransaction(transaction -> {
+                        transaction.send("ledger", "key", "aborted").join();
+                        throw new IllegalStateException();
+                    }));
+            producer.inTransaction(transaction -> transaction.send("ledger", "key", "second"));
         }
     }
 

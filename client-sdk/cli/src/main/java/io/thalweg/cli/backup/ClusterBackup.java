@@ -155,7 +155,7 @@ public final class ClusterBackup {
             LongConsumer stored = more -> progress.to(bytes.addAndGet(more));
             Workers.each(topics.stream().flatMap(topic -> topic.logs().stream()).toList(), log -> {
                 try {
-                    var backup = new LogBackup(source.logs(), log, backups.store(), id, stored);
+                    var backup = new LogBackup(source.logs(), log, backups.store(), id, stored, terminal::note);
                     logs.put(log, backup.run(continued.get(log), inventory));
                 } catch (ThalwegException e) {
                     if (e instanceof RetriableException || !source.isDeleted(log)) {

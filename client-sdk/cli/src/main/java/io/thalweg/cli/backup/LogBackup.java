@@ -13,6 +13,7 @@ import io.thalweg.client.api.copy.StoredLogs;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,7 @@ final class LogBackup {
     private final ObjectStore store;
     private final String backup;
     private final LongConsumer stored;
+    private final Consumer<String> notes;
     private final List<Manifest.Segment> segments = new ArrayList<>();
     private final List<StoredBatch> open = new ArrayList<>();
     private int openBytes;
@@ -40,25 +42,32 @@ final class LogBackup {
     private boolean compacted;
 
     /** @param stored hears the size of each new segment */
-    LogBackup(StoredLogs source, LogName name, ObjectStore store, String backup, LongConsumer stored) {
+    LogBackup(
+            StoredLogs source,
+            LogName name,
+            ObjectStore store,
+            String backup,
+            LongConsumer stored,
+            Consumer<String> notes) {
         this.source = source;
         this.name = name;
         this.store = store;
         this.backup = backup;
         this.stored = stored;
+        this.notes = notes;
     }
 
     Manifest.Log run(Manifest.@Nullable Log earlier, Backups.Inventory inventory) {
-        ListedOffset ends = SourceCluster.acknowledged(source, name);
+        ListedOffset ends = SourceCluster.acknowledged(source, name, notes);
         startAt(ends.logStart());
         if (earlier != null && continues(earlier, ends)) {
-            takeOver(earlier, inventory, earlier.end() < ends.highWatermark());
+            takeOver(earlier, inventory, earlier.end() < ends.offset());
         }
         readTo(ends);
         for (int rounds = 1; compacted; rounds++) {
             SourceCluster.requireAheadOfCompaction(name, rounds);
             compacted = false;
-            readTo(SourceCluster.acknowledged(source, name));
+            readTo(SourceCluster.acknowledged(source, name, notes));
         }
         closeSegment();
         return log();
@@ -67,13 +76,13 @@ final class LogBackup {
     private void readTo(ListedOffset wanted) {
         ListedOffset ends = wanted;
         int restarts = 0;
-        while (next < ends.highWatermark()) {
+        while (next < ends.offset()) {
             List<StoredBatch> batches = read(next, lastEpoch);
             if (batches != null) {
                 batches.forEach(this::add);
             } else if (restarts++ < MOST_RESTARTS) {
                 // Retention has passed the reader, or a recovery has cut the log.
-                ends = SourceCluster.acknowledged(source, name);
+                ends = SourceCluster.acknowledged(source, name, notes);
                 startAt(ends.logStart());
             } else {
                 throw new CommandFailure(
@@ -97,7 +106,7 @@ final class LogBackup {
     /** After a recovery the same offsets may hold other records. */
     private boolean continues(Manifest.Log earlier, ListedOffset ends) {
         return earlier.end() > start
-                && earlier.end() <= ends.highWatermark()
+                && earlier.end() <= ends.offset()
                 && read(earlier.end(), earlier.lastEpoch()) != null;
     }
 

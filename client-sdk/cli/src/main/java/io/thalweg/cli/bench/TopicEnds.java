@@ -18,7 +18,7 @@ final class TopicEnds {
                 .forEach(each -> asked.put(new TopicPartition(topic, each.partition()), Position.latest()));
         Map<TopicPartition, Long> ends = new HashMap<>();
         cluster.await(client.admin().listOffsets(asked))
-                .forEach((partition, listed) -> ends.put(partition, listed.highWatermark()));
+                .forEach((partition, listed) -> ends.put(partition, listed.offset()));
         return ends;
     }
 }

@@ -17,6 +17,7 @@ import io.thalweg.proto.console.ScanRequest;
 import io.thalweg.proto.console.TokenOrder;
 import io.thalweg.proto.console.TopicToEmpty;
 import io.thalweg.proto.console.UserCredential;
+import io.thalweg.proto.v1.AbortTransactionRequest;
 import io.thalweg.proto.v1.AccessChangeResponse;
 import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.AlterTopicResponse;
@@ -42,6 +43,8 @@ import io.thalweg.proto.v1.DescribeTopicRequest;
 import io.thalweg.proto.v1.DescribeTopicResponse;
 import io.thalweg.proto.v1.DescribeTopicUsageRequest;
 import io.thalweg.proto.v1.DescribeTopicUsageResponse;
+import io.thalweg.proto.v1.DescribeTransactionRequest;
+import io.thalweg.proto.v1.DescribeTransactionResponse;
 import io.thalweg.proto.v1.DescribeVotersRequest;
 import io.thalweg.proto.v1.DescribeVotersResponse;
 import io.thalweg.proto.v1.DrainBrokerRequest;
@@ -54,6 +57,7 @@ import io.thalweg.proto.v1.ListRulesRequest;
 import io.thalweg.proto.v1.ListRulesResponse;
 import io.thalweg.proto.v1.ListTokensRequest;
 import io.thalweg.proto.v1.ListTokensResponse;
+import io.thalweg.proto.v1.ListTransactionsRequest;
 import io.thalweg.proto.v1.ListUsersRequest;
 import io.thalweg.proto.v1.ListUsersResponse;
 import io.thalweg.proto.v1.ReassignPartitionRequest;
@@ -169,6 +173,34 @@ final class CallTable {
                         LetterOrder.getDefaultInstance(),
                         (client, asked) -> resolving.run(
                                 () -> large.run(() -> DeadLetterWork.resolve(client, (LetterOrder) asked, true))));
+            default -> findTransactionCall(name);
+        };
+    }
+
+    private Call findTransactionCall(String name) {
+        return switch (name) {
+            case "TransactionService/ListTransactions" ->
+                own(
+                        false,
+                        ListTransactionsRequest.getDefaultInstance(),
+                        (client, asked) ->
+                                large.run(() -> TransactionWork.list(client, (ListTransactionsRequest) asked)));
+            case "TransactionService/DescribeTransaction" ->
+                new Call(
+                        false,
+                        DescribeTransactionRequest.getDefaultInstance(),
+                        (client, asked) -> parsed(
+                                DescribeTransactionResponse.parser(),
+                                new WireCalls(client.admin())
+                                        .askTransactionCoordinator(
+                                                ((DescribeTransactionRequest) asked).getTransactionalId(),
+                                                PACKAGE + name,
+                                                asked.toByteArray())));
+            case "TransactionService/AbortTransaction" ->
+                own(
+                        true,
+                        AbortTransactionRequest.getDefaultInstance(),
+                        (client, asked) -> TransactionWork.abort(client, (AbortTransactionRequest) asked));
             default -> findChange(name);
         };
     }

@@ -7,6 +7,8 @@ import io.thalweg.cli.console.scan.ScanStep;
 import io.thalweg.cli.option.LifetimeConverter;
 import io.thalweg.cli.option.PositionConverter;
 import io.thalweg.cli.quota.Limits;
+import io.thalweg.cli.terminal.CommandFailure;
+import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.Header;
@@ -148,6 +150,13 @@ final class ClientWork {
                     "topic " + plan.topic() + " was deleted and recreated in the meantime");
         }
         client.admin().applyTrim(plan).join();
+        if (plan.partitions().stream().anyMatch(trim -> trim.to() < trim.highWatermark())) {
+            throw new CommandFailure(
+                    ExitCode.REFUSED,
+                    "TRANSACTION_OPEN",
+                    "topic " + plan.topic() + " was emptied only up to the first record of an open transaction",
+                    "wait until the transaction ends, or abort it; then empty the topic again");
+        }
         return Nothing.getDefaultInstance();
     }
 

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /** The cluster that a backup or a mirror reads. Thread-safe. */
 public final class SourceCluster {
@@ -32,6 +33,13 @@ public final class SourceCluster {
 
     private static final Duration WAIT = Duration.ofSeconds(1);
     private static final int MOST_WAITS = 30;
+
+    /** Two hours, which is twice the default of the longest transaction timeout. */
+    private static final int MAX_TRANSACTION_WAITS = 7_200;
+
+    private static final int WAITS_PER_NOTE = 60;
+    private static final String OPEN_REMEDY =
+            "find it with `thalweg transaction list`, and end it with `thalweg transaction abort`";
 
     private final ThalwegClient client;
 
@@ -86,8 +94,33 @@ public final class SourceCluster {
         return new TreeMap<>(groups);
     }
 
+    /**
+     * Waits until everything that was acknowledged so far is readable, and returns the ends of the log; their {@code
+     * offset} is the last stable offset. Transactions that are open at the call are awaited, because the offsets that
+     * they commit may already be part of the copy.
+     *
+     * @param notes receives a message when a transaction keeps the copy waiting
+     */
+    public static ListedOffset acknowledged(StoredLogs logs, LogName log, Consumer<String> notes) {
+        ListedOffset ends = replicated(logs, log);
+        long wanted = ends.highWatermark();
+        int waits = 0;
+        while (ends.offset() < Math.min(wanted, ends.highWatermark())) {
+            String open = "an open transaction in " + log + " at offset " + ends.offset();
+            if (waits == MAX_TRANSACTION_WAITS) {
+                throw new CommandFailure(ExitCode.UNREACHABLE, "TIMED_OUT", "gave up waiting for " + open, OPEN_REMEDY);
+            }
+            if (waits++ % WAITS_PER_NOTE == 1) {
+                notes.accept("waiting for " + open + "; to stop waiting, " + OPEN_REMEDY);
+            }
+            logs.awaitCommit(log, ends.offset(), WAIT);
+            ends = logs.ends(log);
+        }
+        return ends;
+    }
+
     /** Ends with a high watermark above all that was acknowledged so far, also by the leader alone. */
-    public static ListedOffset acknowledged(StoredLogs logs, LogName log) {
+    private static ListedOffset replicated(StoredLogs logs, LogName log) {
         ListedOffset ends = logs.ends(log);
         long written = ends.logEnd();
         int fruitless = 0;

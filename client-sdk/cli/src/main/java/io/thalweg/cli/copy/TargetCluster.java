@@ -164,6 +164,9 @@ public final class TargetCluster {
 
     private void requireEmpty(LogName log) {
         ListedOffset ends = copying.ends(log);
+        if (ends.offset() < ends.highWatermark()) {
+            throw CopyFailures.otherTopic(log.partition().topic(), "has records of an open transaction");
+        }
         long at = ends.logStart();
         while (at < ends.highWatermark()) {
             for (StoredBatch batch : copying.read(log, at, -1)) {

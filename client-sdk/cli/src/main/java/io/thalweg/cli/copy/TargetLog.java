@@ -80,6 +80,10 @@ public final class TargetLog {
         if (ends.highWatermark() < state.targetEnd()) {
             throw CopyFailures.targetCut(name, ends.highWatermark(), state.targetEnd());
         }
+        if (ends.offset() < ends.highWatermark()) {
+            // A copy writes no transactions, and could not read past this one.
+            throw CopyFailures.foreignRecords(name, ends.offset());
+        }
         state = state.endingAt(Math.max(state.targetEnd(), ends.logStart()));
         while (state.targetEnd() < ends.highWatermark()) {
             long before = state.targetEnd();

@@ -40,12 +40,12 @@ public final class LetterLog implements AutoCloseable {
 
     public LetterLog(ThalwegClient client, PartitionReader reader, String topic) {
         int partitions = await(client.admin().describeTopic(topic)).partitions().size();
-        Map<TopicPartition, Position> starts = IntStream.range(0, partitions)
+        Map<TopicPartition, Position> ends = IntStream.range(0, partitions)
                 .boxed()
-                .collect(Collectors.toMap(index -> new TopicPartition(topic, index), index -> Position.earliest()));
+                .collect(Collectors.toMap(index -> new TopicPartition(topic, index), index -> Position.latest()));
         this.topic = topic;
         this.reader = reader;
-        extents = new TreeMap<>(await(client.admin().listOffsets(starts)));
+        extents = new TreeMap<>(await(client.admin().listOffsets(ends)));
         positions = client.consumer(Serdes.bytes(), Serdes.bytes())
                 .group(topic + ".resolved")
                 .build();
@@ -64,9 +64,9 @@ public final class LetterLog implements AutoCloseable {
         return topic;
     }
 
-    /** Returns the end offset of each partition, in order. */
+    /** Returns the last stable offset of each partition, in order. */
     public List<Long> ends() {
-        return extents.values().stream().map(ListedOffset::highWatermark).toList();
+        return extents.values().stream().map(ListedOffset::offset).toList();
     }
 
     /** Visits the records from this ID on, in order. Unless {@code all}, it skips each resolved prefix. */
@@ -106,7 +106,7 @@ public final class LetterLog implements AutoCloseable {
         if (extent == null) {
             return true;
         }
-        long end = extent.highWatermark();
+        long end = extent.offset();
         long next = Math.max(from, extent.logStart());
         while (next < end) {
             PartitionReader.Chunk chunk = reader.read(partition, next);

@@ -15,7 +15,7 @@ public interface PartitionReader {
      */
     record Chunk(List<ConsumerRecord<byte[], byte[]>> records, long nextOffset) {}
 
-    /** Waits for a chunk that ends after the offset, which must be below the high watermark. */
+    /** Waits for a chunk that ends after the offset, which must be below the last stable offset. */
     Chunk read(TopicPartition partition, long offset);
 
     /** Estimates the heap that a record occupies. */

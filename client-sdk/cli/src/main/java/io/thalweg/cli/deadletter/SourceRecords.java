@@ -40,9 +40,9 @@ final class SourceRecords {
     private Optional<ConsumerRecord<byte[], byte[]>> read(TopicPartition partition, long offset) {
         ListedOffset extent = extents.computeIfAbsent(
                 partition,
-                unknown -> LetterLog.await(client.admin().listOffsets(Map.of(partition, Position.earliest())))
+                unknown -> LetterLog.await(client.admin().listOffsets(Map.of(partition, Position.latest())))
                         .get(partition));
-        if (offset < extent.logStart() || offset >= extent.highWatermark()) {
+        if (offset < extent.logStart() || offset >= extent.offset()) {
             return Optional.empty();
         }
         if (readBytes >= MAX_CACHED_BYTES) {

@@ -206,11 +206,12 @@ final class Mirror {
     private void copySome(ScheduledExecutorService pool, MirroredLog log, long restedMillis) {
         try {
             var copied = new AtomicLong();
+            long before = log.position();
             patiently(() -> copied.set(stepUnlessDeleted(log)));
             records.addAndGet(copied.get());
             long rest = Math.min(LONGEST_REST_MILLIS, Math.max(SHORTEST_REST_MILLIS, 2 * restedMillis));
             if (topics.containsKey(log.name().topicId())) {
-                schedule(pool, log, copied.get() > 0 ? 0 : rest);
+                schedule(pool, log, copied.get() > 0 || before >= 0 && log.position() > before ? 0 : rest);
             }
         } catch (RuntimeException | Error e) {
             firstFailure.offer(e);

@@ -147,7 +147,7 @@ public final class MirrorCommand implements Callable<Integer> {
             TargetGroups groups =
                     options.withGroups() ? new TargetGroups(writer.copying(), target.logs(), terminal::note) : null;
             var rules = new MirroredLog.Rules(
-                    new LossReport(skipLost, terminal::note), !noCompaction, System::currentTimeMillis);
+                    new LossReport(skipLost, terminal::note), !noCompaction, System::currentTimeMillis, terminal::note);
             var mirror = new Mirror(source, target, groups, topics, rules, terminal);
             if (untilEnd) {
                 print(mirror.copyToEnd(), target.shifted());

@@ -14,6 +14,7 @@ import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -27,7 +28,7 @@ final class MirroredLog {
      *
      * @param compactsTarget whether the target of a compacted topic is cleaned too
      */
-    record Rules(Losses losses, boolean compactsTarget, LongSupplier wallMillis) {}
+    record Rules(Losses losses, boolean compactsTarget, LongSupplier wallMillis, Consumer<String> notes) {}
 
     private final StoredLogs source;
     private final LogName name;
@@ -64,6 +65,11 @@ final class MirroredLog {
         return name;
     }
 
+    /** The source offset that is read next; it also advances over aborted records. */
+    long position() {
+        return next;
+    }
+
     /** Copies all that was acknowledged before this call, or the newer records for which compaction has removed it. */
     void copyToEnd(LongConsumer records) {
         int rounds = 0;
@@ -71,7 +77,7 @@ final class MirroredLog {
             SourceCluster.requireAheadOfCompaction(name, rounds++);
             compacted = false;
             long began = rules.wallMillis().getAsLong();
-            long end = SourceCluster.acknowledged(source, name).highWatermark();
+            long end = SourceCluster.acknowledged(source, name, rules.notes()).offset();
             while (next < end) {
                 records.accept(step());
                 if (cleaning.isWaiting()) {

@@ -12,6 +12,7 @@ import io.thalweg.client.api.admin.TopicDescription;
 import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerBuilder;
 import io.thalweg.client.api.consumer.ConsumerRecord;
+import io.thalweg.client.api.consumer.Isolation;
 import io.thalweg.client.api.consumer.OffsetReset;
 import io.thalweg.client.api.serde.Serdes;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -64,6 +66,9 @@ final class ConsumeCommand implements Callable<Integer> {
 
     @Option(names = "--until-end", description = "stop at the end offsets as of the start of the command")
     private boolean untilEnd;
+
+    @Option(names = "--read-uncommitted", description = "also print the records of open and aborted transactions")
+    private boolean readUncommitted;
 
     @Option(names = "--max", paramLabel = "N", description = "stop after this many records")
     private @Nullable Long max;
@@ -110,6 +115,9 @@ final class ConsumeCommand implements Callable<Integer> {
                     .reset(reset);
             if (group != null) {
                 builder.group(group);
+            }
+            if (readUncommitted) {
+                builder.isolation(Isolation.READ_UNCOMMITTED);
             }
             var watch = new ClusterWatch(
                     () -> client.admin()
@@ -170,6 +178,13 @@ final class ConsumeCommand implements Callable<Integer> {
     }
 
     private Map<TopicPartition, Long> ends(ThalwegClient client, List<TopicPartition> wanted) {
+        if (!readUncommitted) {
+            return new StableEnds(
+                            asked -> list(client, asked, Position.latest()),
+                            pause -> LockSupport.parkNanos(pause.toNanos()),
+                            terminal::note)
+                    .of(wanted);
+        }
         Map<TopicPartition, Long> ends = new HashMap<>();
         list(client, wanted, Position.latest()).forEach((each, listed) -> ends.put(each, listed.highWatermark()));
         return ends;

@@ -25,7 +25,7 @@ record GroupProgress(
 
     /**
      * The group's position in each partition. It is the high watermark if no record is left: nobody commits past
-     * control records or deleted records.
+     * control records or deleted records. Likewise, it is the last stable offset if no record is left below that.
      */
     Map<TopicPartition, Long> positions(Consumer<?, ?> member) {
         Map<TopicPartition, Position> asked = new HashMap<>();
@@ -33,13 +33,28 @@ record GroupProgress(
         member.committed(partitions)
                 .forEach((partition, commit) -> asked.put(partition, Position.offset(commit.offset())));
         Map<TopicPartition, Long> positions = new HashMap<>();
-        backlogs.apply(asked)
-                .forEach((partition, backlog) -> positions.put(
-                        partition,
-                        backlog.records() == 0
-                                ? backlog.listed().highWatermark()
-                                : backlog.listed().offset()));
+        Map<TopicPartition, Backlog> found = backlogs.apply(asked);
+        Map<TopicPartition, Position> behind = new HashMap<>();
+        found.forEach((partition, backlog) -> {
+            if (backlog.records() == 0) {
+                positions.put(partition, backlog.listed().highWatermark());
+            } else {
+                positions.put(partition, backlog.listed().offset());
+                behind.put(partition, Position.latest());
+            }
+        });
+        backlogs.apply(behind).forEach((partition, unstable) -> {
+            Backlog backlog = found.get(partition);
+            if (backlog != null && hasSameRecords(backlog, unstable)) {
+                positions.merge(partition, unstable.listed().offset(), Math::max);
+            }
+        });
         return positions;
+    }
+
+    private static boolean hasSameRecords(Backlog one, Backlog other) {
+        return one.records() == other.records()
+                && one.listed().highWatermark() == other.listed().highWatermark();
     }
 
     /**

@@ -22,7 +22,7 @@ final class UntilEnd {
     private Map<TopicPartition, Long> places = Map.of();
 
     /**
-     * @param ends high watermark of every partition
+     * @param ends the offset at which to stop in every partition
      * @param group asked while the consumer owns no partition
      * @param limit how long nothing may move before the end
      */

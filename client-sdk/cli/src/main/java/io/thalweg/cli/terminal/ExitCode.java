@@ -32,8 +32,12 @@ public enum ExitCode {
     /** The code that belongs to a failure of the client library. */
     public static ExitCode of(ErrorReason reason) {
         return switch (reason) {
-            case TOPIC_NOT_FOUND, GROUP_NOT_FOUND, BROKER_NOT_FOUND, USER_NOT_FOUND, PARTITION_OUT_OF_RANGE ->
-                NOT_FOUND;
+            case TOPIC_NOT_FOUND,
+                    GROUP_NOT_FOUND,
+                    BROKER_NOT_FOUND,
+                    USER_NOT_FOUND,
+                    TRANSACTION_NOT_FOUND,
+                    PARTITION_OUT_OF_RANGE -> NOT_FOUND;
             case NOT_ENOUGH_REPLICAS, NO_METADATA_QUORUM, DISK_FULL -> UNHEALTHY;
             case WRONG_CLUSTER, UNAUTHENTICATED, TLS_FAILED -> REFUSED;
             default -> ofKind(reason.kind());

@@ -7,6 +7,7 @@ import io.thalweg.cli.terminal.Table;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.admin.PartitionDescription;
 import io.thalweg.client.api.admin.TopicDescription;
+import io.thalweg.client.api.admin.transaction.BlockingTransaction;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,22 +42,27 @@ final class TopicDescribe implements Callable<Integer> {
     public Integer call() {
         try (var client = cluster.connect("topic-describe")) {
             TopicDescription topic = cluster.await(client.admin().describeTopic(name));
-            output.print(terminal, () -> json(topic), () -> text(topic));
+            Map<Integer, BlockingTransaction> blocking =
+                    cluster.await(client.admin().blockingTransactions(name));
+            output.print(terminal, () -> json(topic, blocking), () -> text(topic) + text(blocking));
         }
         return 0;
     }
 
-    static Object json(TopicDescription topic) {
+    static Object json(TopicDescription topic, Map<Integer, BlockingTransaction> blocking) {
         return Json.object(
                 "name", topic.name(),
                 "topicId", topic.topicId().toString(),
                 "internal", topic.internal(),
                 "config", new TreeMap<>(topic.config()),
                 "partitions",
-                        topic.partitions().stream().map(TopicDescribe::json).toList());
+                        topic.partitions().stream()
+                                .map(partition -> json(partition, blocking.get(partition.partition())))
+                                .toList());
     }
 
-    private static Map<String, @Nullable Object> json(PartitionDescription partition) {
+    private static Map<String, @Nullable Object> json(
+            PartitionDescription partition, @Nullable BlockingTransaction blocking) {
         Map<String, @Nullable Object> json = Json.object(
                 "partition", partition.partition(),
                 "leader", partition.leader(),
@@ -70,7 +76,24 @@ final class TopicDescribe implements Callable<Integer> {
         if (partition.positions().error() != null) {
             json.put("error", partition.positions().error());
         }
+        if (blocking != null) {
+            json.put(
+                    "blockingTransaction",
+                    Json.object(
+                            "producerId", blocking.producerId(),
+                            "number", blocking.number(),
+                            "lastStableOffset", blocking.lastStableOffset(),
+                            "startTime", blocking.startTime()));
+        }
         return json;
+    }
+
+    static String text(Map<Integer, BlockingTransaction> blocking) {
+        var text = new StringBuilder();
+        blocking.forEach((partition, open) -> text.append(
+                "partition %d is held back at offset %d by a transaction since %s; see `thalweg transaction list --producer-id %d`\n"
+                        .formatted(partition, open.lastStableOffset(), open.startTime(), open.producerId())));
+        return text.toString();
     }
 
     static String text(TopicDescription topic) {

@@ -72,7 +72,10 @@ final class TopicTrim implements Callable<Integer> {
         }
         try (var client = cluster.connect("topic-trim")) {
             TrimPlan plan = plan(client.admin());
-            List<String> warnings = warnings(client.admin(), plan);
+            List<String> warnings = new ArrayList<>(warnings(client.admin(), plan));
+            if (before instanceof Position.Latest) {
+                warnings.addAll(TrimView.keptByTransactions(plan));
+            }
             if (!output.json()) {
                 warnings.forEach(terminal::note);
             }
@@ -100,6 +103,14 @@ final class TopicTrim implements Callable<Integer> {
             if (e.reason() != ErrorReason.OFFSET_OUT_OF_RANGE) {
                 throw e;
             }
+            if (isBelowHighWatermark(e.details())) {
+                throw new CommandFailure(
+                        ExitCode.REFUSED,
+                        e.reason().name(),
+                        "an open transaction begins below offset " + e.details().get("offset"),
+                        "wait until it ends, or find it with `thalweg topic describe " + name + "`",
+                        e.details());
+            }
             throw new CommandFailure(
                     ExitCode.REFUSED,
                     e.reason().name(),
@@ -108,6 +119,11 @@ final class TopicTrim implements Callable<Integer> {
                     "specify a lower offset; --before latest deletes all records",
                     e.details());
         }
+    }
+
+    private static boolean isBelowHighWatermark(Map<String, String> details) {
+        long offset = Long.parseLong(details.getOrDefault("offset", "-1"));
+        return offset >= 0 && offset <= Long.parseLong(details.getOrDefault("highWatermark", "-1"));
     }
 
     /** A trim may be what frees a full disk, so it does not depend on the coordinators. */

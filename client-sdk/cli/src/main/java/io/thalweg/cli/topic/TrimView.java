@@ -41,6 +41,15 @@ final class TrimView {
         return warnings;
     }
 
+    /** For a plan that is meant to delete everything: a sentence for each partition in which it does not. */
+    static List<String> keptByTransactions(TrimPlan plan) {
+        return plan.partitions().stream()
+                .filter(trim -> trim.to() < trim.highWatermark())
+                .map(trim -> "Partition %d keeps its records from offset %d on, where an open transaction begins."
+                        .formatted(trim.partition(), trim.to()))
+                .toList();
+    }
+
     private static boolean misses(PartitionLag lag, PartitionTrim trim) {
         return lag.lag() != 0 && Math.max(lag.committed(), trim.from()) < trim.to();
     }

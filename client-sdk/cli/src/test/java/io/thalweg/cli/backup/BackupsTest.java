@@ -200,8 +200,8 @@ final class BackupsTest {
         String id = Backups.nextId(backups.ids(), Instant.EPOCH);
         Manifest.Log earlier =
                 backups.ids().isEmpty() ? null : backups.manifest(null).logs().get(0);
-        Manifest.Log log =
-                new LogBackup(source, MemoryLog.NAME, store, id, bytes -> {}).run(earlier, backups.inventory());
+        Manifest.Log log = new LogBackup(source, MemoryLog.NAME, store, id, bytes -> {}, note -> {})
+                .run(earlier, backups.inventory());
         var shape = new TopicShape("orders", MemoryLog.NAME.topicId(), 1, 1, Map.of());
         return new Manifest(id, "c", Instant.EPOCH, List.of(new Manifest.Topic(shape, List.of(log))), Map.of(), null);
     }

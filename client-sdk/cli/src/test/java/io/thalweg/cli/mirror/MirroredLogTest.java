@@ -44,7 +44,7 @@ final class MirroredLogTest {
     private Life start(Checkpoint from) {
         var copy = new TargetLog(target, MemoryLog.NAME, MemoryLog.NAME.topicId(), from, true, false);
         var topic = new TopicShape("orders", MemoryLog.NAME.topicId(), 1, 1, settings);
-        var rules = new MirroredLog.Rules(new LossReport(true, losses::add), true, () -> now);
+        var rules = new MirroredLog.Rules(new LossReport(true, losses::add), true, () -> now, note -> {});
         return new Life(copy, new MirroredLog(source, topic, 0, copy, rules));
     }
 
@@ -266,7 +266,11 @@ final class MirroredLogTest {
         var copy = new TargetLog(target, MemoryLog.NAME, MemoryLog.NAME.topicId(), saved, true, false);
         var topic = new TopicShape("orders", MemoryLog.NAME.topicId(), 1, 1, settings);
         var strict = new MirroredLog(
-                source, topic, 0, copy, new MirroredLog.Rules(new LossReport(false, losses::add), true, () -> now));
+                source,
+                topic,
+                0,
+                copy,
+                new MirroredLog.Rules(new LossReport(false, losses::add), true, () -> now, note -> {}));
 
         assertThatThrownBy(strict::step).hasMessageContaining("tombstones");
         assertThatThrownBy(strict::step).hasMessageContaining("tombstones");

@@ -18,6 +18,10 @@ import io.thalweg.client.api.admin.recovery.RecoveryOutcome;
 import io.thalweg.client.api.admin.statistics.ClusterStatistics;
 import io.thalweg.client.api.admin.statistics.LagQuery;
 import io.thalweg.client.api.admin.statistics.LagReport;
+import io.thalweg.client.api.admin.transaction.BlockingTransaction;
+import io.thalweg.client.api.admin.transaction.TransactionDescription;
+import io.thalweg.client.api.admin.transaction.TransactionQuery;
+import io.thalweg.client.api.admin.transaction.TransactionSummary;
 import io.thalweg.client.api.admin.trim.TrimPlan;
 import java.util.Collection;
 import java.util.List;
@@ -257,7 +261,35 @@ public interface Admin {
     /** Deletes a group and its committed offsets. Fails with {@code GROUP_NOT_EMPTY} while the group has members. */
     CompletableFuture<Void> deleteGroup(String group);
 
-    /** Resolves each position to an offset. */
+    /** Lists the selected transactional ids that the user may describe, sorted by id. */
+    default CompletableFuture<List<TransactionSummary>> listTransactions(TransactionQuery query) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("listTransactions"));
+    }
+
+    /** Describes a transactional id. Fails with {@code TRANSACTION_NOT_FOUND} if it is unknown or has expired. */
+    default CompletableFuture<TransactionDescription> describeTransaction(String transactionalId) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("describeTransaction"));
+    }
+
+    /**
+     * Aborts the open transaction of an id, as its timeout would. Requires {@code ALTER} on the cluster.
+     *
+     * @param number aborts only the transaction with this number; 0 for whichever is open
+     * @return false if no such transaction was open
+     */
+    default CompletableFuture<Boolean> abortTransaction(String transactionalId, long number) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("abortTransaction"));
+    }
+
+    /**
+     * Returns the transactions that hold back the consumers of a topic, by partition. A partition is absent if its last
+     * stable offset equals its high watermark, or if its leader does not respond.
+     */
+    default CompletableFuture<Map<Integer, BlockingTransaction>> blockingTransactions(String topic) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("blockingTransactions"));
+    }
+
+    /** Resolves each position to an offset. The latest position is the last stable offset. */
     CompletableFuture<Map<TopicPartition, ListedOffset>> listOffsets(Map<TopicPartition, Position> positions);
 
     /** Like {@link #listOffsets}, but also counts the records from each position to the end of the partition. */

@@ -19,12 +19,16 @@ public interface StoredLogs {
      */
     record Appended(int batches, long logEnd) {}
 
-    /** Returns the log start offset, high watermark and log end offset, from a leader whose leadership is confirmed. */
+    /**
+     * Returns the log start offset, high watermark and log end offset, from a leader whose leadership is confirmed. The
+     * result's {@code offset} is the last stable offset, which is below the high watermark while a transaction is open.
+     */
     ListedOffset ends(LogName log);
 
     /**
      * Reads committed batches, starting with the batch that contains the offset, and verifies their checksums. The
-     * result is empty at the high watermark. In a compacted log, offsets may be missing before and between the batches.
+     * result is empty from the last stable offset on, and has a control batch in place of each aborted batch. In a
+     * compacted log, offsets may be missing before and between the batches.
      *
      * @param epochBefore the expected leader epoch of the batch before the offset, or -1. If the log has a different
      *     epoch there, the call fails with {@code OFFSET_OUT_OF_RANGE}

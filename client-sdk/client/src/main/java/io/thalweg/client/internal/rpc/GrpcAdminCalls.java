@@ -27,6 +27,7 @@ import io.thalweg.client.api.admin.statistics.LagReport;
 import io.thalweg.client.api.admin.trim.PartitionTrim;
 import io.thalweg.client.internal.runtime.port.AdminCalls;
 import io.thalweg.client.internal.runtime.port.AdminCalls.Indexed;
+import io.thalweg.client.internal.runtime.port.TransactionAdminCalls;
 import io.thalweg.proto.v1.AdminServiceGrpc;
 import io.thalweg.proto.v1.AdminServiceGrpc.AdminServiceStub;
 import io.thalweg.proto.v1.AlterTopicRequest;
@@ -165,6 +166,11 @@ final class GrpcAdminCalls implements AdminCalls {
                 DescribeTopicRequest.newBuilder().setName(name).build();
         return UnaryCall.<DescribeTopicResponse, TopicDescription>start(
                 answer -> stub(broker).describeTopic(request, answer), AdminMapping::toDescription);
+    }
+
+    @Override
+    public TransactionAdminCalls transactions() {
+        return new GrpcTransactionAdminCalls(channels, attemptMillis);
     }
 
     @Override

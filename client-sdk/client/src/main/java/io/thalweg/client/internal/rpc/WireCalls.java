@@ -51,6 +51,12 @@ public final class WireCalls {
         return core.call(new CoordinatorRoute(core, group), broker -> call(broker, method, request, MOST_ANSWER_BYTES));
     }
 
+    public CompletableFuture<byte[]> askTransactionCoordinator(String transactionalId, String method, byte[] request) {
+        return core.call(
+                CoordinatorRoute.ofTransactionalId(core, transactionalId),
+                broker -> call(broker, method, request, MOST_ANSWER_BYTES));
+    }
+
     private CompletableFuture<byte[]> call(BrokerAddress broker, String method, byte[] request, int mostBytes) {
         MethodDescriptor<byte[], byte[]> unary = MethodDescriptor.newBuilder(new Bytes(), new Bytes())
                 .setType(MethodDescriptor.MethodType.UNARY)

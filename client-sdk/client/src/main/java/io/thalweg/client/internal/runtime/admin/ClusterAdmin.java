@@ -32,6 +32,10 @@ import io.thalweg.client.api.admin.recovery.RecoveryOutcome;
 import io.thalweg.client.api.admin.statistics.ClusterStatistics;
 import io.thalweg.client.api.admin.statistics.LagQuery;
 import io.thalweg.client.api.admin.statistics.LagReport;
+import io.thalweg.client.api.admin.transaction.BlockingTransaction;
+import io.thalweg.client.api.admin.transaction.TransactionDescription;
+import io.thalweg.client.api.admin.transaction.TransactionQuery;
+import io.thalweg.client.api.admin.transaction.TransactionSummary;
 import io.thalweg.client.api.admin.trim.TrimPlan;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.port.AdminCalls;
@@ -48,11 +52,13 @@ public final class ClusterAdmin implements Admin {
     private final ClientCore core;
     private final GroupAdmin groups;
     private final TopicTrims trims;
+    private final TransactionAdmin transactions;
 
     public ClusterAdmin(ClientCore core) {
         this.core = core;
         this.groups = new GroupAdmin(core, this::locate);
         this.trims = new TopicTrims(core);
+        this.transactions = new TransactionAdmin(core);
     }
 
     /** What the calls are made with. */
@@ -325,6 +331,33 @@ public final class ClusterAdmin implements Admin {
     public CompletableFuture<Void> deleteGroup(String group) {
         Objects.requireNonNull(group, "the name of a group must not be null");
         return core.callbacks().handOver(groups.delete(group));
+    }
+
+    @Override
+    public CompletableFuture<List<TransactionSummary>> listTransactions(TransactionQuery query) {
+        Objects.requireNonNull(query, "the query must not be null");
+        return core.callbacks().handOver(transactions.list(query));
+    }
+
+    @Override
+    public CompletableFuture<TransactionDescription> describeTransaction(String transactionalId) {
+        Objects.requireNonNull(transactionalId, "the transactional id must not be null");
+        return core.callbacks().handOver(transactions.describe(transactionalId));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> abortTransaction(String transactionalId, long number) {
+        Objects.requireNonNull(transactionalId, "the transactional id must not be null");
+        if (number < 0) {
+            throw new IllegalArgumentException("the transaction number must not be negative, but is " + number);
+        }
+        return core.callbacks().handOver(transactions.abort(transactionalId, number));
+    }
+
+    @Override
+    public CompletableFuture<Map<Integer, BlockingTransaction>> blockingTransactions(String topic) {
+        Objects.requireNonNull(topic, "the name of a topic must not be null");
+        return core.callbacks().handOver(transactions.blocking(topic));
     }
 
     @Override

@@ -87,6 +87,8 @@ public interface AdminCalls {
 
     CompletableFuture<RebalancePlan> planRebalance(BrokerAddress broker);
 
+    TransactionAdminCalls transactions();
+
     CompletableFuture<Indexed<MoveBatchOutcome>> reassignBatch(BrokerAddress broker, MoveBatch batch);
 
     /**
