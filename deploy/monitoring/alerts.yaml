@@ -111,6 +111,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is close to its connection or open file limit."
           runbook: docs/operations/alerts.md#thalwegconnectionsnearlimit
+      - alert: ThalwegTransactionOpenTooLong
+        expr: >-
+          max by (job) (thalweg_transactions_oldest_age_seconds) > 900
+          or max by (job) (thalweg_log_blocked_seconds) > 900
+        labels: {severity: warning}
+        annotations:
+          summary: "A transaction has held back consumers for more than 15 minutes."
+          runbook: docs/operations/alerts.md#thalwegtransactionopentoolong
   - name: thalweg-disks
     rules:
       - alert: ThalwegDiskNearlyFull

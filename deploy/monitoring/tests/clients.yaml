@@ -75,3 +75,28 @@ tests:
             exp_annotations:
               summary: b2 is close to its connection or open file limit.
               runbook: docs/operations/alerts.md#thalwegconnectionsnearlimit
+
+  - interval: 1m
+    input_series:
+      - series: thalweg_transactions_oldest_age_seconds{job="thalweg", instance="b1"}
+        values: 0+60x20
+      - series: thalweg_log_blocked_seconds{job="thalweg", instance="b2"}
+        values: 0+60x20
+      # Its coordinator is down, so only the partition reports it.
+      - series: thalweg_log_blocked_seconds{job="thalweg-2", instance="b1"}
+        values: 0+60x20
+      - series: thalweg_transactions_oldest_age_seconds{job="thalweg-3", instance="b1"}
+        values: 300x20
+    alert_rule_test:
+      - {alertname: ThalwegTransactionOpenTooLong, eval_time: 15m, exp_alerts: []}
+      - alertname: ThalwegTransactionOpenTooLong
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: thalweg}
+            exp_annotations:
+              summary: A transaction has held back consumers for more than 15 minutes.
+              runbook: docs/operations/alerts.md#thalwegtransactionopentoolong
+          - exp_labels: {severity: warning, job: thalweg-2}
+            exp_annotations:
+              summary: A transaction has held back consumers for more than 15 minutes.
+              runbook: docs/operations/alerts.md#thalwegtransactionopentoolong
