@@ -164,20 +164,18 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
             Set<PartitionId> partitions = GroupMessages.partitions(request.getPartitionsList());
             var asked = rights.freshTopics(Operation.DESCRIBE, partitions, existing)
                     .thenCompose(allowed -> existing.ofPresentTopics(partitions));
-            return asked.thenCompose(present -> {
-                return stableOffsets(group, partitions).thenApply(offsets -> {
-                    var found = new TreeMap<>(offsets);
-                    found.values().removeIf(offset -> !offset.isPosition());
-                    // Without partitions, all positions of the group are asked for.
-                    if (!partitions.isEmpty()) {
-                        found.keySet().retainAll(present);
-                    }
-                    return FetchOffsetsResponse.newBuilder()
-                            .addAllOffsets(
-                                    GroupMessages.commits(found, partitions.isEmpty() ? rights::sees : checked -> true))
-                            .build();
-                });
-            });
+            return asked.thenCompose(present -> stableOffsets(group, partitions).thenApply(offsets -> {
+                var found = new TreeMap<>(offsets);
+                found.values().removeIf(offset -> !offset.isPosition());
+                // Without partitions, all positions of the group are asked for.
+                if (!partitions.isEmpty()) {
+                    found.keySet().retainAll(present);
+                }
+                return FetchOffsetsResponse.newBuilder()
+                        .addAllOffsets(
+                                GroupMessages.commits(found, partitions.isEmpty() ? rights::sees : checked -> true))
+                        .build();
+            }));
         });
     }
 
