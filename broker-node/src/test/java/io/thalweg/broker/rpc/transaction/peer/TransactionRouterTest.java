@@ -286,7 +286,7 @@ final class TransactionRouterTest {
                 id,
                 name,
                 name.startsWith("__"),
-                Map.of(),
+                Map.of("min.insync.replicas", "1"),
                 List.of(List.of(new BrokerId(1)), List.of(new BrokerId(2)))));
     }
 }
