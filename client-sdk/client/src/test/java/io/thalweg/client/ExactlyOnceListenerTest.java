@@ -85,14 +85,15 @@ final class ExactlyOnceListenerTest {
     }
 
     /** Lets the handlers see these orders before any of their output is sent. */
-    private void handleBeforeSending(Supplier<Listener> start, String... orders) {
+    private Listener handleBeforeSending(Supplier<Listener> start, String... orders) {
         coordinator.stall(true);
         rig.send(1, "z");
-        start.get();
+        Listener listener = start.get();
         until(() -> coordinator.calls(Call.COMMIT) > 0);
         rig.send(0, orders);
         until(() -> rig.seen.containsAll(List.of(orders)));
         coordinator.stall(false);
+        return listener;
     }
 
     @Test
@@ -208,17 +209,9 @@ final class ExactlyOnceListenerTest {
 
     @Test
     void shouldStopInFrontOfRejectedOutputWithoutADeadLetterTopic() {
-        List<Listener> started = new ArrayList<>();
-        handleBeforeSending(
-                () -> {
-                    started.add(listener().start(this::bill));
-                    return started.get(0);
-                },
-                "a1",
-                "a2-large",
-                "a3");
+        Listener listener = handleBeforeSending(() -> listener().start(this::bill), "a1", "a2-large", "a3");
 
-        assertThat(ListenerRig.failureOf(started.get(0)).reason()).isEqualTo(ErrorReason.HANDLER_FAILED);
+        assertThat(ListenerRig.failureOf(listener).reason()).isEqualTo(ErrorReason.HANDLER_FAILED);
         assertInvoices(1, "z", "a1");
     }
 

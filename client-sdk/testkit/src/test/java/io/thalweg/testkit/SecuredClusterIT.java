@@ -115,6 +115,32 @@ final class SecuredClusterIT {
     }
 
     @Test
+    void shouldRequireAnAclForATransactionalIdButNoneForAnExactlyOnceListener() {
+        createOwner("cashier");
+        ThalwegClient client = cluster.client("cashier");
+        var named = producer(client).transactional("cashier-1");
+        var producer = producer(client).build();
+
+        failure(ErrorReason.FORBIDDEN, () -> named.inTransaction(tx -> tx.send("cashier", "k", "denied")));
+        producer.sendAndWait(ProducerRecord.of("cashier", "k", "order"));
+
+        try (var reader = member(client, "open-receipts");
+                var listener = client.listener(Serdes.string(), Serdes.string())
+                        .group("open-cashier")
+                        .topics("cashier")
+                        .exactlyOnce()
+                        .start((record, out) -> {
+                            if ("order".equals(record.value())) {
+                                out.send(producer, "cashier", "k", "receipt");
+                            }
+                        })) {
+            reader.subscribe(List.of("cashier"));
+            assertThat(readUntil("receipt", reader)).containsExactly("order", "receipt");
+            assertThat(listener.health().problem()).isEmpty();
+        }
+    }
+
+    @Test
     void shouldJudgeATokenOfTheMaximumLength() {
         var client = cluster.clientBuilder().credentials(Credentials.token("t".repeat(16 << 10)));
 

@@ -33,6 +33,9 @@ public interface TransactionalProducer<K, V> extends AutoCloseable {
      * <p>If this method throws, the consumer goes back to its group's committed offsets, so that the next polls return
      * exactly the records whose transaction did not commit.
      *
+     * <p>Run an empty transaction before the first poll. It aborts the open transaction of a crashed predecessor, whose
+     * offsets would otherwise keep the consumer waiting until that transaction times out.
+     *
      * @param source a consumer of the same client, with a group and without automatic commits
      * @throws io.thalweg.client.api.PartitionsLostException if other members own the partitions; continue polling
      * @throws IllegalArgumentException if the consumer is not suitable

@@ -28,13 +28,14 @@ final class StagingSimulationTest {
 
     @Test
     void shouldCommitEachRecordOnceAndEachKeyInOrder() {
-        for (long seed = 0; seed < 150; seed++) {
-            Ordering ordering = Ordering.values()[(int) (seed % Ordering.values().length)];
-            Run run = new Run(new Random(seed), ordering, 150, offset -> "k" + offset % 7);
+        for (long seed = 0; seed < 50; seed++) {
+            for (Ordering ordering : Ordering.values()) {
+                Run run = new Run(new Random(seed), ordering, 150, offset -> "k" + offset % 7);
 
-            run.finish();
+                run.finish();
 
-            run.assertComplete("seed " + seed);
+                run.assertComplete(ordering + ", seed " + seed);
+            }
         }
     }
 

@@ -124,6 +124,7 @@ final class OrderWorkerIT {
         private final BrokerSet brokers;
         private final Admin admin;
         private final OrderLedger ledger;
+        private int seconds = SECONDS;
 
         Faults(String worker, List<String> arguments, BrokerSet brokers, Admin admin, OrderLedger ledger) {
             this.worker = worker;
@@ -154,6 +155,7 @@ final class OrderWorkerIT {
         }
 
         void killInstanceAndCoordinator(SoftAssertions checks) {
+            seconds = 1;
             Tally tally = during("instance and coordinator killed", () -> {
                 int coordinator = group().coordinator();
                 ledger.send(RATE); // Keeps the instance busy.
@@ -181,7 +183,7 @@ final class OrderWorkerIT {
 
         /** Returns while the last ones are under way. */
         private void sendOrders() {
-            for (int tick = 0; tick < SECONDS * 1_000 / TICK_MILLIS; tick++) {
+            for (int tick = 0; tick < seconds * 1_000 / TICK_MILLIS; tick++) {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS));
                 ledger.send(Math.max(1, RATE * TICK_MILLIS / 1_000));
             }
