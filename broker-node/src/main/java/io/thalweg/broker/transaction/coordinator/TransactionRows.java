@@ -11,7 +11,6 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of ids, transactions and participants, encoded like the rows of groups. docs/design/transactions.md has the
@@ -96,8 +95,12 @@ final class TransactionRows {
         return new TransactionRow(key(transaction, participant), null);
     }
 
-    /** @throws IllegalArgumentException if the row is malformed, or refers to a row that was not restored */
-    static void restore(byte[] key, byte[] value, IdTable ids, TransactionTable transactions) {
+    /**
+     * Returns false, and restores nothing, if the row refers to a row that was not restored.
+     *
+     * @throws IllegalArgumentException if the row is malformed
+     */
+    static boolean restore(byte[] key, byte[] value, IdTable ids, TransactionTable transactions) {
         try (var keyIn = new DataInputStream(new ByteArrayInputStream(key));
                 var in = new DataInputStream(new ByteArrayInputStream(value))) {
             byte kind = keyIn.readByte();
@@ -105,16 +108,15 @@ final class TransactionRows {
             if (version != VERSION) {
                 throw new IllegalArgumentException("unknown transaction row version " + version);
             }
-            switch (kind) {
-                case ID -> ids.restore(readId(new TransactionalId(keyIn.readUTF()), in));
-                case TRANSACTION -> transactions.add(readTransaction(readKey(keyIn), in, ids));
-                case PARTICIPANT ->
-                    transactions.add(
-                            present(transactions.get(readKey(keyIn))),
-                            new PartitionId(
-                                    new TopicId(new UUID(keyIn.readLong(), keyIn.readLong())), keyIn.readInt()));
+            return switch (kind) {
+                case ID -> {
+                    ids.restore(readId(new TransactionalId(keyIn.readUTF()), in));
+                    yield true;
+                }
+                case TRANSACTION -> restoreTransaction(readKey(keyIn), in, ids, transactions);
+                case PARTICIPANT -> restoreParticipant(keyIn, transactions);
                 default -> throw new IllegalArgumentException("unknown transaction row kind " + kind);
-            }
+            };
         } catch (IOException e) {
             throw new IllegalArgumentException("a transaction row is truncated", e);
         }
@@ -135,21 +137,28 @@ final class TransactionRows {
         return state;
     }
 
-    private static Transaction readTransaction(Transaction.Key key, DataInputStream in, IdTable ids)
-            throws IOException {
-        IdState owner = present(ids.get(new TransactionalId(in.readUTF())));
+    private static boolean restoreTransaction(
+            Transaction.Key key, DataInputStream in, IdTable ids, TransactionTable transactions) throws IOException {
+        IdState owner = ids.get(new TransactionalId(in.readUTF()));
+        if (owner == null) {
+            return false;
+        }
         var transaction =
                 new Transaction(owner, new TransactionRef(key.producerId(), in.readInt(), key.number()), in.readLong());
         transaction.state = readState(in);
         transaction.versionOne = in.readBoolean();
-        return transaction;
+        transactions.add(transaction);
+        return true;
     }
 
-    private static <T> T present(@Nullable T restored) {
-        if (restored == null) {
-            throw new IllegalArgumentException("a transaction row refers to a row that does not exist");
+    private static boolean restoreParticipant(DataInputStream key, TransactionTable transactions) throws IOException {
+        Transaction transaction = transactions.get(readKey(key));
+        if (transaction == null) {
+            return false;
         }
-        return restored;
+        var topic = new TopicId(new UUID(key.readLong(), key.readLong()));
+        transactions.add(transaction, new PartitionId(topic, key.readInt()));
+        return true;
     }
 
     private static TransactionState readState(DataInputStream in) throws IOException {

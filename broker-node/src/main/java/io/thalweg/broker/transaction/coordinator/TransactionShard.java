@@ -25,6 +25,12 @@ public final class TransactionShard {
     private final EnlistProtocol enlistments;
     private final EndProtocol ends;
 
+    /**
+     * The keys of rows without their id or transaction. A forced recovery leaves them if it chooses a replica that had
+     * copied only part of a snapshot. The participants ask about such a transaction, and abort it.
+     */
+    private final List<byte[]> orphans = new ArrayList<>(0);
+
     /** @param index the index of the coordinator partition */
     public TransactionShard(int index, TransactionLimits limits, CoordinatorRules rules, CoordinatorHost host) {
         this.ledger = new Ledger(index, limits, rules, host);
@@ -40,7 +46,9 @@ public final class TransactionShard {
 
     /** Restores the committed rows one by one, in the order of their keys, before {@link #start}. */
     public void restore(byte[] key, byte[] value) {
-        TransactionRows.restore(key, value, ledger.ids, ledger.transactions);
+        if (!TransactionRows.restore(key, value, ledger.ids, ledger.transactions)) {
+            orphans.add(key);
+        }
     }
 
     /**
@@ -52,6 +60,7 @@ public final class TransactionShard {
      */
     public void start(long recoveryEpoch, long firstConnection) {
         ledger.firstConnection = firstConnection;
+        removeOrphans();
         ledger.start();
         onRecovery(recoveryEpoch);
     }
@@ -220,6 +229,14 @@ public final class TransactionShard {
                 open == null ? 0 : open.startTimeMillis,
                 state.user,
                 new ArrayList<>(partitions));
+    }
+
+    private void removeOrphans() {
+        var draft = new DecisionDraft();
+        draft.useReserve();
+        orphans.forEach(key -> draft.row(new TransactionRow(key, null)));
+        orphans.clear();
+        submitIfChanged(draft);
     }
 
     private void submitIfChanged(DecisionDraft draft) {
