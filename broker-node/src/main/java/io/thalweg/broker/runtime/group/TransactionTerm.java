@@ -157,7 +157,7 @@ final class TransactionTerm implements CoordinatorHost {
             request.run();
             return;
         }
-        var unused = context.ports()
+        context.ports()
                 .producerIds()
                 .get()
                 .whenComplete((fresh, failure) -> post(() -> {
@@ -196,7 +196,7 @@ final class TransactionTerm implements CoordinatorHost {
 
     @Override
     public void writeMarker(PartitionId participant, TransactionMarker marker, Consumer<Boolean> result) {
-        var unused = context.ports()
+        context.ports()
                 .participants()
                 .writeMarker(participant, marker)
                 .whenComplete((stored, failure) -> post(() -> result.accept(failure == null && stored)));

@@ -16,6 +16,7 @@ import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.access.ReplicaReport;
 import io.thalweg.broker.runtime.access.Subscription;
+import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.broker.runtime.link.TableReader;
 import io.thalweg.broker.runtime.link.TableWriter;
 import io.thalweg.metadata.model.PartitionId;
@@ -202,6 +203,26 @@ final class ScriptedPartition implements PartitionAccess {
         logEnd = request.batch().nextOffset();
         onAppended.accept(request.batch());
         log.add(new Waiting(request.batch(), request.predecessor(), listener));
+    }
+
+    @Override
+    public DiskSpace disk() {
+        return new DiskSpace() {
+            @Override
+            public boolean nearlyFull() {
+                return nearlyFull;
+            }
+
+            @Override
+            public boolean tooFullToFollow() {
+                return false;
+            }
+
+            @Override
+            public long freeBytes() {
+                return 0;
+            }
+        };
     }
 
     @Override
