@@ -1,7 +1,7 @@
 package io.thalweg.broker.group;
 
-import io.thalweg.broker.group.PendingOffsets.Entry;
 import io.thalweg.broker.group.PendingOffsets.Owner;
+import io.thalweg.broker.group.PendingOffsets.PendingOffset;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -18,7 +18,7 @@ final class PendingOffsetRows {
         return key.length > 0 && (key[0] == PENDING || key[0] == ENDED);
     }
 
-    static GroupRow of(Entry entry) {
+    static GroupRow of(PendingOffset entry) {
         return new GroupRow(key(entry), GroupRows.bytes(out -> {
             out.writeByte(VERSION);
             out.writeLong(entry.sequence());
@@ -29,7 +29,7 @@ final class PendingOffsetRows {
         }));
     }
 
-    static GroupRow removal(Entry entry) {
+    static GroupRow removal(PendingOffset entry) {
         return new GroupRow(key(entry), null);
     }
 
@@ -57,7 +57,7 @@ final class PendingOffsetRows {
             if (kind == ENDED) {
                 into.restoreEnded(producerId, in.readLong());
             } else {
-                into.put(new Entry(
+                into.put(new PendingOffset(
                         new Owner(producerId, keyIn.readLong()),
                         new GroupId(keyIn.readUTF()),
                         GroupRows.readPartition(keyIn),
@@ -69,7 +69,7 @@ final class PendingOffsetRows {
         }
     }
 
-    private static byte[] key(Entry entry) {
+    private static byte[] key(PendingOffset entry) {
         return GroupRows.bytes(out -> {
             out.writeByte(PENDING);
             out.writeLong(entry.owner().producerId());

@@ -28,10 +28,10 @@ public final class PendingOffsets {
     public record Owner(long producerId, long number) {}
 
     /** @param sequence orders the entries by the time of their writing */
-    record Entry(Owner owner, GroupId group, PartitionId partition, long sequence, CommittedOffset offset) {}
+    record PendingOffset(Owner owner, GroupId group, PartitionId partition, long sequence, CommittedOffset offset) {}
 
-    private final Map<Owner, Set<Entry>> byOwner = new LinkedHashMap<>();
-    private final Map<GroupId, Map<PartitionId, Set<Entry>>> byGroup = new HashMap<>();
+    private final Map<Owner, Set<PendingOffset>> byOwner = new LinkedHashMap<>();
+    private final Map<GroupId, Map<PartitionId, Set<PendingOffset>>> byGroup = new HashMap<>();
     /** By producer id, oldest first. */
     private final Map<Long, Long> ended = new LinkedHashMap<>();
 
@@ -80,7 +80,7 @@ public final class PendingOffsets {
         var decision = new DecisionBuilder();
         offsets.forEach((partition, offset) -> {
             remove(of(group, partition), earlier -> earlier.owner().equals(owner), decision);
-            var entry = new Entry(owner, group, partition, nextSequence, offset);
+            var entry = new PendingOffset(owner, group, partition, nextSequence, offset);
             put(entry);
             decision.row(PendingOffsetRows.of(entry));
         });
@@ -92,9 +92,9 @@ public final class PendingOffsets {
      *
      * @param commit stores an offset that takes effect
      */
-    void end(TransactionMarker marker, Consumer<Entry> commit, DecisionBuilder decision) {
+    void end(TransactionMarker marker, Consumer<PendingOffset> commit, DecisionBuilder decision) {
         var owner = new Owner(marker.producerId(), marker.number());
-        for (Entry entry : List.copyOf(byOwner.getOrDefault(owner, Set.of()))) {
+        for (PendingOffset entry : List.copyOf(byOwner.getOrDefault(owner, Set.of()))) {
             if (marker.committed()) {
                 commit.accept(entry);
                 remove(of(entry.group(), entry.partition()), other -> other.sequence() < entry.sequence(), decision);
@@ -119,7 +119,7 @@ public final class PendingOffsets {
         }
     }
 
-    void discard(Predicate<Entry> which, DecisionBuilder decision) {
+    void discard(Predicate<PendingOffset> which, DecisionBuilder decision) {
         remove(byOwner.values().stream().flatMap(Set::stream).toList(), which, decision);
     }
 
@@ -127,7 +127,7 @@ public final class PendingOffsets {
         ended.put(producerId, number);
     }
 
-    void put(Entry entry) {
+    void put(PendingOffset entry) {
         byOwner.computeIfAbsent(entry.owner(), owner -> new LinkedHashSet<>()).add(entry);
         byGroup.computeIfAbsent(entry.group(), group -> new LinkedHashMap<>())
                 .computeIfAbsent(entry.partition(), partition -> new LinkedHashSet<>())
@@ -137,15 +137,15 @@ public final class PendingOffsets {
         weight += weightOf(entry.offset());
     }
 
-    private List<Entry> of(GroupId group, PartitionId partition) {
+    private List<PendingOffset> of(GroupId group, PartitionId partition) {
         return List.copyOf(byGroup.getOrDefault(group, Map.of()).getOrDefault(partition, Set.of()));
     }
 
-    private void remove(List<Entry> entries, Predicate<Entry> which, DecisionBuilder decision) {
+    private void remove(List<PendingOffset> entries, Predicate<PendingOffset> which, DecisionBuilder decision) {
         entries.stream().filter(which).forEach(entry -> remove(entry, decision));
     }
 
-    private void remove(Entry entry, DecisionBuilder decision) {
+    private void remove(PendingOffset entry, DecisionBuilder decision) {
         removeFrom(byOwner, entry.owner(), entry);
         byGroup.computeIfPresent(entry.group(), (group, partitions) -> {
             removeFrom(partitions, entry.partition(), entry);
@@ -156,8 +156,8 @@ public final class PendingOffsets {
         decision.row(PendingOffsetRows.removal(entry));
     }
 
-    private static <K> void removeFrom(Map<K, Set<Entry>> index, K key, Entry entry) {
-        Set<Entry> entries = index.get(key);
+    private static <K> void removeFrom(Map<K, Set<PendingOffset>> index, K key, PendingOffset entry) {
+        Set<PendingOffset> entries = index.get(key);
         if (entries != null && entries.remove(entry) && entries.isEmpty()) {
             index.remove(key);
         }
