@@ -35,7 +35,7 @@ final class ArchitectureTest implements ArchitectureRules {
                 .shell("storage", "record", "log")
                 .shell("rpc", ABOVE, COMPRESSION, MODEL, COMMAND, IMAGE, APPLY, PLANNING, CODEC, PROTO, STREAM)
                 .shell("membership", "runtime", MODEL, COMMAND, IMAGE, APPLY, CODEC, PROTO)
-                .shell("metrics", "log", "security", "runtime", MODEL, IMAGE)
+                .shell("metrics", "log", "transaction", "security", "runtime", MODEL, IMAGE)
                 .shell("config", "security", MODEL)
                 .shell("net", "config", "rpc", "membership", "metrics", MODEL, PROTO, STREAM)
                 .shell("kafka", ABOVE, "rpc", "net", COMPRESSION, MODEL, IMAGE, PLANNING, CODEC, PROTO, STREAM)
