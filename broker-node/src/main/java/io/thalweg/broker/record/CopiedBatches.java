@@ -63,11 +63,20 @@ public final class CopiedBatches {
 
     /** The same with an append time. If that is positive, the gap is {@linkplain #isContent content}. */
     public static RecordBatch gap(long from, long to, BatchSeed seed, long appendTimeMillis) {
+        return gap(from, to, from, seed, appendTimeMillis);
+    }
+
+    /** A gap in place of an aborted batch. It has no source offset, so a mirror does not take it for a cleaning. */
+    public static RecordBatch abortedGap(long from, long to, BatchSeed seed) {
+        return gap(from, to, RecordBatch.NO_PRODUCER, seed, 0);
+    }
+
+    private static RecordBatch gap(long from, long to, long sourceOffset, BatchSeed seed, long appendTimeMillis) {
         int offsets = (int) Math.min(to - from, BatchValidator.MAX_RECORDS);
         ByteBuffer bytes = bytesOf(ControlRecords.gap(seed));
         bytes.putInt(BatchHeader.RECORD_COUNT_OFFSET, offsets);
         bytes.putInt(BatchHeader.LAST_OFFSET_DELTA_OFFSET, offsets - 1);
-        RecordBatch gap = seal(bytes, from, seed);
+        RecordBatch gap = seal(bytes, sourceOffset, seed);
         gap.stamp(from, 0, appendTimeMillis);
         return gap;
     }

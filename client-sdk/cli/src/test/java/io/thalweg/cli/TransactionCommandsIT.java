@@ -150,6 +150,9 @@ final class TransactionCommandsIT {
 
         assertThat(consume(target, "mirrored --read-uncommitted")).containsExactly("committed", "plain", "resumed");
         assertThat(target.records("mirrored", 0)).isEqualTo(source.records("mirrored", 0));
+        assertThat(source.client().copying().read(source.log("mirrored", 0), 0, -1))
+                .as("a gap with a source offset would make the mirror compact its target")
+                .allMatch(batch -> batch.sourceOffset() < 0);
         try (OpenTransaction foreign = new OpenTransaction(target.client(), "foreign", "mirrored", "foreign")) {
             CommandRun.of(mirror).ended(4, "TARGET_HAS_RECORDS");
             foreign.commit();

@@ -65,7 +65,7 @@ public final class TransactionFilter {
 
     /** The Gap keeps the leader epoch, because a reader sends it back with its next position. */
     private RecordBatch gapFor(RecordBatch batch) {
-        RecordBatch gap = CopiedBatches.gap(batch.baseOffset(), batch.nextOffset(), seed);
+        RecordBatch gap = CopiedBatches.abortedGap(batch.baseOffset(), batch.nextOffset(), seed);
         gap.stamp(batch.baseOffset(), batch.leaderEpoch(), 0);
         return gap;
     }

@@ -2,6 +2,7 @@ package io.thalweg.cli.mirror;
 
 import io.thalweg.cli.copy.Checkpoint;
 import io.thalweg.cli.copy.TargetLog;
+import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
@@ -69,7 +70,9 @@ final class TombstoneWatch {
         long expected = Math.max(offset, reached.done());
         for (StoredBatch batch : batches) {
             if (batch.nextOffset() > expected && batch.isCompactedFrom(expected)) {
-                return source.ends(name).highWatermark() != unchangedAt && hasRecordFrom(expected);
+                ListedOffset ends = source.ends(name);
+                boolean endsWithOpenTransaction = ends.offset() < ends.highWatermark();
+                return ends.highWatermark() != unchangedAt && (endsWithOpenTransaction || hasRecordFrom(expected));
             }
             expected = Math.max(expected, batch.nextOffset());
         }

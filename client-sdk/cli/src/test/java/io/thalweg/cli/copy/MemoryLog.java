@@ -27,6 +27,7 @@ public final class MemoryLog implements StoredLogs {
     private long start;
     private long end;
     private long uncommitted;
+    private long openFrom = Long.MAX_VALUE;
     private boolean stalled;
     private int cleanings;
     private long epoch;
@@ -54,6 +55,16 @@ public final class MemoryLog implements StoredLogs {
     public void produceUncommitted(int records) {
         produce(records);
         uncommitted += records;
+    }
+
+    /** Appends a record of a transaction that stays open. */
+    public void produceOpen() {
+        openFrom = Math.min(openFrom, end);
+        produce(1);
+    }
+
+    private long stableEnd() {
+        return Math.min(openFrom, end - uncommitted);
     }
 
     /** Waiting commits nothing from now on. */
@@ -130,7 +141,7 @@ public final class MemoryLog implements StoredLogs {
     @Override
     public ListedOffset ends(LogName log) {
         trouble.run();
-        return new ListedOffset(end - uncommitted, -1, start, end - uncommitted, end);
+        return new ListedOffset(stableEnd(), -1, start, end - uncommitted, end);
     }
 
     @Override
@@ -145,7 +156,7 @@ public final class MemoryLog implements StoredLogs {
             throw ThalwegException.of(ErrorReason.OFFSET_OUT_OF_RANGE, "no offset " + offset);
         }
         return batches.stream()
-                .filter(batch -> batch.nextOffset() > offset && batch.nextOffset() <= end - uncommitted)
+                .filter(batch -> batch.nextOffset() > offset && batch.nextOffset() <= stableEnd())
                 .limit(4)
                 .toList();
     }

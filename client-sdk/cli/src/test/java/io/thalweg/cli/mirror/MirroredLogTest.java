@@ -314,6 +314,29 @@ final class MirroredLogTest {
     }
 
     @Test
+    void shouldReportTombstonesThatOnlyAnOpenTransactionFollows() {
+        settings = COMPACTED;
+        source.produce(1);
+        Checkpoint saved = start().finish();
+        source.produce(1);
+        source.clean(2);
+        source.produceOpen();
+        source.compactAway(2);
+        now += 9_000;
+
+        start(saved).log().step();
+
+        assertThat(losses).singleElement().asString().contains("tombstones");
+    }
+
+    @Test
+    void shouldGiveUpOnATransactionThatNeverEnds() {
+        source.produceOpen();
+
+        assertThatThrownBy(start()::finish).hasMessageContaining("gave up waiting for an open transaction");
+    }
+
+    @Test
     void shouldNotReportTombstonesWhenOnlyControlBatchesWereRemoved() {
         settings = COMPACTED;
         source.produce(1);
