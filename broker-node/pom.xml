@@ -241,7 +241,7 @@
             <configuration>
               <groups>(${thalweg.test.unit}) &amp; simulator</groups>
               <includes>
-                <include>**/simulation/*Test.java</include>
+                <include>**/simulation/**/*Test.java</include>
               </includes>
               <forkCount>1</forkCount>
               <argLine>${thalweg.test.jvm} -XX:TieredStopAtLevel=4 -XX:+UseParallelGC</argLine>

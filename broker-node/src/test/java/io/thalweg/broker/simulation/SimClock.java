@@ -6,7 +6,7 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /** Virtual time in milliseconds, the events to come, the one source of chance, and the trace. */
-final class SimClock {
+public final class SimClock {
     private final PriorityQueue<Event> events = new PriorityQueue<>();
     private final SplittableRandom random;
     private final StringBuilder trace = new StringBuilder();
@@ -15,25 +15,25 @@ final class SimClock {
     private long scheduled;
     private long executed;
 
-    SimClock(long seed, boolean tracing) {
+    public SimClock(long seed, boolean tracing) {
         this.random = new SplittableRandom(seed);
         this.tracing = tracing;
     }
 
-    long now() {
+    public long now() {
         return now;
     }
 
-    void at(long time, Runnable action) {
+    public void at(long time, Runnable action) {
         events.add(new Event(Math.max(time, now), scheduled++, action));
     }
 
-    void in(long delay, Runnable action) {
+    public void in(long delay, Runnable action) {
         at(now + delay, action);
     }
 
     /** Runs the next event unless it lies beyond a time; false if there is none. */
-    boolean step(long until) {
+    public boolean step(long until) {
         Event next = events.peek();
         if (next == null || next.time > until) {
             now = Math.max(now, until);
@@ -46,30 +46,30 @@ final class SimClock {
         return true;
     }
 
-    long executed() {
+    public long executed() {
         return executed;
     }
 
     /** From low to high, both included. */
-    long between(long low, long high) {
+    public long between(long low, long high) {
         return low >= high ? low : random.nextLong(low, high + 1);
     }
 
-    boolean chance(double probability) {
+    public boolean chance(double probability) {
         return random.nextDouble() < probability;
     }
 
-    int pick(int bound) {
+    public int pick(int bound) {
         return random.nextInt(bound);
     }
 
     /** A delay that is mostly short and sometimes long. */
-    long delay(long usual, long longest) {
+    public long delay(long usual, long longest) {
         return chance(0.03) ? between(usual, longest) : between(0, usual);
     }
 
     @FormatMethod
-    void note(String format, @Nullable Object... values) {
+    public void note(String format, @Nullable Object... values) {
         if (tracing) {
             trace.append(String.format("%6d  ", now))
                     .append(String.format(format, values))
@@ -77,7 +77,7 @@ final class SimClock {
         }
     }
 
-    String trace() {
+    public String trace() {
         return trace.toString();
     }
 

@@ -1,8 +1,8 @@
 package io.thalweg.broker.simulation;
 
 /** An invariant does not hold. */
-final class Violation extends RuntimeException {
-    Violation(String invariant, String message) {
+public final class Violation extends RuntimeException {
+    public Violation(String invariant, String message) {
         super(invariant + ": " + message);
     }
 }
