@@ -15,6 +15,7 @@ import io.thalweg.system.chaos.load.OwnLibrary;
 import io.thalweg.system.chaos.load.Recorder;
 import io.thalweg.system.chaos.load.Topic;
 import io.thalweg.system.chaos.load.TopicLoad;
+import io.thalweg.system.chaos.load.TransactionLoad;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,8 @@ final class Applications implements AutoCloseable {
     private final List<Runnable> readers;
     private final TopicLoad topics;
     private final GroupLoad group;
+    private final ClientLibrary library;
+    private @Nullable TransactionLoad transactions;
 
     private Applications(BrokerSet brokers, Topic topic, Random random, @Nullable String kafkaGroupProtocol) {
         clients = IntStream.range(0, 2)
@@ -39,7 +42,7 @@ final class Applications implements AutoCloseable {
                 .toList();
         ThalwegClient one = clients.get(0);
         ThalwegClient other = clients.get(1);
-        ClientLibrary library = kafkaGroupProtocol == null
+        library = kafkaGroupProtocol == null
                 ? new OwnLibrary(one, other, topic, recorder)
                 : new KafkaLibrary(brokers.kafkaBootstrap(), kafkaGroupProtocol, topic, recorder);
         writers = List.of(
@@ -58,6 +61,12 @@ final class Applications implements AutoCloseable {
     /** @param kafkaGroupProtocol if there is one, Kafka's clients write and read */
     static Applications start(BrokerSet brokers, Topic topic, Random random, @Nullable String kafkaGroupProtocol) {
         return new Applications(brokers, topic, random, kafkaGroupProtocol);
+    }
+
+    /** Adds transactional clients. Their topics must be dumped through the result before {@link #judge}. */
+    TransactionLoad startTransactions(ThalwegClient observer, long seed) {
+        transactions = new TransactionLoad(observer, library.transactions(), recorder, seed);
+        return transactions;
     }
 
     /** For the steps of a test itself. Those of applications may time out; these must not. */
@@ -79,6 +88,9 @@ final class Applications implements AutoCloseable {
      */
     void awaitWrites(int more, Duration limit) throws InterruptedException {
         recorder.awaitWrites(more, limit);
+        if (transactions != null) {
+            transactions.awaitCommits(limit);
+        }
     }
 
     /** Whether one of them saw what no broker may do: the run has failed, whatever comes. */
@@ -101,6 +113,9 @@ final class Applications implements AutoCloseable {
         List<Finding> findings = new ArrayList<>(LogRules.findings(log));
         findings.addAll(GroupRules.findings(members));
         findings.addAll(topics.findings());
+        if (transactions != null) {
+            findings.addAll(transactions.findings(report));
+        }
         findings.addAll(recorder.surprises());
         report.accept(log.writes().size() + " writes, " + log.sights().size() + " reads, "
                 + log.ends().size() + " ends; group: " + members.deliveries().size() + " deliveries, "

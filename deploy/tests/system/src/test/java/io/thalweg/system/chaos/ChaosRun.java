@@ -8,6 +8,7 @@ import io.thalweg.system.chaos.history.Finding;
 import io.thalweg.system.chaos.history.Sight;
 import io.thalweg.system.chaos.load.Dump;
 import io.thalweg.system.chaos.load.Topic;
+import io.thalweg.system.chaos.load.TransactionLoad;
 import io.thalweg.system.chaos.nemesis.Nemesis;
 import io.thalweg.system.chaos.nemesis.Target;
 import io.thalweg.system.chaos.network.NetworkKind;
@@ -41,6 +42,7 @@ final class ChaosRun {
     private final List<String> wanted;
     private final NetworkKind network;
     private @Nullable String kafkaGroupProtocol;
+    private boolean withTransactions;
 
     /**
      * @param shim what goes under the disks of the brokers
@@ -65,6 +67,12 @@ final class ChaosRun {
     /** Lets Kafka's clients write and read; their group has this protocol. */
     ChaosRun withKafkaClients(String groupProtocol) {
         kafkaGroupProtocol = groupProtocol;
+        return this;
+    }
+
+    /** Adds transactional writers and exactly-once copiers, which use the same client library. */
+    ChaosRun withTransactions() {
+        withTransactions = true;
         return this;
     }
 
@@ -109,14 +117,18 @@ final class ChaosRun {
             throws InterruptedException {
         List<Finding> findings = new ArrayList<>();
         try (Applications applications = Applications.start(brokers, TOPIC, new Random(seed), kafkaGroupProtocol)) {
+            TransactionLoad transactions = withTransactions ? applications.startTransactions(client, seed) : null;
             try {
                 ordeal.suffer(brokers, client, nemesis, applications);
+                if (transactions != null) {
+                    transactions.awaitCommits(RECOVERY);
+                }
             } catch (IllegalStateException e) {
                 findings.add(new Finding("L1", String.valueOf(e.getMessage())));
                 brokers.heal();
             }
             applications.endWriting();
-            findings.addAll(applications.judge(dumps(client, nemesis), RECOVERY, report));
+            findings.addAll(applications.judge(dumps(client, nemesis, transactions), RECOVERY, report));
         }
         return findings;
     }
@@ -143,12 +155,21 @@ final class ChaosRun {
     }
 
     /** Lets each broker in turn lead everything, and reads it all. */
-    private static Map<String, List<Sight>> dumps(ThalwegClient client, Nemesis nemesis) throws InterruptedException {
+    private static Map<String, List<Sight>> dumps(
+            ThalwegClient client, Nemesis nemesis, @Nullable TransactionLoad transactions) throws InterruptedException {
         nemesis.awaitWhole("the last fault");
+        if (transactions != null) {
+            transactions.end(RECOVERY);
+        }
         Map<String, List<Sight>> dumps = new TreeMap<>();
         for (int broker = 1; broker <= BrokerSet.SIZE; broker++) {
             Leadership.give(client, TOPIC, broker, RECOVERY);
             dumps.put("broker " + broker, Dump.of(client, "dump of broker " + broker, TOPIC));
+            if (transactions != null) {
+                Leadership.give(client, TransactionLoad.INPUT, broker, RECOVERY);
+                Leadership.give(client, TransactionLoad.OUTPUT, broker, RECOVERY);
+                transactions.dump("broker " + broker);
+            }
         }
         return dumps;
     }

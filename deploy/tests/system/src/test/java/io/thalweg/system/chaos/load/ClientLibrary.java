@@ -15,4 +15,7 @@ public interface ClientLibrary {
 
     /** Reads in the group, and commits. */
     Runnable member(int id, GroupRecorder group);
+
+    /** The transactional clients of the same library. */
+    TransactionLibrary transactions();
 }

@@ -81,7 +81,7 @@ public final class GroupLoad {
         }
     }
 
-    private static Map<Integer, Long> committed(GroupDescription description) {
+    static Map<Integer, Long> committed(GroupDescription description) {
         return description.committed().entrySet().stream()
                 .collect(Collectors.toMap(
                         offset -> offset.getKey().partition(),

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -56,10 +57,14 @@ public record KafkaLibrary(String bootstrap, String groupProtocol, Topic topic, 
     @Override
     public Runnable reader(int id) {
         String name = "reader-" + id;
-        KafkaConsumer<String, Long> consumer = consumer(settings(name));
-        consumer.assign(partitions());
+        return reader(name, topic, settings(name), recorder::sight);
+    }
+
+    Runnable reader(String name, Topic read, Map<String, Object> settings, Consumer<Sight> sink) {
+        KafkaConsumer<String, Long> consumer = consumer(settings);
+        consumer.assign(partitions(read));
         Worker.Step step = () -> consumer.poll(POLL)
-                .forEach(record -> recorder.sight(new Sight(
+                .forEach(record -> sink.accept(new Sight(
                         name,
                         record.partition(),
                         record.offset(),
@@ -76,7 +81,7 @@ public record KafkaLibrary(String bootstrap, String groupProtocol, Topic topic, 
     }
 
     private void askForEnds(Admin admin) throws InterruptedException {
-        for (TopicPartition partition : partitions()) {
+        for (TopicPartition partition : partitions(topic)) {
             long invoked = System.nanoTime();
             try {
                 long end = admin.listOffsets(Map.of(partition, OffsetSpec.latest()))
@@ -94,23 +99,32 @@ public record KafkaLibrary(String bootstrap, String groupProtocol, Topic topic, 
     @Override
     public Runnable member(int id, GroupRecorder group) {
         String name = "member-" + id;
+        return new KafkaMember(consumer(memberSettings(name, GroupLoad.GROUP)), name, topic, recorder, group)::end;
+    }
+
+    @Override
+    public TransactionLibrary transactions() {
+        return new KafkaTransactions(this);
+    }
+
+    Map<String, Object> memberSettings(String name, String group) {
         Map<String, Object> settings = settings(name);
-        settings.put("group.id", GroupLoad.GROUP);
+        settings.put("group.id", group);
         settings.put("group.protocol", groupProtocol);
         if (groupProtocol.equals("classic")) {
             settings.put("session.timeout.ms", SESSION_MILLIS);
             settings.put("heartbeat.interval.ms", 500);
         }
-        return new KafkaMember(consumer(settings), name, topic, recorder, group)::end;
+        return settings;
     }
 
-    private static KafkaConsumer<String, Long> consumer(Map<String, Object> settings) {
+    static KafkaConsumer<String, Long> consumer(Map<String, Object> settings) {
         settings.put("auto.offset.reset", "earliest");
         settings.put("enable.auto.commit", false);
         return new KafkaConsumer<>(settings, new StringDeserializer(), new LongDeserializer());
     }
 
-    private Map<String, Object> settings(String name) {
+    Map<String, Object> settings(String name) {
         return new HashMap<>(Map.of(
                 "bootstrap.servers", bootstrap,
                 "client.id", name,
@@ -118,7 +132,7 @@ public record KafkaLibrary(String bootstrap, String groupProtocol, Topic topic, 
                 "default.api.timeout.ms", 2 * REQUEST_MILLIS));
     }
 
-    private List<TopicPartition> partitions() {
+    private static List<TopicPartition> partitions(Topic topic) {
         return IntStream.range(0, topic.partitions())
                 .mapToObj(partition -> new TopicPartition(topic.name(), partition))
                 .toList();

@@ -26,6 +26,11 @@ public record OwnLibrary(ThalwegClient one, ThalwegClient other, Topic topic, Re
         return Member.start(inTurn(id), "member-" + id, topic, recorder, group)::end;
     }
 
+    @Override
+    public TransactionLibrary transactions() {
+        return new OwnTransactions(one, other, recorder);
+    }
+
     private ThalwegClient inTurn(int id) {
         return id % 2 == 1 ? one : other;
     }

@@ -19,11 +19,20 @@ public final class Reader {
 
     /** Reads until the returned handle is run. */
     public static Runnable start(ThalwegClient client, String name, Topic topic, Recorder recorder) {
+        return start(client, name, topic, recorder, recorder::sight);
+    }
+
+    static Runnable start(
+            ThalwegClient client,
+            String name,
+            Topic topic,
+            Recorder recorder,
+            java.util.function.Consumer<Sight> sink) {
         Consumer<String, Long> consumer = assigned(client, topic);
         Worker worker = Worker.start(
                 name,
                 recorder,
-                () -> consumer.poll(POLL).forEach(record -> recorder.sight(sight(name, record))),
+                () -> consumer.poll(POLL).forEach(record -> sink.accept(sight(name, record))),
                 consumer::close);
         return worker::end;
     }
