@@ -383,7 +383,7 @@ public final class GroupShard {
                 .sorted(PartitionOrder.BY_TOPIC_AND_INDEX)
                 .toList();
         removed.stream()
-                .filter(group.offsets()::containsKey)
+                .filter(partition -> group.offsets().containsKey(partition))
                 .forEach(partition -> group.forgetOffset(partition, decision));
         pending.discard(groupId, removed, decision);
         forgetIfEmpty(group);

@@ -136,7 +136,7 @@ final class TransactionTrackerTest {
 
     @Test
     void shouldKeepOnlyTheRowsOfTheRetainedLogThroughManyTransactions() {
-        int retained = 100;
+        long retained = 100;
         for (int number = 1; number <= 20_000; number++) {
             batch(number, 1, "a");
             persist();

@@ -17,6 +17,7 @@ import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -133,7 +134,7 @@ public final class TransactionRouter implements TransactionCoordinators, Transac
 
     /** Fails the calls to brokers that have been fenced or have restarted, so that they go to the new leaders. */
     public void onImage(ClusterImage image) {
-        for (TransactionStream stream : streams.values()) {
+        for (TransactionStream stream : List.copyOf(streams.values())) {
             Broker broker = image.broker(stream.peer().id());
             if (broker == null || !broker.active() || !broker.identity().equals(stream.peer())) {
                 stream.close("has left the cluster");
