@@ -46,16 +46,17 @@ final class FailurePageTest {
 
         assertThat(named)
                 .hasSizeGreaterThan(5)
-                .allSatisfy(rule -> assertThat(
-                                SOURCES.get("RuleMutationTest.java") + SOURCES.get("EpochScenariosTest.java"))
+                .allSatisfy(rule -> assertThat(SOURCES.get("RuleMutationTest.java")
+                                + SOURCES.get("Mutation.java")
+                                + SOURCES.get("CoordinatorRules.java")
+                                + SOURCES.get("EpochScenariosTest.java"))
                         .contains(rule.group(1)));
     }
 
     @Test
     void shouldHaveARowForEachOfTheKnownFailures() {
-        for (int number = 1; number <= 41; number++) {
-            boolean together = number >= 25 && number <= 28;
-            assertThat(page).contains(together ? "| 25-28 |" : "| " + number + " |");
+        for (int number = 1; number <= 47; number++) {
+            assertThat(page).contains("| " + number + " |");
         }
     }
 }

@@ -52,6 +52,7 @@ final class ChaosIT {
                             shim,
                             FIXED ? fixed(network, shim.isPresent()) : wanted(),
                             network)
+                    .withTransactions()
                     .run(Duration.ofSeconds(FIXED ? 0 : Integer.getInteger("chaos.seconds", 8)));
             assertThat(findings.stream().limit(MOST_SHOWN))
                     .as("%d findings of seed %d; logs and data are in %s", findings.size(), seed, folder)

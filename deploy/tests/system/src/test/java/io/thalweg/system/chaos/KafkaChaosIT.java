@@ -36,6 +36,7 @@ final class KafkaChaosIT {
                         faults(network, seconds),
                         network)
                 .withKafkaClients(groupProtocol)
+                .withTransactions()
                 .run(Duration.ofSeconds(seconds));
 
         assertThat(findings.stream().limit(MOST_SHOWN))
