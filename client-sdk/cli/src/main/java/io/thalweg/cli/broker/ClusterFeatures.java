@@ -26,7 +26,7 @@ final class ClusterFeatures implements Callable<Integer> {
     private final OutputOptions output = new OutputOptions();
 
     @Option(
-            names = "--finalise",
+            names = {"--finalise", "--finalize"},
             paramLabel = "LEVEL",
             description = "switch to this level permanently; brokers that do not support it can no longer join")
     private @Nullable Integer level;

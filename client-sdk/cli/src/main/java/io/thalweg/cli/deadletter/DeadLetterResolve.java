@@ -48,7 +48,7 @@ abstract class DeadLetterResolve implements Callable<Integer> {
         @Option(
                 names = "--to",
                 paramLabel = "TOPIC",
-                description = "select only dead letters from this topic, and do"
+                description = "select only dead letters whose source is this topic, and do"
                         + " not compare them with the original records")
         private @Nullable String to;
 
