@@ -143,15 +143,9 @@ final class NodeBuilder {
         var sources = serviceSources(runtime, appends, membership, blocks, groups, events, listeners);
         SecurityCensus census = createSecurityCensus(membership);
         NodeStatistics statistics = startStatistics(groups, runtime, listeners);
+        var coordinators = transactions.coordinators();
         var services = new ClientServices(
-                sources,
-                transactions.coordinators(),
-                security.authorization(),
-                census,
-                statistics,
-                clock,
-                readers,
-                timer);
+                sources, coordinators, security.authorization(), census, statistics, clock, readers, timer);
         Server peerPort = listeners.openPeerPort(peerServices(peers, transactions, services, voter));
         ClientPort clientPort = listeners.openClientPort(services, security, clock.nanos());
         HttpEndpoints httpPort = listeners.openHttpPort(state, consoleSite(clientPort));
