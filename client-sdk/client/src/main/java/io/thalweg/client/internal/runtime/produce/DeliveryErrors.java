@@ -99,7 +99,7 @@ final class DeliveryErrors {
         return ThalwegException.of(
                 ErrorReason.SEQUENCE_BROKEN,
                 "the leader of " + partition
-                        + " does not know the sequence numbers of the preceding batches; this batch may have been stored");
+                        + " does not know the sequence numbers of the preceding batches, whose outcome is unknown");
     }
 
     /** For a batch that cannot be compressed, as without the native library of the codec. */
