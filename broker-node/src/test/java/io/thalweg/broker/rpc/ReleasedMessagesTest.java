@@ -17,11 +17,13 @@ import io.thalweg.proto.v1.Fetch;
 import io.thalweg.proto.v1.Group;
 import io.thalweg.proto.v1.Metadata;
 import io.thalweg.proto.v1.PeerStatistics;
+import io.thalweg.proto.v1.PeerTransaction;
 import io.thalweg.proto.v1.Produce;
 import io.thalweg.proto.v1.RecordOuterClass;
 import io.thalweg.proto.v1.Replication;
 import io.thalweg.proto.v1.Statistics;
 import io.thalweg.proto.v1.Stream;
+import io.thalweg.proto.v1.Transaction;
 import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -42,11 +44,13 @@ final class ReleasedMessagesTest {
             Group.getDescriptor(),
             Metadata.getDescriptor(),
             PeerStatistics.getDescriptor(),
+            PeerTransaction.getDescriptor(),
             Produce.getDescriptor(),
             RecordOuterClass.getDescriptor(),
             Replication.getDescriptor(),
             Statistics.getDescriptor(),
-            Stream.getDescriptor());
+            Stream.getDescriptor(),
+            Transaction.getDescriptor());
 
     @Test
     void shouldKeepEveryReleasedCallFieldAndValue() throws IOException {

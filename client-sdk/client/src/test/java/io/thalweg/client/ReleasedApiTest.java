@@ -65,7 +65,9 @@ final class ReleasedApiTest {
                 .filter(type -> !type.isBinaryCompatible() || !type.isSourceCompatible())
                 .toList();
         assertThat(broken)
-                .withFailMessage(() -> new StdoutOutputGenerator(options, new ArrayList<>(broken)).generate())
+                .withFailMessage(() ->
+                        broken.stream().map(JApiClass::getFullyQualifiedName).toList() + "\n"
+                                + new StdoutOutputGenerator(options, new ArrayList<>(broken)).generate())
                 .isEmpty();
     }
 

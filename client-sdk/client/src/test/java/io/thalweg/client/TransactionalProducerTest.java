@@ -190,8 +190,10 @@ final class TransactionalProducerTest {
     void shouldFinishACommitInTheBackgroundAfterReportingAnUnknownOutcome() {
         try (var client =
                 rig.cluster.client().requestTimeout(Duration.ofSeconds(1)).connect()) {
+            // The delivery timeout also limits the send, so the connections are opened first.
+            write(client.producer(Serdes.string(), Serdes.string()).transactional("billing-1"), "first");
             var producer = client.producer(Serdes.string(), Serdes.string())
-                    .deliveryTimeout(Duration.ofSeconds(2))
+                    .deliveryTimeout(Duration.ofSeconds(3))
                     .transactional("billing-1");
             coordinator.stall(true);
 
@@ -199,8 +201,8 @@ final class TransactionalProducerTest {
             coordinator.stall(false);
 
             assertThat(failure.outcomeUnknown()).isTrue();
-            until(() -> !coordinator.committed("invoices").isEmpty());
-            assertContinues(producer, "a");
+            until(() -> coordinator.committed("invoices").contains("a"));
+            assertContinues(producer, "first", "a");
         }
     }
 
