@@ -8,6 +8,7 @@ import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.config.Options;
 import japicmp.model.JApiClass;
+import japicmp.output.OutputFilter;
 import japicmp.output.stdout.StdoutOutputGenerator;
 import java.io.File;
 import java.io.IOException;
@@ -61,13 +62,13 @@ final class ReleasedApiTest {
                         jar(Path.of("target/classes"), folder.resolve("present.jar"), "present"));
 
         assertThat(classes).filteredOn(type -> type.getOldClass().isPresent()).hasSizeGreaterThan(50);
+        // Leaves only what is public or protected in either version.
+        new OutputFilter(options).filter(classes);
         List<JApiClass> broken = classes.stream()
                 .filter(type -> !type.isBinaryCompatible() || !type.isSourceCompatible())
                 .toList();
         assertThat(broken)
-                .withFailMessage(() ->
-                        broken.stream().map(JApiClass::getFullyQualifiedName).toList() + "\n"
-                                + new StdoutOutputGenerator(options, new ArrayList<>(broken)).generate())
+                .withFailMessage(() -> new StdoutOutputGenerator(options, new ArrayList<>(broken)).generate())
                 .isEmpty();
     }
 
