@@ -9,8 +9,8 @@ import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.transaction.partition.TransactionTracker;
 import io.thalweg.broker.transaction.partition.TransactionView;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,7 +24,7 @@ final class ModelReplica {
 
     private final World world;
     private final BatchSeed seed;
-    private final Map<ByteBuffer, byte[]> producerRows = new TreeMap<>();
+    private final Map<byte[], byte[]> producerRows = new TreeMap<>(Arrays::compareUnsigned);
     private MemoryLogStore store;
     private ProducerTable producers = new ProducerTable();
     private TransactionTracker tracker;
@@ -98,7 +98,7 @@ final class ModelReplica {
     private void store() {
         storedHighWatermark = highWatermark;
         for (ProducerRow row : producers.takeDirtyRows()) {
-            producerRows.compute(ByteBuffer.wrap(row.key()), (key, old) -> row.value());
+            producerRows.compute(row.key(), (key, old) -> row.value());
         }
         LogChanges changes = new LogChanges();
         tracker.store(highWatermark, changes);
@@ -170,7 +170,7 @@ final class ModelReplica {
     void restart() {
         highWatermark = storedHighWatermark;
         producers = new ProducerTable();
-        producerRows.forEach((key, value) -> producers.load(key.array(), value));
+        producerRows.forEach(producers::load);
         tracker = new TransactionTracker(store, LOG);
         if (!world.breaks(Mutation.RESTART_WITHOUT_ROWS)) {
             tracker.recover(highWatermark);
