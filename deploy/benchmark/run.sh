@@ -7,6 +7,7 @@
 #   run.sh --systems thalweg,nats --scenarios produce  against NATS JetStream; needs nats-server on the PATH
 #   run.sh --systems thalweg,secured --scenarios produce-1kb-12p,large-1kb-12p      the cost of TLS and ACLs
 #   run.sh --systems kafka-port,kafka --scenarios produce-1kb-12p      Kafka's client against both systems
+#   run.sh --scenarios transactions                    exactly-once loops; also with --systems kafka-port,kafka
 #   run.sh --java /path/to/jdk-17,/path/to/jdk-25      compares JDKs
 #   run.sh regression                                  compares this build with the latest release; takes ten minutes
 #   run.sh --micro [PATTERN] [JMH OPTIONS]             microbenchmarks

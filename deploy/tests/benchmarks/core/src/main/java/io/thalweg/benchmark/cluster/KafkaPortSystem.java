@@ -47,7 +47,9 @@ public final class KafkaPortSystem implements SystemUnderTest {
     /** Kafka's driver finds the controller by an API that the port does not have. */
     @Override
     public boolean can(Workload workload) {
-        return workload.kind() != Workload.Kind.KILL_LEADER && workload.kind() != Workload.Kind.KILL_CONTROLLER;
+        return client.can(workload)
+                && workload.kind() != Workload.Kind.KILL_LEADER
+                && workload.kind() != Workload.Kind.KILL_CONTROLLER;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.thalweg.benchmark.cluster;
 
 import io.thalweg.benchmark.driver.Durability;
+import io.thalweg.benchmark.load.Workload;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -57,6 +58,11 @@ public final class KafkaSystem implements SystemUnderTest {
     @Override
     public Durability ownDurability() {
         return Durability.PAGE_CACHE;
+    }
+
+    @Override
+    public boolean can(Workload workload) {
+        return !workload.kind().needsListener();
     }
 
     @Override

@@ -74,6 +74,7 @@ public final class NatsSystem implements SystemUnderTest {
                 && workload.topic().partitions() < MANY_PARTITIONS
                 && workload.records().idlePartitions() == 0
                 && workload.topic().retentionBytes() == 0
+                && !workload.kind().isLoop()
                 && !NEED_THE_CONTROLLER.contains(workload.kind());
     }
 

@@ -1,6 +1,7 @@
 package io.thalweg.benchmark.cluster;
 
 import io.thalweg.benchmark.driver.Durability;
+import io.thalweg.benchmark.load.Workload;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,6 +32,12 @@ public final class SecuredSystem implements SystemUnderTest {
     @Override
     public Durability ownDurability() {
         return plain.ownDurability();
+    }
+
+    /** The ACLs of its load generator cover only topics. */
+    @Override
+    public boolean can(Workload workload) {
+        return !workload.kind().isLoop();
     }
 
     @Override

@@ -23,6 +23,11 @@ public interface Driver extends AutoCloseable {
     /** Reads all partitions of a topic, without a group, from the end of each at this moment. */
     LoadConsumer consumer(String topic);
 
+    /** Starts a loop, in a system that can run it. */
+    default LoadLoop loop(LoopSpec spec) {
+        throw new UnsupportedOperationException("this system has no transactions");
+    }
+
     @Override
     void close();
 }

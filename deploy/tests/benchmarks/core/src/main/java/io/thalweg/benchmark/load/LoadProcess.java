@@ -1,6 +1,7 @@
 package io.thalweg.benchmark.load;
 
 import io.thalweg.benchmark.driver.Driver;
+import io.thalweg.benchmark.driver.LoopSpec.Mode;
 import io.thalweg.benchmark.load.Workload.Kind;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -97,6 +98,9 @@ public final class LoadProcess {
                 case KILL_LEADER, KILL_CONTROLLER -> new GapRun(driver, workload).run();
                 case RESTART -> new RestartRun(driver, workload).run();
                 case DAY -> new DayRun(driver, workload, processes).run();
+                case TRANSACTIONS -> new LoopRun(driver, workload, processes, Mode.TRANSACTIONS).run();
+                case LISTEN_EXACTLY_ONCE -> new LoopRun(driver, workload, processes, Mode.EXACTLY_ONCE).run();
+                case LISTEN_AT_LEAST_ONCE -> new LoopRun(driver, workload, processes, Mode.AT_LEAST_ONCE).run();
                 case IDLE -> new IdleRun(workload, processes).run();
             };
         }

@@ -4,6 +4,7 @@ package io.thalweg.benchmark.load;
 public enum Metric {
     RECORDS_PER_SECOND("records/s", true),
     MEGABYTES_PER_SECOND("MB/s", true),
+    TRANSACTIONS_PER_SECOND("transactions/s", true),
     /** Of all brokers and the load generator. */
     CPU_SECONDS_PER_GIGABYTE("CPU-s/GB", false),
     RECORDS_PER_CPU_SECOND("records per CPU-s", true),

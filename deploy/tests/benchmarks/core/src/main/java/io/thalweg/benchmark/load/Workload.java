@@ -39,8 +39,24 @@ public record Workload(Kind kind, TopicSpec topic, ProducerSpec producer, Record
         RESTART,
         /** Write more than is kept, then delete it. */
         DAY,
+        /** Consume, produce and commit in small transactions. */
+        TRANSACTIONS,
+        /** Consume and produce with Thalweg's listener, in transactions. */
+        LISTEN_EXACTLY_ONCE,
+        /** The same without transactions. */
+        LISTEN_AT_LEAST_ONCE,
         /** Do nothing. */
-        IDLE
+        IDLE;
+
+        /** Whether it needs Thalweg's client. */
+        public boolean needsListener() {
+            return this == LISTEN_EXACTLY_ONCE || this == LISTEN_AT_LEAST_ONCE;
+        }
+
+        /** Whether it runs consume-transform-produce loops. */
+        public boolean isLoop() {
+            return this == TRANSACTIONS || needsListener();
+        }
     }
 
     /**
@@ -48,9 +64,9 @@ public record Workload(Kind kind, TopicSpec topic, ProducerSpec producer, Record
      *
      * @param bytes of a value
      * @param keys number of different keys, 0 for records without a key
-     * @param producers that send at the same time, a thread each
+     * @param producers or loops that send at the same time, a thread each
      * @param perSecond rate of all, 0 for none
-     * @param totalBytes written before a consumer or a restart is measured, or in a day
+     * @param totalBytes written before a consumer, a loop or a restart is measured, or in a day
      * @param idlePartitions of another topic that nobody uses
      */
     public record Records(int bytes, int keys, int producers, int perSecond, long totalBytes, int idlePartitions) {}

@@ -24,6 +24,7 @@ public final class Catalogue {
     private static final int MANY = 1_000;
     private static final int VERY_MANY = 10_000;
     private static final int KEYS = 10_000;
+    private static final long BACKLOG_RECORDS = 5_000;
     private static final long GB = 1_000_000_000L;
     private static final long KEPT_BYTES = 200_000_000;
     private static final ProducerSpec DEFAULT = new ProducerSpec(16 << 10, 5, Codec.NONE);
@@ -43,6 +44,7 @@ public final class Catalogue {
         partitions();
         latency();
         consume();
+        transactions();
         day();
         if (!quick) {
             sustained();
@@ -120,6 +122,19 @@ public final class Catalogue {
     private void consume(Kind kind, String name, String title, int bytes) {
         Records records = new Records(bytes, 0, 1, 0, consumedBytes, 0);
         scenarios.add(new Scenario(name, title, Section.CONSUME, kind, topic(PARTITIONS, 3), BIG, records, false));
+    }
+
+    /** The 32 loops go first, since they warm the brokers up faster than one. */
+    private void transactions() {
+        loops("transactions-32", "32 loops, 10 records per transaction", Kind.TRANSACTIONS, 32, 32);
+        loops("transactions-1", "1 loop, 10 records per transaction", Kind.TRANSACTIONS, 1, 1);
+        loops("listener-exactly-once", "listener, exactly once", Kind.LISTEN_EXACTLY_ONCE, 1, PARTITIONS);
+        loops("listener-at-least-once", "listener, at least once", Kind.LISTEN_AT_LEAST_ONCE, 1, PARTITIONS);
+    }
+
+    private void loops(String name, String title, Kind kind, int loops, int partitions) {
+        Records records = new Records(SMALL, KEYS, loops, 0, partitions * BACKLOG_RECORDS * SMALL, 0);
+        scenarios.add(new Scenario(name, title, Section.TRANSACTIONS, kind, topic(partitions, 3), BIG, records, false));
     }
 
     private void others() {

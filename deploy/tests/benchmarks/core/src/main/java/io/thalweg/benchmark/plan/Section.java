@@ -11,6 +11,7 @@ public enum Section {
     PARTITIONS("Produce with keys, over many partitions and beside them (16 KB, linger 5 ms)"),
     LATENCY("Latency at a fixed rate, linger 0, from when a record was due"),
     CONSUME("Consume, one consumer of twelve partitions"),
+    TRANSACTIONS("Consume, transform and produce, with records of 100 B"),
     DAY("A day of data at once: twelve partitions that keep 200 MB each, 256 KB batches"),
     SUSTAINED("The first ten minutes of new brokers: twelve partitions that keep 200 MB each, 256 KB batches"),
     IDLE("Brokers that nobody uses"),
@@ -59,6 +60,8 @@ public enum Section {
                         Metric.FIRST_END_TO_END_P99);
             case CONSUME ->
                 List.of(Metric.RECORDS_PER_SECOND, Metric.MEGABYTES_PER_SECOND, Metric.RECORDS_PER_CPU_SECOND);
+            case TRANSACTIONS ->
+                List.of(Metric.TRANSACTIONS_PER_SECOND, Metric.RECORDS_PER_SECOND, Metric.RECORDS_PER_CPU_SECOND);
             case DAY ->
                 List.of(
                         Metric.FIRST_GIGABYTE,
@@ -81,9 +84,9 @@ public enum Section {
         };
     }
 
-    /** Whether the brokers are warmed up before the first scenario. */
+    /** Whether the brokers are warmed up with plain writes before the first scenario. */
     boolean isWarm() {
-        return this != IDLE && this != RESTART && this != SUSTAINED;
+        return this != IDLE && this != RESTART && this != SUSTAINED && this != TRANSACTIONS;
     }
 
     /** How long its scenarios run: as the user asked, unless their length is their subject. */

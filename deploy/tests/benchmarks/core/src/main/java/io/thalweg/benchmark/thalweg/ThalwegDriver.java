@@ -3,7 +3,9 @@ package io.thalweg.benchmark.thalweg;
 import io.thalweg.benchmark.driver.Driver;
 import io.thalweg.benchmark.driver.Durability;
 import io.thalweg.benchmark.driver.LoadConsumer;
+import io.thalweg.benchmark.driver.LoadLoop;
 import io.thalweg.benchmark.driver.LoadProducer;
+import io.thalweg.benchmark.driver.LoopSpec;
 import io.thalweg.benchmark.driver.ProducerSpec;
 import io.thalweg.benchmark.driver.TopicSpec;
 import io.thalweg.client.ThalwegClient;
@@ -117,6 +119,11 @@ final class ThalwegDriver implements Driver {
             consumer.position(partition);
         });
         return new ThalwegLoadConsumer(consumer, partitions);
+    }
+
+    @Override
+    public LoadLoop loop(LoopSpec spec) {
+        return new ThalwegLoop(client, spec);
     }
 
     @Override

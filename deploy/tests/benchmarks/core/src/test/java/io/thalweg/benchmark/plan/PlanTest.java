@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.benchmark.cluster.KafkaSystem;
 import io.thalweg.benchmark.cluster.ThalwegSystem;
+import io.thalweg.benchmark.load.Workload.Span;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,17 @@ final class PlanTest {
         assertThatThrownBy(() -> names("latency", "latencyy"))
                 .hasMessageContaining("latencyy")
                 .hasMessageContaining("latency-1000");
+    }
+
+    @Test
+    void shouldRunOnlyThePlainTransactionsWithKafkasClient() {
+        KafkaSystem kafka = new KafkaSystem("4");
+
+        assertThat(catalogue.named(List.of("transactions")))
+                .hasSize(4)
+                .filteredOn(scenario -> kafka.can(scenario.workload(kafka.ownDurability(), new Span(1, 1))))
+                .extracting(Scenario::name)
+                .containsExactly("transactions-32", "transactions-1");
     }
 
     @Test

@@ -3,7 +3,9 @@ package io.thalweg.benchmark.kafka;
 import io.thalweg.benchmark.driver.Driver;
 import io.thalweg.benchmark.driver.Durability;
 import io.thalweg.benchmark.driver.LoadConsumer;
+import io.thalweg.benchmark.driver.LoadLoop;
 import io.thalweg.benchmark.driver.LoadProducer;
+import io.thalweg.benchmark.driver.LoopSpec;
 import io.thalweg.benchmark.driver.ProducerSpec;
 import io.thalweg.benchmark.driver.TopicSpec;
 import java.time.Duration;
@@ -160,6 +162,11 @@ final class KafkaDriver implements Driver {
         consumer.seekToEnd(partitions);
         partitions.forEach(consumer::position);
         return new KafkaLoadConsumer(consumer, partitions);
+    }
+
+    @Override
+    public LoadLoop loop(LoopSpec spec) {
+        return new KafkaLoop(bootstrap, spec);
     }
 
     @Override

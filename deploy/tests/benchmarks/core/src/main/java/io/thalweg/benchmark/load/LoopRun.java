@@ -1,0 +1,73 @@
+package io.thalweg.benchmark.load;
+
+import io.thalweg.benchmark.driver.Driver;
+import io.thalweg.benchmark.driver.LoadLoop;
+import io.thalweg.benchmark.driver.LoadProducer;
+import io.thalweg.benchmark.driver.LoopSpec;
+import io.thalweg.benchmark.driver.LoopSpec.Mode;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Fills a topic with a backlog, and lets consume-transform-produce loops circulate it. */
+final class LoopRun {
+    private final Driver driver;
+    private final Workload workload;
+    private final ProcessSet processes;
+    private final Mode mode;
+
+    LoopRun(Driver driver, Workload workload, ProcessSet processes, Mode mode) {
+        this.driver = driver;
+        this.workload = workload;
+        this.processes = processes;
+        this.mode = mode;
+    }
+
+    Map<Metric, Double> run() throws InterruptedException {
+        fill();
+        List<LoadLoop> loops = new ArrayList<>();
+        try {
+            for (int index = 0; index < workload.records().producers(); index++) {
+                loops.add(driver.loop(new LoopSpec(workload.topic().name(), index, mode)));
+            }
+            TimeUnit.SECONDS.sleep(workload.span().warmupSeconds());
+            ProcessSet.Usage begin = processes.usage();
+            long before = records(loops);
+            TimeUnit.SECONDS.sleep(workload.span().seconds());
+            long records = records(loops) - before;
+            ProcessSet.Usage end = processes.usage();
+            Map<Metric, Double> results = new EnumMap<>(Metric.class);
+            results.putAll(Throughput.of(records, workload.records().bytes(), begin, end));
+            if (mode == Mode.TRANSACTIONS) {
+                // Only full transactions count, so a client gains nothing by committing fewer records at a time.
+                double transactions = (double) records / LoopSpec.TRANSACTION_RECORDS;
+                results.put(Metric.TRANSACTIONS_PER_SECOND, transactions / end.secondsSince(begin));
+            }
+            return results;
+        } finally {
+            loops.forEach(LoadLoop::stop);
+            loops.forEach(LoadLoop::close);
+        }
+    }
+
+    private static long records(List<LoadLoop> loops) {
+        return loops.stream().mapToLong(LoadLoop::records).sum();
+    }
+
+    private void fill() {
+        Workload.Records records = workload.records();
+        Payloads payloads = new Payloads(records.bytes(), records.keys());
+        Failure failure = new Failure();
+        try (LoadProducer producer = driver.producer(workload.producer())) {
+            for (long record = 0; record < records.totalBytes() / records.bytes(); record++) {
+                int partition = (int) (record % workload.topic().partitions());
+                producer.send(
+                        workload.topic().name(), partition, payloads.key(record), payloads.value(record), failure);
+            }
+            producer.flush();
+        }
+        failure.check();
+    }
+}
