@@ -119,3 +119,33 @@ describable:
       creations:
         - {resourceType: 2, resourceName: $t, principal: "User:guest", host: "*", operation: 8, permissionType: 3}
         - {resourceType: 3, resourceName: $g, principal: "User:guest", host: "*", operation: 8, permissionType: 3}
+
+# The transactional ID $x has the producer ID $p in epoch 0.
+producer:
+  find the transaction coordinator:
+    FindCoordinator: {keyType: 1, coordinatorKeys: [$x]}
+    until: {"coordinators[x].errorCode": NONE}
+  initialize the transactional ID:
+    InitProducerId: {transactionalId: $x, transactionTimeoutMs: 60000}
+    until: {errorCode: NONE}
+    save: {p: producerId}
+
+# After `producer`: an open transaction of version 2 has two records in partition 0 of $t.
+transaction:
+  write in a transaction:
+    Produce:
+      transactionalId: $x
+      acks: -1
+      timeoutMs: 30000
+      topicData:
+        - name: $t
+          topicId: $id
+          partitionData:
+            - records: [{values: [a, b], producerId: $p, producerEpoch: 0, sequence: 0, transactional: true}]
+
+# The guest may write with $x, and do nothing else.
+writable:
+  allow the guest to use the ID:
+    CreateAcls:
+      creations:
+        - {resourceType: 5, resourceName: $x, principal: "User:guest", host: "*", operation: 4, permissionType: 3}

@@ -6,21 +6,6 @@
 
 # Features that Thalweg does not have
 
-- reason: >
-    Thalweg has no transactions. FindCoordinator returns the one error at which both the Java client and librdkafka
-    stop and show the message.
-  differences:
-    - "ApiVersions v# | list | apiKeys[AddPartitionsToTxn]: present -> absent"
-    - "ApiVersions v# | list | apiKeys[AddOffsetsToTxn]: present -> absent"
-    - "ApiVersions v# | list | apiKeys[EndTxn]: present -> absent"
-    - "ApiVersions v# | list | apiKeys[TxnOffsetCommit]: present -> absent"
-    - "ApiVersions v# | list | apiKeys[WriteTxnMarkers]: present -> absent"
-    - "ApiVersions v# | list | apiKeys[DescribeTransactions]: present -> absent"
-    - "ApiVersions v# | list | apiKeys[ListTransactions]: present -> absent"
-    - "FindCoordinator v# | transaction without permission | *: TRANSACTIONAL_ID_AUTH* -> CLUSTER_AUTHORIZATION_FAILED"
-    - "Produce v# | transactional batch without a transaction | *: TRANSACTIONAL_ID_AUTH* -> INVALID_RECORD"
-    - "InitProducerId v# | transactional ID | errorCode: INVALID_TRANSACTION_TIMEOUT -> UNSUPPORTED_VERSION"
-
 - reason: Thalweg has no share groups.
   differences:
     - "ApiVersions v# | list | apiKeys[ShareGroupHeartbeat]: present -> absent"
@@ -50,13 +35,14 @@
     - "ApiVersions v# | list | apiKeys[AlterReplicaLogDirs]: present -> absent"
     - "ApiVersions v# | list | supportedFeatures[*]: present -> absent"
     - "ApiVersions v# | list | finalizedFeatures[*]: present -> absent"
-    - "ApiVersions v# | list | finalizedFeaturesEpoch: # -> -1"
+    - "ApiVersions v# | list | finalizedFeaturesEpoch: # -> 3"
 
 - reason: >
     Clients fall back to the advertised version or API. The newer ones name topics by ID (Produce, OffsetCommit,
     OffsetFetch), check the broker's identity (ApiVersions), or return the data of Metadata in pages.
   differences:
-    - "ApiVersions v# | list | apiKeys[Produce].maxVersion: 13 -> 11"
+    - "ApiVersions v# | list | apiKeys[Produce].maxVersion: 13 -> 12"
+    - "ApiVersions v# | list | apiKeys[TxnOffsetCommit].maxVersion: 6 -> 5"
     - "ApiVersions v# | list | apiKeys[OffsetCommit].maxVersion: 10 -> 9"
     - "ApiVersions v# | list | apiKeys[OffsetFetch].maxVersion: 10 -> 9"
     - "ApiVersions v# | list | apiKeys[ApiVersions].maxVersion: 5 -> 4"
@@ -209,6 +195,7 @@
     duplicate, Kafka returns the batch's timestamp.
   differences:
     - "Produce v# | duplicate | *.logAppendTimeMs: <positive> -> -1"
+    - "Produce v# | again in the transaction | *.logAppendTimeMs: <positive> -> -1"
 
 - reason: An invalid batch is rejected before it reaches the log. Clients use the log start only with sequence errors.
   differences:
@@ -270,6 +257,49 @@
     clients. Kafka reports such a group as dead or unknown.
   differences:
     - "DescribeGroups v# | consumer group | groups[g].*"
+
+# Transactions
+
+- reason: Only Kafka's brokers send the newer versions, to verify a producer's partitions.
+  differences:
+    - "ApiVersions v# | list | apiKeys[AddPartitionsToTxn].maxVersion: 5 -> 3"
+
+- reason: The coordinator keeps the start time only while a transaction is open.
+  differences:
+    - "DescribeTransactions v# | wait for Complete* | *.transactionStartTimeMs: <positive> -> -1"
+
+- reason: >
+    A producer that does not know whether its request to add a partition has arrived can abort safely. Kafka allows
+    that only in transaction version 2.
+  differences:
+    - "EndTxn v# | abort without a transaction | errorCode: INVALID_TXN_STATE -> NONE"
+
+- reason: One write aborts the open transaction and gives the new producer its epoch, so the epoch rises only once.
+  differences:
+    - "InitProducerId v# | take the ID over | producerEpoch: 2 -> 1"
+
+- reason: Thalweg returns the error of the earlier versions, which the Java client also knows, in every version.
+  differences:
+    - "TxnOffsetCommit v4 | group not added | *.errorCode: TRANSACTION_ABORTABLE -> INVALID_TXN_STATE"
+    - "Produce v11 | partition not added | *.errorCode: TRANSACTION_ABORTABLE -> INVALID_TXN_STATE"
+
+- reason: Thalweg reports the log start with every error of the partition leader.
+  differences:
+    - "Produce v# | partition not added | *.logStartOffset: -1 -> 0"
+    - "Produce v# | epoch of an ended transaction | *.logStartOffset: -1 -> 0"
+
+- reason: >
+    A marker in one partition alone would tear the transaction. Thalweg aborts the whole transaction instead, and
+    accepts no commit marker.
+  differences:
+    - "EndTxn v# | the ID after the abort | errorCode: NONE -> PRODUCER_FENCED"
+    - "WriteTxnMarkers v# | commit | *.errorCode: NONE -> INVALID_REQUEST"
+
+- reason: >
+    Thalweg filters aborted batches itself, and moves the client past them with a marker of no producer. Its end offset
+    does not count the markers after the last record.
+  differences:
+    - "Fetch v# | committed after an abort | responses[*].partitions[0].*"
 
 # Equivalent encodings
 

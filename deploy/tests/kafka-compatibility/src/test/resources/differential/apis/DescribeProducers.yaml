@@ -18,3 +18,6 @@
   without permission:
     as: guest
     DescribeProducers: {topics: [{name: $t, partitionIndexes: [0]}]}
+- given: [topic, producer, transaction]
+  with an open transaction:
+    DescribeProducers: {topics: [{name: $t, partitionIndexes: [0]}]}

@@ -80,3 +80,15 @@
     Fetch: {topics: [{topic: $t, topicId: $id, partitions: [{fetchOffset: 2, partitionMaxBytes: 9999}]}]}
   after deleting all records:
     Fetch: {topics: [{topic: $t, topicId: $id, partitions: [{fetchOffset: 6, partitionMaxBytes: 9999}]}]}
+- given: [topic, producer, transaction]
+  committed with an open transaction:
+    Fetch: {isolationLevel: 1, topics: [{topic: $t, topicId: $id, partitions: [{partitionMaxBytes: 100000}]}]}
+  uncommitted with an open transaction:
+    Fetch: {isolationLevel: 0, topics: [{topic: $t, topicId: $id, partitions: [{partitionMaxBytes: 100000}]}]}
+  abort:
+    EndTxn: {transactionalId: $x, producerId: $p, producerEpoch: 0, committed: false}
+  wait for CompleteAbort:
+    DescribeTransactions: {transactionalIds: [$x]}
+    until: {"transactionStates[x <producer 1>].transactionState": CompleteAbort}
+  committed after an abort:
+    Fetch: {isolationLevel: 1, topics: [{topic: $t, topicId: $id, partitions: [{partitionMaxBytes: 100000}]}]}

@@ -16,3 +16,7 @@
   without permission:
     as: guest
     FindCoordinator: {key: $g, coordinatorKeys: [$g]}
+- given: [producer]
+  transactional ID:
+    versions: 1+
+    FindCoordinator: {keyType: 1, key: $x, coordinatorKeys: [$x, $other]}

@@ -90,3 +90,16 @@
       replicaId: -1
       timeoutMs: 30000
       topics: [{name: $t, partitions: [{partitionIndex: 0, timestamp: 0}, {partitionIndex: 1, timestamp: 0}]}]
+- given: [topic, producer, transaction]
+  stable end:
+    versions: 2+
+    ListOffsets: {replicaId: -1, isolationLevel: 1, topics: [{name: $t, partitions: [{timestamp: -1}]}]}
+  end with an open transaction:
+    versions: 2+
+    ListOffsets: {replicaId: -1, isolationLevel: 0, topics: [{name: $t, partitions: [{timestamp: -1}]}]}
+  committed by time:
+    versions: 2+
+    ListOffsets: {replicaId: -1, isolationLevel: 1, topics: [{name: $t, partitions: [{timestamp: 0}]}]}
+  uncommitted by time:
+    versions: 2+
+    ListOffsets: {replicaId: -1, isolationLevel: 0, topics: [{name: $t, partitions: [{timestamp: 0}]}]}

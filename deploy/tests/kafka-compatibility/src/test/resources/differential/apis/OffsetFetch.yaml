@@ -52,3 +52,24 @@
   unknown consumer:
     versions: 9+
     OffsetFetch: {groups: [{groupId: $g, memberId: stranger, memberEpoch: $e, topics: null}]}
+- given: [topic, coordinator, offsets, producer]
+  commit in a transaction:
+    TxnOffsetCommit:
+      transactionalId: $x
+      producerId: $p
+      producerEpoch: 0
+      groupId: $g
+      topics: [{name: $t, partitions: [{committedOffset: 7, committedMetadata: pending}]}]
+  pending offset:
+    OffsetFetch:
+      groupId: $g
+      topics: [{name: $t, partitionIndexes: [0, 1]}]
+      groups: [{groupId: $g, topics: [{name: $t, topicId: $id, partitionIndexes: [0, 1]}]}]
+      requireStable: false
+  pending offset with require_stable:
+    versions: 7+
+    OffsetFetch:
+      groupId: $g
+      topics: [{name: $t, partitionIndexes: [0, 1]}]
+      groups: [{groupId: $g, topics: [{name: $t, topicId: $id, partitionIndexes: [0, 1]}]}]
+      requireStable: true

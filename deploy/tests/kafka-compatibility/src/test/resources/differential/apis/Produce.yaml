@@ -183,3 +183,82 @@
       timeoutMs: 30000
       topicData:
         - {name: $t, topicId: $id, partitionData: [{records: [{values: [e], producerId: $p+500, sequence: 3}]}]}
+- given: [topic, producer]
+  partition not added:
+    versions: 0-11
+    Produce:
+      transactionalId: $x
+      acks: -1
+      timeoutMs: 30000
+      topicData:
+        - name: $t
+          topicId: $id
+          partitionData:
+            - records: [{values: [a, b], producerId: $p, producerEpoch: 0, sequence: 0, transactional: true}]
+  add the partition:
+    versions: 0-11
+    AddPartitionsToTxn:
+      v3AndBelowTransactionalId: $x
+      v3AndBelowProducerId: $p
+      v3AndBelowProducerEpoch: 0
+      v3AndBelowTopics: [{name: $t, partitions: [0]}]
+  in a transaction:
+    Produce:
+      transactionalId: $x
+      acks: -1
+      timeoutMs: 30000
+      topicData:
+        - name: $t
+          topicId: $id
+          partitionData:
+            - records: [{values: [a, b], producerId: $p, producerEpoch: 0, sequence: 0, transactional: true}]
+  again in the transaction:
+    Produce:
+      transactionalId: $x
+      acks: -1
+      timeoutMs: 30000
+      topicData:
+        - name: $t
+          topicId: $id
+          partitionData:
+            - records: [{values: [a, b], producerId: $p, producerEpoch: 0, sequence: 0, transactional: true}]
+  plain batch in a transaction:
+    Produce:
+      transactionalId: $x
+      acks: -1
+      timeoutMs: 30000
+      topicData:
+        - name: $t
+          topicId: $id
+          partitionData:
+            - records: [{values: [a, b], producerId: $p, producerEpoch: 0, sequence: 2, transactional: false}]
+  allow the guest to write to the topic:
+    CreateAcls:
+      creations:
+        - {resourceType: 2, resourceName: $t, principal: "User:guest", host: "*", operation: 4, permissionType: 3}
+  transactional ID without permission:
+    as: guest
+    Produce:
+      transactionalId: $x
+      acks: -1
+      timeoutMs: 30000
+      topicData:
+        - name: $t
+          topicId: $id
+          partitionData:
+            - records: [{values: [a, b], producerId: $p, producerEpoch: 0, sequence: 2, transactional: true}]
+  commit:
+    EndTxn: {transactionalId: $x, producerId: $p, producerEpoch: 0, committed: true}
+  wait for CompleteCommit:
+    DescribeTransactions: {transactionalIds: [$x]}
+    until: {"transactionStates[x <producer 1>].transactionState": CompleteCommit}
+  epoch of an ended transaction:
+    Produce:
+      transactionalId: $x
+      acks: -1
+      timeoutMs: 30000
+      topicData:
+        - name: $t
+          topicId: $id
+          partitionData:
+            - records: [{values: [a, b], producerId: $p, producerEpoch: 0, sequence: 2, transactional: true}]

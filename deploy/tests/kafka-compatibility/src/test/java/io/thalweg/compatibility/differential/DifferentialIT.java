@@ -45,10 +45,16 @@ final class DifferentialIT {
 
     /** In earlier versions, Kafka responds without an error, whatever the request contains and whoever sends it. */
     private static final Map<ApiKeys, Integer> FIRST_VERSION_WITH_ERRORS = Map.of(
-            ApiKeys.API_VERSIONS, 3,
-            ApiKeys.DESCRIBE_CLUSTER, 1,
-            ApiKeys.DESCRIBE_LOG_DIRS, 3,
-            ApiKeys.LIST_GROUPS, Integer.MAX_VALUE);
+            ApiKeys.API_VERSIONS,
+            3,
+            ApiKeys.DESCRIBE_CLUSTER,
+            1,
+            ApiKeys.DESCRIBE_LOG_DIRS,
+            3,
+            ApiKeys.LIST_TRANSACTIONS,
+            2,
+            ApiKeys.LIST_GROUPS,
+            Integer.MAX_VALUE);
 
     private static Server kafka;
     private static Server thalweg;
@@ -159,6 +165,8 @@ final class DifferentialIT {
     }
 
     private static boolean hasError(JsonNode response) {
-        return response.findValuesAsString("errorCode").stream().anyMatch(code -> !code.equals("NONE"));
+        return Stream.of("errorCode", "partitionErrorCode")
+                .flatMap(name -> response.findValuesAsString(name).stream())
+                .anyMatch(code -> !code.equals("NONE"));
     }
 }

@@ -41,6 +41,9 @@ final class KafkaServer extends Server {
             group.consumer.assignment.interval.ms=0
             group.consumer.assignor.offload.enable=false
             log.initial.task.delay.ms=3600000
+            transaction.state.log.replication.factor=1
+            transaction.state.log.min.isr=1
+            transaction.state.log.num.partitions=1
             """.formatted("org.apache.kafka.common.security", ADMIN_PASSWORD, GUEST_PASSWORD));
     private int marker = 1_000;
 

@@ -37,6 +37,7 @@ final class ResponseView {
             "topic",
             "topicName",
             "groupId",
+            "transactionalId",
             "resourceName",
             "user",
             "key",
@@ -58,8 +59,14 @@ final class ResponseView {
             "source");
 
     private static final Set<String> FREE_TEXT = Set.of("errorMessage", "batchIndexErrorMessage", "documentation");
-    private static final Set<String> MEASURED =
-            Set.of("port", "logAppendTimeMs", "totalBytes", "usableBytes", "partitionSize", "sessionId");
+    private static final Set<String> MEASURED = Set.of(
+            "port",
+            "logAppendTimeMs",
+            "totalBytes",
+            "usableBytes",
+            "partitionSize",
+            "sessionId",
+            "transactionStartTimeMs");
 
     private final int version;
     private final Variables variables;
