@@ -104,6 +104,10 @@ public final class Cluster implements AutoCloseable {
                 .kill();
     }
 
+    public void kill(int broker) {
+        brokers.broker(broker).kill();
+    }
+
     /** Starts the brokers that do not run, and waits until all have caught up. */
     public void heal() {
         brokers.heal();
