@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
-import org.apache.kafka.common.message.EndTxnRequestData;
+import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
@@ -74,7 +74,7 @@ final class KafkaBadInputIT {
         byte[] tooOld = RawKafka.frame(fetch(0, 0), 4, 0);
         ByteBuffer.wrap(tooOld).putShort(6, (short) 3);
         List<byte[]> inputs = List.of(
-                RawKafka.frame(new EndTxnRequestData(), 3, 0),
+                RawKafka.frame(new BrokerHeartbeatRequestData(), 0, 0),
                 cutShort,
                 tooOld,
                 beginning((16 << 20) + 1, 12),
