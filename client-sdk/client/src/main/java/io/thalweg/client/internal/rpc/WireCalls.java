@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  * passes on the requests of browsers with it. Methods have their full gRPC names. Thread-safe.
  */
 public final class WireCalls {
-    private static final int MOST_ANSWER_BYTES = 4 << 20;
+    private static final int MAX_RESPONSE_BYTES = 4 << 20;
     /** The largest batch, and what stands around it. */
     private static final int MAX_FETCHED_BYTES = 16 << 20;
 
@@ -35,12 +35,12 @@ public final class WireCalls {
 
     /** A question that any broker answers. */
     public CompletableFuture<byte[]> ask(String method, byte[] request) {
-        return core.onAny(broker -> call(broker, method, request, MOST_ANSWER_BYTES));
+        return core.onAny(broker -> call(broker, method, request, MAX_RESPONSE_BYTES));
     }
 
     /** A change that any broker brings about. */
     public CompletableFuture<byte[]> change(String method, byte[] request) {
-        return core.changeOnAny(broker -> call(broker, method, request, MOST_ANSWER_BYTES));
+        return core.changeOnAny(broker -> call(broker, method, request, MAX_RESPONSE_BYTES));
     }
 
     public CompletableFuture<byte[]> askLeader(TopicPartition partition, String method, byte[] request) {
@@ -48,13 +48,14 @@ public final class WireCalls {
     }
 
     public CompletableFuture<byte[]> askCoordinator(String group, String method, byte[] request) {
-        return core.call(new CoordinatorRoute(core, group), broker -> call(broker, method, request, MOST_ANSWER_BYTES));
+        return core.call(
+                new CoordinatorRoute(core, group), broker -> call(broker, method, request, MAX_RESPONSE_BYTES));
     }
 
     public CompletableFuture<byte[]> askTransactionCoordinator(String transactionalId, String method, byte[] request) {
         return core.call(
                 CoordinatorRoute.ofTransactionalId(core, transactionalId),
-                broker -> call(broker, method, request, MOST_ANSWER_BYTES));
+                broker -> call(broker, method, request, MAX_RESPONSE_BYTES));
     }
 
     private CompletableFuture<byte[]> call(BrokerAddress broker, String method, byte[] request, int mostBytes) {
