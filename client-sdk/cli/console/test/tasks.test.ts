@@ -74,8 +74,8 @@ test("the settings of any broker are shown beside those of the others", async ()
   await user.seesIn("Settings", "broker.id2file1, 3");
   await user.fill({ "Filter settings": "timeout" });
 
-  await user.seesColumn("Settings", 2, ["45s", "2s", "30s", "10s"]);
-  await user.seesColumn("Settings", 3, ["default", "environment", "environment", "file"]);
+  await user.seesColumn("Settings", 2, ["45s", "2s", "30s", "10s", "3600000"]);
+  await user.seesColumn("Settings", 3, ["default", "environment", "environment", "file", "default"]);
   await user.findsAccessible();
 });
 
