@@ -14,6 +14,7 @@ import io.thalweg.metadata.model.BrokerId;
 final class FollowerProgress {
     private final PeerStream stream;
     private final long handledFault;
+    private final long logStart;
     /** Acknowledged as written; at first only what the Follow called durable. */
     private long logEnd;
     /** Acknowledged as durable. */
@@ -35,6 +36,7 @@ final class FollowerProgress {
     FollowerProgress(PeerStream stream, FollowerMessage.Follow follow, CatchUpClock catchUp) {
         this.stream = stream;
         this.handledFault = follow.handledFault();
+        this.logStart = follow.logStart();
         this.durableEnd = Math.min(follow.durableEnd(), follow.logEnd());
         this.logEnd = durableEnd;
         this.nextOffset = follow.logEnd();
@@ -56,6 +58,11 @@ final class FollowerProgress {
     /** Image index of the newest fault of the follower's replica that its acknowledgements take in. */
     long handledFault() {
         return handledFault;
+    }
+
+    /** The follower's log start when it was matched. */
+    long logStart() {
+        return logStart;
     }
 
     /** Takes over an acknowledgement; false if it is not one that this follower can send. */

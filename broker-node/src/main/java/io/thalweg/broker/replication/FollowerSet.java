@@ -7,6 +7,7 @@ import io.thalweg.broker.replication.message.Lane;
 import io.thalweg.broker.replication.message.LeaderMessage;
 import io.thalweg.broker.replication.message.PeerStream;
 import io.thalweg.broker.replication.message.ResetCause;
+import io.thalweg.broker.replication.view.FollowerServing;
 import io.thalweg.broker.replication.view.PartitionView;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
@@ -38,6 +39,8 @@ final class FollowerSet {
     private final FollowAttempts attempts;
     private final LaneChoice lanes;
     private final long beganMillis;
+    /** Derived from {@link #matched} and the view; null after either has changed. */
+    private @Nullable FollowerServing serving;
 
     FollowerSet(ReplicaContext context, EpochBeginning beginning) {
         this.context = context;
@@ -55,6 +58,26 @@ final class FollowerSet {
 
     void gone(PeerStream stream) {
         matched.values().removeIf(progress -> progress.stream().equals(stream));
+        serving = null;
+    }
+
+    /** The matched followers that have handled their newest fault. */
+    FollowerServing serving() {
+        if (serving == null) {
+            Map<BrokerId, Long> starts = new HashMap<>(FEW);
+            for (FollowerProgress progress : matched.values()) {
+                if (progress.handledFault() >= context.view().fault(progress.broker())) {
+                    starts.put(progress.broker(), progress.logStart());
+                }
+            }
+            serving = new FollowerServing(0, starts);
+        }
+        return serving;
+    }
+
+    private void forget(BrokerId follower) {
+        matched.remove(follower);
+        serving = null;
     }
 
     /** The acknowledged end of an entry's broker at the entry's epoch, this leader's own included. */
@@ -145,6 +168,7 @@ final class FollowerSet {
     /** A broker that is no replica any more deletes its log: what it acknowledged must not count if it comes back. */
     void onView() {
         matched.keySet().removeIf(broker -> !mayFollow(broker));
+        serving = null;
         reviewLosses();
     }
 
@@ -231,7 +255,7 @@ final class FollowerSet {
     }
 
     private void reset(PeerStream stream) {
-        matched.remove(stream.peer());
+        forget(stream.peer());
         send(stream, LeaderMessage.Reset.of(context.leaderEpoch(), ResetCause.FAULT));
     }
 
@@ -252,7 +276,7 @@ final class FollowerSet {
             if (!attempts.admit(stream, message)) {
                 return;
             }
-            matched.remove(stream.peer());
+            forget(stream.peer());
             outOfSpace.remove(stream.peer());
             if (!mayFollow(stream.peer())) {
                 // One of the two has not heard of a change of the replicas yet.
@@ -273,6 +297,7 @@ final class FollowerSet {
                 FollowerProgress progress = new FollowerProgress(stream, message, clock);
                 progress.told(told.logStart(), told.highWatermark());
                 matched.put(stream.peer(), progress);
+                serving = null;
             }
         }
 
@@ -313,7 +338,7 @@ final class FollowerSet {
         @Override
         public void unfollow(FollowerMessage.Unfollow message) {
             if (current(stream) != null) {
-                matched.remove(stream.peer());
+                forget(stream.peer());
                 if (message.noRoom()) {
                     outOfSpace.put(stream.peer(), stream.peerEpoch());
                 }

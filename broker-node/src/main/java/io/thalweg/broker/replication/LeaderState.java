@@ -8,6 +8,7 @@ import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.replication.action.ReplicaRole;
 import io.thalweg.broker.replication.message.FollowerMessage;
 import io.thalweg.broker.replication.message.PeerStream;
+import io.thalweg.broker.replication.view.FollowerServing;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.LeaderEpoch;
 import java.util.List;
@@ -65,6 +66,11 @@ final class LeaderState implements ReplicaState {
     @Override
     public boolean readable() {
         return true;
+    }
+
+    @Override
+    public FollowerServing followerServing() {
+        return followers.serving();
     }
 
     @Override

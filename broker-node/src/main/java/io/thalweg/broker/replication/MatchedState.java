@@ -7,7 +7,9 @@ import io.thalweg.broker.replication.action.ReplicaRole;
 import io.thalweg.broker.replication.message.FollowerMessage;
 import io.thalweg.broker.replication.message.LeaderMessage;
 import io.thalweg.broker.replication.message.PeerStream;
+import io.thalweg.broker.replication.view.FollowerServing;
 import io.thalweg.metadata.model.BrokerId;
+import java.util.Map;
 
 /**
  * The state of a follower whose log is a prefix of the leader's log. The follower appends the leader's batches,
@@ -26,6 +28,8 @@ final class MatchedState implements ReplicaState, LeaderMessage.Handler {
     private boolean ackedAdoption;
     /** When the last batch arrived, or this state began, on the monotonic clock. */
     private long lastDataMillis;
+    /** Begins when the log first has everything that the leader reports as committed. */
+    private FollowerServing serving = FollowerServing.NONE;
 
     MatchedState(ReplicaContext context, BrokerId leader, PeerStream stream, long startOffset) {
         this.context = context;
@@ -49,6 +53,11 @@ final class MatchedState implements ReplicaState, LeaderMessage.Handler {
     @Override
     public boolean readable() {
         return true;
+    }
+
+    @Override
+    public FollowerServing followerServing() {
+        return serving;
     }
 
     @Override
@@ -146,6 +155,9 @@ final class MatchedState implements ReplicaState, LeaderMessage.Handler {
         boolean caughtUp = log.logEnd() >= highWatermark;
         if (caughtUp) {
             context.replacement().completed();
+        }
+        if (caughtUp && !serving.serves()) {
+            serving = new FollowerServing(context.lastFollow(), Map.of());
         }
         // What lies below the start of a compacted or internal log goes only when its copy further on is here.
         boolean mayStart =

@@ -11,6 +11,7 @@ import io.thalweg.broker.replication.action.ReplicaRole;
 import io.thalweg.broker.replication.message.FollowerMessage;
 import io.thalweg.broker.replication.message.LeaderMessage;
 import io.thalweg.broker.replication.message.PeerStream;
+import io.thalweg.broker.replication.view.FollowerServing;
 import io.thalweg.broker.replication.view.LogHistory;
 import io.thalweg.broker.replication.view.LogOffer;
 import io.thalweg.broker.replication.view.PartitionView;
@@ -345,6 +346,11 @@ public final class PartitionReplica {
     /** The evidence for a recovery. */
     public LogOffer offer() {
         return context.replacement().offer();
+    }
+
+    /** Whether this replica may serve consumers as a follower, or which of its followers may. */
+    public FollowerServing followerServing() {
+        return context.state().followerServing();
     }
 
     /** Where the replica stands. */

@@ -269,6 +269,11 @@ final class ReplicaContext {
         return followAttempt;
     }
 
+    /** The number of the newest Follow. */
+    long lastFollow() {
+        return followAttempt;
+    }
+
     List<ReplicaAction> takeActions() {
         return outbox.take();
     }

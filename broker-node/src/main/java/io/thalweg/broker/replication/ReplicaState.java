@@ -8,6 +8,7 @@ import io.thalweg.broker.replication.action.ReplicaRole;
 import io.thalweg.broker.replication.message.FollowerMessage;
 import io.thalweg.broker.replication.message.LeaderMessage;
 import io.thalweg.broker.replication.message.PeerStream;
+import io.thalweg.broker.replication.view.FollowerServing;
 import io.thalweg.broker.replication.view.ReplicaPositions;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.LeaderEpoch;
@@ -88,6 +89,10 @@ sealed interface ReplicaState permits IdleState, FollowingState, MatchedState, L
     /** Whether consumers may read below the high watermark. */
     default boolean readable() {
         return false;
+    }
+
+    default FollowerServing followerServing() {
+        return FollowerServing.NONE;
     }
 
     /** Whether the high watermark is at or above all that was ever told to be committed. */

@@ -49,6 +49,9 @@ public final class FeatureLevel {
     /** Transactional batches, markers, and the rows and peer calls of transaction coordinators. */
     public static final int TRANSACTIONS = 3;
 
+    /** Followers serve consumers in their rack. */
+    public static final int FOLLOWER_READS = 3;
+
     /** The highest level that this software supports. A new cluster starts at it. */
     public static final int SUPPORTED = 3;
 

@@ -5,6 +5,7 @@ import io.thalweg.broker.record.TransactionMarker;
 import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.broker.transaction.OpenTransaction;
+import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.PartitionUid;
 import java.nio.ByteBuffer;
@@ -55,7 +56,9 @@ public interface PartitionAccess {
 
     /**
      * As the others, which read in {@link ReadMode#COMMITTED}. If the mode hides open transactions, the data is also
-     * empty from the last stable offset to the high watermark.
+     * empty from the last stable offset to the high watermark. If it allows a follower, a follower serves the read
+     * under the conditions of {@link #followerPositions}, and responds {@link Refusal.OffsetNotYetAvailable} above its
+     * high watermark.
      */
     default Outcome<CommittedBatches> read(
             PartitionId partition,
@@ -158,6 +161,28 @@ public interface PartitionAccess {
 
     /** The partition's positions now. */
     Outcome<PartitionPositions> positions(PartitionId partition);
+
+    /**
+     * The positions of this broker's replica, if it is a follower that serves a consumer at this offset. It does so
+     * while it is eligible by the image, matched and complete, and holds its lease, for offsets from its log start to
+     * its log end. Otherwise the refusal is NotLeader: only the leader decides that an offset is out of range.
+     *
+     * <p>The high watermark may be below the offset; the consumer then waits. {@link #onCommitted} does not report
+     * changes of the image or the lease, so ask again at least every few seconds.
+     */
+    default Outcome<PartitionPositions> followerPositions(PartitionId partition, long offset) {
+        return new Outcome.Refused<>(new Refusal.NotReady());
+    }
+
+    /**
+     * The follower to which this broker, as leader, sends a consumer in a rack. Does not read from the disk.
+     *
+     * @param rack empty for none
+     * @return null if this broker does not lead, or should serve or reject the consumer itself
+     */
+    default @Nullable BrokerId readReplica(PartitionId partition, String rack, long offset) {
+        return null;
+    }
 
     /** What this broker's replica of the partition has, or null if there is none. */
     @Nullable

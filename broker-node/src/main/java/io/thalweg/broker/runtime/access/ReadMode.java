@@ -1,22 +1,44 @@
 package io.thalweg.broker.runtime.access;
 
-/** What a reader receives of transactions. In every mode, a marker is a control batch, which readers skip. */
+/**
+ * What a reader receives of transactions, and whether a follower may serve it. In every mode, a marker is a control
+ * batch, which readers skip.
+ */
 public enum ReadMode {
     /** For native clients: up to the last stable offset, with a Gap for each aborted batch, and all batches plain. */
-    COMMITTED(true, true),
+    COMMITTED(true, true, false),
     /** For native clients: up to the high watermark, including aborted batches, and all batches plain. */
-    UNCOMMITTED(false, true),
+    UNCOMMITTED(false, true, false),
     /** As {@link #COMMITTED}, but batches keep their transactional attribute. */
-    KAFKA_COMMITTED(true, false),
+    KAFKA_COMMITTED(true, false, false),
     /** The batches as stored. */
-    KAFKA_UNCOMMITTED(false, false);
+    KAFKA_UNCOMMITTED(false, false, false),
+    COMMITTED_FROM_ANY(true, true, true),
+    UNCOMMITTED_FROM_ANY(false, true, true),
+    KAFKA_COMMITTED_FROM_ANY(true, false, true),
+    KAFKA_UNCOMMITTED_FROM_ANY(false, false, true);
 
     private final boolean committed;
     private final boolean plain;
+    private final boolean allowsFollower;
 
-    ReadMode(boolean committed, boolean plain) {
+    ReadMode(boolean committed, boolean plain, boolean allowsFollower) {
         this.committed = committed;
         this.plain = plain;
+        this.allowsFollower = allowsFollower;
+    }
+
+    /** The same mode for a reader that a follower may serve; see {@link PartitionAccess#followerPositions}. */
+    public ReadMode orFollower() {
+        if (plain) {
+            return committed ? COMMITTED_FROM_ANY : UNCOMMITTED_FROM_ANY;
+        }
+        return committed ? KAFKA_COMMITTED_FROM_ANY : KAFKA_UNCOMMITTED_FROM_ANY;
+    }
+
+    /** Whether a follower may serve the reader. */
+    public boolean allowsFollower() {
+        return allowsFollower;
     }
 
     /** Whether open and aborted transactions are hidden. */

@@ -19,10 +19,13 @@ import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.broker.runtime.loop.LoopTask;
 import io.thalweg.broker.runtime.loop.Turn;
 import io.thalweg.broker.runtime.partition.HostedPartition;
+import io.thalweg.broker.runtime.partition.PartitionReader;
 import io.thalweg.broker.runtime.partition.ProducerListing;
 import io.thalweg.broker.runtime.partition.Watchers;
 import io.thalweg.broker.transaction.OpenTransaction;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.image.ReadReplicas;
+import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.PartitionUid;
@@ -111,10 +114,16 @@ public final class RuntimeAccess implements PartitionAccess {
         if (found == null) {
             return new Outcome.Refused<>(notHosted(partition));
         }
+        PartitionReader reader = found.reader();
+        boolean asFollower = mode.allowsFollower() && !reader.isLeading();
+        if (asFollower && !isEligibleFollower(found)) {
+            return new Outcome.Refused<>(notHosted(partition));
+        }
         try {
-            return found.reader().read(offset, positionEpoch, maxBytes, memory, mode);
+            return reader.read(offset, positionEpoch, maxBytes, memory, mode);
         } catch (LogDamage damage) {
-            return new Outcome.Refused<>(damaged(found, damage));
+            Refusal faulted = damaged(found, damage);
+            return new Outcome.Refused<>(asFollower ? notHosted(partition) : faulted);
         }
     }
 
@@ -182,6 +191,36 @@ public final class RuntimeAccess implements PartitionAccess {
         return found == null
                 ? new Outcome.Refused<>(notHosted(partition))
                 : new Outcome.Found<>(found.reader().positions());
+    }
+
+    @Override
+    public Outcome<PartitionPositions> followerPositions(PartitionId partition, long offset) {
+        HostedPartition found = hosted.get(partition);
+        return found == null || !isEligibleFollower(found)
+                ? new Outcome.Refused<>(notHosted(partition))
+                : found.reader().followerPositions(offset);
+    }
+
+    /** Uses the newest image, so that a follower whose loop is blocked on the disk also gives up its consumers. */
+    private boolean isEligibleFollower(HostedPartition replica) {
+        ClusterImage image = hosted.image();
+        Partition partition = image == null ? null : image.partition(replica.name().uid());
+        return !closed
+                && image != null
+                && partition != null
+                && ReadReplicas.isEligible(image, partition, replica.self().id());
+    }
+
+    @Override
+    public @Nullable BrokerId readReplica(PartitionId id, String rack, long offset) {
+        HostedPartition found = rack.isEmpty() ? null : hosted.get(id);
+        ClusterImage image = hosted.image();
+        Partition partition = found == null || image == null ? null : image.partition(id);
+        if (found == null || image == null || partition == null) {
+            return null;
+        }
+        return ReadReplicas.choose(
+                image, partition, rack, follower -> found.reader().mayRedirect(follower, offset));
     }
 
     @Override

@@ -36,6 +36,9 @@ public interface RuntimeListener {
     /** A read of a consumer or follower: from memory or from the store. */
     default void read(boolean fromMemory, long bytes) {}
 
+    /** Batches that a follower read for a consumer. */
+    default void servedAsFollower(long bytes) {}
+
     /** A replica stopped because its bytes or its leader's are wrong; an operator should know. */
     default void faulted(PartitionId partition, String cause) {}
 

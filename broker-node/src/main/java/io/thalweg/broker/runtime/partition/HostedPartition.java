@@ -118,7 +118,8 @@ public final class HostedPartition implements TurnMember {
         return resources.logs().all();
     }
 
-    BrokerIdentity self() {
+    /** This broker; from any thread. */
+    public BrokerIdentity self() {
         return self;
     }
 

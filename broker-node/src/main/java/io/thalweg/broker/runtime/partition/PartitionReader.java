@@ -16,6 +16,7 @@ import io.thalweg.broker.runtime.tail.PartitionTail;
 import io.thalweg.broker.runtime.tail.TailSlice;
 import io.thalweg.broker.transaction.OpenTransaction;
 import io.thalweg.broker.transaction.partition.TransactionFilter;
+import io.thalweg.metadata.model.BrokerId;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -26,9 +27,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a partition for consumers, from any thread. Returns only committed records, and only while this broker is the
- * leader. A leader removes records below its high watermark only by advancing the log start, so such a read stays valid
- * within one leader epoch. The epoch is checked again after each read, in case leadership was lost and regained during
- * the read.
+ * leader or, if the mode allows it, a follower that serves. A leader removes records below its high watermark only by
+ * advancing the log start, so such a read stays valid within one leader epoch. The same holds for a follower within one
+ * match. Both are checked again after each read, in case they were lost and regained during the read.
+ *
+ * <p>A follower never reports an offset as out of range. It sends the consumer to the leader instead.
  */
 public final class PartitionReader {
     private final HostedName name;
@@ -53,14 +56,64 @@ public final class PartitionReader {
     /** As {@code PartitionAccess.read}. */
     public Outcome<CommittedBatches> read(
             long offset, OptionalLong positionEpoch, int maxBytes, IntFunction<ByteBuffer> memory, ReadMode mode) {
-        return read(source.get(), new Request(offset, positionEpoch, maxBytes, mode), memory);
+        Published now = source.get();
+        Outcome<CommittedBatches> outcome = read(now, new Request(offset, positionEpoch, maxBytes, mode), memory);
+        if (now.leading()) {
+            return outcome;
+        }
+        if (outcome instanceof Outcome.Found<CommittedBatches> found) {
+            environment.listener().servedAsFollower(found.value().bytes());
+        } else if (outcome instanceof Outcome.Refused<CommittedBatches> refused
+                && refused.refusal() instanceof Refusal.OffsetOutOfRange) {
+            return new Outcome.Refused<>(new Refusal.ByReplica(now.notLeader()));
+        }
+        return outcome;
+    }
+
+    public boolean isLeading() {
+        return source.get().leading();
+    }
+
+    /** As {@code PartitionAccess.followerPositions}, without the conditions on the image. */
+    public Outcome<PartitionPositions> followerPositions(long offset) {
+        Published now = source.get();
+        return servesAsFollower(now, offset)
+                ? new Outcome.Found<>(now.positions(name.id(), false))
+                : new Outcome.Refused<>(new Refusal.ByReplica(now.notLeader()));
+    }
+
+    /** Without a lease, a follower may have left the holder set without knowing it. */
+    private boolean servesAsFollower(Published now, long offset) {
+        return now.serving().serves()
+                && offset >= now.layout().logStart()
+                && offset <= now.positions().logEnd()
+                && leased();
+    }
+
+    /**
+     * Whether this broker leads and expects a follower to serve an offset. A leader without a lease does not, because
+     * the followers probably have none either.
+     */
+    public boolean mayRedirect(BrokerId follower, long offset) {
+        Published now = source.get();
+        Long followerStart = now.serving().followerStarts().get(follower);
+        return followerStart != null
+                && now.leading()
+                && now.positions().servesLatest()
+                && offset >= now.layout().logStart()
+                && offset <= now.positions().highWatermark()
+                && followerStart <= Math.max(offset, now.layout().storedStart())
+                && leased();
     }
 
     private record Request(long offset, OptionalLong positionEpoch, int maxBytes, ReadMode mode) {}
 
     private Outcome<CommittedBatches> read(Published before, Request request, IntFunction<ByteBuffer> memory) {
         long offset = request.offset();
-        Refusal refusal = refusal(before, offset, request.positionEpoch());
+        boolean asFollower = request.mode().allowsFollower() && servesAsFollower(before, offset);
+        Refusal refusal = before.leading() || asFollower
+                ? refusal(before, offset, request.positionEpoch())
+                : new Refusal.ByReplica(before.notLeader());
         if (refusal != null) {
             return new Outcome.Refused<>(refusal);
         }
@@ -77,7 +130,8 @@ public final class PartitionReader {
         environment.listener().read(recent != null, stored.bytes());
         CommittedBatches visible = visible(before, request, stored);
         Published after = source.get();
-        if (!after.leading() || !sameEpoch(before, after)) {
+        boolean sameRole = asFollower ? after.serving().match() == before.serving().match() : after.leading();
+        if (!sameRole || !sameEpoch(before, after)) {
             return new Outcome.Refused<>(new Refusal.ByReplica(after.notLeader()));
         }
         boolean empty = stored.batches().isEmpty();
@@ -96,7 +150,7 @@ public final class PartitionReader {
     /** The batches as the reader may see them, in new memory; null if it may see them as stored. */
     private @Nullable CommittedBatches visible(Published now, Request request, CommittedBatches stored) {
         ReadMode mode = request.mode();
-        if (mode == ReadMode.KAFKA_UNCOMMITTED || !now.transactions().hasBatchesFrom(request.offset())) {
+        if ((!mode.committed() && !mode.plain()) || !now.transactions().hasBatchesFrom(request.offset())) {
             return null;
         }
         ByteBuffer filtered = new TransactionFilter(now.transactions(), name.seed(), mode.committed(), mode.plain())
@@ -238,13 +292,13 @@ public final class PartitionReader {
     }
 
     private @Nullable Refusal refusal(Published now, long offset, OptionalLong positionEpoch) {
-        if (!now.leading()) {
-            return new Refusal.ByReplica(now.notLeader());
-        }
         long logStart = now.layout().logStart();
         long highWatermark = now.positions().highWatermark();
         boolean ahead = positionEpoch.isPresent()
                 && positionEpoch.getAsLong() > now.positions().leaderEpoch().value();
+        if (ahead && !now.leading()) {
+            return new Refusal.ByReplica(now.notLeader());
+        }
         if (offset < logStart || (!ahead && beyondEveryLog(now, offset))) {
             return new Refusal.OffsetOutOfRange(offset, logStart, highWatermark);
         }

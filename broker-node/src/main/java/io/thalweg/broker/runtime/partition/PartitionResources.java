@@ -10,6 +10,7 @@ import io.thalweg.broker.replication.PartitionReplica;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.replication.action.ReplicaAction;
 import io.thalweg.broker.replication.action.ReplicaRole;
+import io.thalweg.broker.replication.view.FollowerServing;
 import io.thalweg.broker.replication.view.ReplicaPositions;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.tail.PartitionTail;
@@ -145,6 +146,7 @@ final class PartitionResources {
                 layout(positions),
                 replica.offer(),
                 transactions(positions),
+                stopCause == null ? replica.followerServing() : FollowerServing.NONE,
                 stopCause);
     }
 

@@ -4,6 +4,7 @@ import io.thalweg.broker.compaction.LogLayout;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.replication.action.ReplicaRole;
+import io.thalweg.broker.replication.view.FollowerServing;
 import io.thalweg.broker.replication.view.LogOffer;
 import io.thalweg.broker.replication.view.ReplicaPositions;
 import io.thalweg.broker.runtime.access.PartitionPositions;
@@ -30,10 +31,11 @@ record Published(
         LogLayout layout,
         LogOffer offer,
         TransactionView transactions,
+        FollowerServing serving,
         @Nullable String fault) {
     /** The same of a replica that has stopped. */
     Published stopped(String cause) {
-        return new Published(log, positions, epochs, layout, offer, transactions, cause);
+        return new Published(log, positions, epochs, layout, offer, transactions, FollowerServing.NONE, cause);
     }
 
     boolean leading() {

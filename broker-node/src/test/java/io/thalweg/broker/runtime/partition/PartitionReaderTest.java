@@ -16,6 +16,7 @@ import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.replication.action.ReplicaRole;
+import io.thalweg.broker.replication.view.FollowerServing;
 import io.thalweg.broker.replication.view.LogOffer;
 import io.thalweg.broker.replication.view.ReplicaPositions;
 import io.thalweg.broker.rpc.peer.PeerSettings;
@@ -162,7 +163,14 @@ final class PartitionReaderTest {
         Published behind = published(ReplicaRole.LEADER_STARTING, 5, 0, 1);
         LogLayout trimmed = behind.layout().trimmed(3);
         looks.add(new Published(
-                LOG, behind.positions(), behind.epochs(), trimmed, behind.offer(), TransactionView.NONE, null));
+                LOG,
+                behind.positions(),
+                behind.epochs(),
+                trimmed,
+                behind.offer(),
+                TransactionView.NONE,
+                FollowerServing.NONE,
+                null));
         looks.addAll(List.of(looks.getLast(), looks.getLast()));
 
         // then
@@ -182,7 +190,14 @@ final class PartitionReaderTest {
         LogLayout cleaned = CleanedLogs.clean(store, LOG, SEED, 5, 4);
         Published after = leader(5, cleaned.storedStart(), cleaned.highWatermark());
         looks.add(new Published(
-                LOG, after.positions(), after.epochs(), cleaned, after.offer(), TransactionView.NONE, null));
+                LOG,
+                after.positions(),
+                after.epochs(),
+                cleaned,
+                after.offer(),
+                TransactionView.NONE,
+                FollowerServing.NONE,
+                null));
         looks.add(looks.getLast());
         List<ByteBuffer> given = new ArrayList<>();
 
@@ -250,6 +265,7 @@ final class PartitionReaderTest {
                 new LogLayout(logStart, highWatermark, 0, null, highWatermark, 0),
                 new LogOffer(epoch, logStart, highWatermark, 4, true, false),
                 TransactionView.NONE,
+                FollowerServing.NONE,
                 null);
     }
 
