@@ -55,6 +55,14 @@ public final class TransactionView {
         return open.isEmpty() ? offset : Math.min(offset, open.get(0).firstOffset());
     }
 
+    /**
+     * Extends the end of the records to include the marker of the last aborted transaction. As in Kafka, a consumer
+     * that has skipped aborted records then commits the offset after their marker.
+     */
+    public long includingAborts(long recordsEnd, long highWatermark) {
+        return abortsEnd == 0 ? recordsEnd : Math.max(recordsEnd, Math.min(abortsEnd + 1, highWatermark));
+    }
+
     /** Whether a transactional batch may contain this offset or a later one. */
     public boolean hasBatchesFrom(long offset) {
         return offset < batchesEnd;
