@@ -63,9 +63,14 @@
   differences:
     - "Fetch v# | new session | sessionId: <positive> -> 0"
 
-- reason: Group offsets are stored in another format, so there is no `__consumer_offsets`.
+- reason: Group offsets and transactions are stored in another format, so Kafka's internal topics do not exist.
   differences:
     - "DescribeLogDirs v# | all partitions | results[0].topics[__consumer_offsets]: present -> absent"
+    - "Metadata v# | all topics | topics[__consumer_offsets]: present with NONE -> absent"
+    - "Metadata v0 | empty list | topics[__consumer_offsets]: present with NONE -> absent"
+    - "DescribeLogDirs v# | all partitions | results[0].topics[__transaction_state]: present -> absent"
+    - "Metadata v# | all topics | topics[__transaction_state]: present with NONE -> absent"
+    - "Metadata v0 | empty list | topics[__transaction_state]: present with NONE -> absent"
 
 # Security
 

@@ -11,10 +11,13 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import org.apache.kafka.common.message.DescribeConfigsResponseData;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
+import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.utils.Utils;
 import org.awaitility.Awaitility;
 
@@ -46,6 +49,25 @@ final class KafkaServer extends Server {
             transaction.state.log.num.partitions=1
             """.formatted("org.apache.kafka.common.security", ADMIN_PASSWORD, GUEST_PASSWORD));
     private int marker = 1_000;
+
+    /** Makes Kafka create its internal topics, so that a list of topics does not depend on the earlier scenarios. */
+    KafkaServer() {
+        try (Connection connection = connect(ADMIN)) {
+            awaitCoordinator(connection, CoordinatorType.GROUP);
+            awaitCoordinator(connection, CoordinatorType.TRANSACTION);
+        }
+    }
+
+    private static void awaitCoordinator(Connection connection, CoordinatorType type) {
+        var request = new FindCoordinatorRequestData().setKeyType(type.id()).setKey("any");
+        Awaitility.await("a coordinator of type " + type)
+                .pollInSameThread()
+                .atMost(Running.LIMIT)
+                .until(() -> connection
+                                .call(request, 3, FindCoordinatorResponseData.class)
+                                .errorCode()
+                        == 0);
+    }
 
     @Override
     Socket openSocket() throws IOException {

@@ -4,11 +4,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -71,6 +73,9 @@ final class ResponseView {
     private final int version;
     private final Variables variables;
 
+    /** Only Kafka has these topics. Their IDs are numbered separately, so that they do not shift the others. */
+    private final Set<Uuid> internalTopics = new HashSet<>();
+
     ResponseView(int version, Variables variables) {
         this.version = version;
         this.variables = variables;
@@ -81,6 +86,9 @@ final class ResponseView {
     }
 
     private ObjectNode struct(Object struct, List<Field> fields) {
+        if (struct instanceof MetadataResponseTopic topic && topic.isInternal()) {
+            internalTopics.add(topic.topicId());
+        }
         ObjectNode shown = JsonNodeFactory.instance.objectNode();
         for (Field field : fields) {
             if (field.versions().contains(version) && !FREE_TEXT.contains(field.name())) {
@@ -153,7 +161,7 @@ final class ResponseView {
         }
         return switch (name) {
             case "apiKey" -> ApiKeys.forId(Short.parseShort(text)).name;
-            case "topicId" -> variables.placeholder("topic", text);
+            case "topicId" -> variables.placeholder(internalTopics.contains(value) ? "internal" : "topic", text);
             case "clusterId" -> variables.placeholder("cluster", text);
             case "producerId" -> variables.placeholder("producer", text);
             case "generationId" -> variables.placeholder("generation", text);

@@ -52,6 +52,9 @@ final class ScenarioRun {
             return exchanges;
         } finally {
             connections.values().forEach(Connection::close);
+            if (scenario.steps().stream().anyMatch(step -> step.api() == ApiKeys.CREATE_ACLS)) {
+                server.deleteGuestAcls();
+            }
         }
     }
 

@@ -10,16 +10,23 @@ import java.security.GeneralSecurityException;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData.ScramCredentialUpsertion;
 import org.apache.kafka.common.message.AlterUserScramCredentialsResponseData;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.DeleteAclsRequestData;
+import org.apache.kafka.common.message.DeleteAclsRequestData.DeleteAclsFilter;
+import org.apache.kafka.common.message.DeleteAclsResponseData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.message.SaslHandshakeResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.scram.internals.ScramFormatter;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 
@@ -90,6 +97,26 @@ abstract class Server implements AutoCloseable {
             var request = new AlterUserScramCredentialsRequestData().setUpsertions(List.of(credential));
             var response = connection.call(request, 0, AlterUserScramCredentialsResponseData.class);
             assertThat(response.results().get(0).errorCode()).as("%s", response).isZero();
+        }
+        awaitMetadata();
+    }
+
+    /** Some checks accept an ACL on any topic, so an ACL that one scenario leaves would affect the others. */
+    final void deleteGuestAcls() {
+        var filter = new DeleteAclsFilter()
+                .setPrincipalFilter("User:" + GUEST)
+                .setResourceTypeFilter(ResourceType.ANY.code())
+                .setResourceNameFilter(null)
+                .setPatternTypeFilter(PatternType.ANY.code())
+                .setHostFilter(null)
+                .setOperation(AclOperation.ANY.code())
+                .setPermissionType(AclPermissionType.ANY.code());
+        try (Connection connection = connect(ADMIN)) {
+            var request = new DeleteAclsRequestData().setFilters(List.of(filter));
+            var response = connection.call(request, 3, DeleteAclsResponseData.class);
+            assertThat(response.filterResults().get(0).errorCode())
+                    .as("%s", response)
+                    .isZero();
         }
         awaitMetadata();
     }
