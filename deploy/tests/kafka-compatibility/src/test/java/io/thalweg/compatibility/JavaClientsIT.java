@@ -8,6 +8,7 @@ import io.thalweg.compatibility.rig.Cluster;
 import io.thalweg.compatibility.rig.Jars;
 import io.thalweg.compatibility.rig.Program;
 import io.thalweg.compatibility.rig.SharedCluster;
+import io.thalweg.harness.ReleaseOnly;
 import java.io.File;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -71,6 +72,12 @@ final class JavaClientsIT {
     void shouldRunTransactionsOfTheOldestAndTheNewestClient() {
         assertTransactions(oldVersions().get(0));
         assertTransactions(NEWEST);
+    }
+
+    @Test
+    @ReleaseOnly("the oldest and the newest client cover both transaction versions")
+    void shouldRunTransactionsOfTheOtherClients() {
+        oldVersions().stream().skip(1).forEach(this::assertTransactions);
     }
 
     private void assertTransactions(String version) {

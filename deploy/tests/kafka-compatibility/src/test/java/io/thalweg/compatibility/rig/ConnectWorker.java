@@ -30,7 +30,14 @@ public final class ConnectWorker implements AutoCloseable {
      * @param plugins further connectors, each a folder of jars
      */
     public ConnectWorker(Cluster cluster, String group, Path... plugins) {
-        Path settings = Scratch.write("worker-" + address.replace(':', '-') + ".properties", """
+        this(cluster, group, "", plugins);
+    }
+
+    /** @param furtherSettings lines of a properties file */
+    public ConnectWorker(Cluster cluster, String group, String furtherSettings, Path... plugins) {
+        Path settings = Scratch.write(
+                "worker-" + address.replace(':', '-') + ".properties",
+                """
                 bootstrap.servers=%1$s
                 group.id=%2$s
                 listeners=http://%3$s
@@ -43,8 +50,7 @@ public final class ConnectWorker implements AutoCloseable {
                 offset.flush.interval.ms=500
                 scheduled.rebalance.max.delay.ms=0
                 plugin.discovery=service_load
-                """.formatted(
-                        cluster.bootstrap(), group, address));
+                """.formatted(cluster.bootstrap(), group, address) + furtherSettings);
         String classPath = Stream.concat(
                         Stream.of(Jars.folder("connect", Jars.version("kafka-connect.version"))), Stream.of(plugins))
                 .map(folder -> folder + "/*")

@@ -27,8 +27,8 @@ import org.apache.kafka.common.serialization.StringDeserializer;
  */
 final class ExactCopy implements AutoCloseable {
     static final int BROKERS = 3;
+    static final int PARTITIONS = 3;
 
-    private static final int PARTITIONS = 3;
     private static final int PREFIXES = 5;
     private static final int VALUES_PER_WRITE = 10;
     private static final int WRITES_AROUND_KILL = 10;
