@@ -6,6 +6,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
+import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,7 +50,7 @@ final class AcceptedCall<Q, A> extends ServerCall<Q, A> {
         }
     }
 
-    void received(HeldMessage message) {
+    void received(InputStream message) {
         ServerCall.Listener<Q> open = listener;
         if (open != null && !closed) {
             guarded(() -> open.onMessage(method.parseRequest(message)));

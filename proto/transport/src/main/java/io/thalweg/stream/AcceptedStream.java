@@ -12,13 +12,14 @@ import io.netty.handler.ssl.SslHandler;
 import io.thalweg.proto.v1.StreamControl;
 import io.thalweg.proto.v1.StreamEnd;
 import io.thalweg.proto.v1.StreamOpening;
+import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
 /** A direct stream that another end has dialled. It has a call once that end has said of which method. */
 final class AcceptedStream implements Connection.Owner {
     private final StreamPort port;
     private final Channel channel;
-    private final Connection connection = new Connection(this, false);
+    private final Connection connection = new Connection(this, false, null);
     private @Nullable ServerStreamTracer tracer;
     private @Nullable AcceptedCall<?, ?> call;
     private Context context = Context.ROOT;
@@ -46,9 +47,8 @@ final class AcceptedStream implements Connection.Owner {
     }
 
     @Override
-    public void received(HeldMessage message) {
+    public void received(InputStream message, int bytes) {
         if (tracer != null) {
-            int bytes = message.available();
             tracer.inboundMessageRead(messages++, bytes, bytes);
         }
         AcceptedCall<?, ?> open = call;

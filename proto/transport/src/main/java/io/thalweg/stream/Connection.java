@@ -8,12 +8,15 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.WriteBufferWaterMark;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import io.thalweg.proto.v1.StreamControl;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One end of a direct stream: the last handler of its connection. Everything happens on the connection's event loop,
@@ -27,6 +30,9 @@ final class Connection extends ChannelDuplexHandler {
     private static final int FIRST_READ = 16 << 10;
     /** A large batch comes in few reads. */
     private static final int LARGEST_READ = 512 << 10;
+
+    /** Reads before the event loop turns to other connections. A frame that is read in place takes two. */
+    private static final int IN_PLACE_READS = 8;
 
     /** The other end answers a greeting at once, so something between the two did not let it through. */
     private static final long GREETING_SECONDS = 2;
@@ -42,6 +48,7 @@ final class Connection extends ChannelDuplexHandler {
 
     private final Owner owner;
     private final boolean dialled;
+    private final boolean hasArena;
     private final Outgoing outgoing = new Outgoing();
     private final FrameReader reader;
     private final Queue<Frame> undelivered = new ArrayDeque<>();
@@ -62,7 +69,7 @@ final class Connection extends ChannelDuplexHandler {
         void arrived(int bytes);
 
         /** A message is there; as many come as were requested. */
-        void received(HeldMessage message);
+        void received(InputStream message, int bytes);
 
         void received(StreamControl control);
 
@@ -77,11 +84,15 @@ final class Connection extends ChannelDuplexHandler {
         void closed(Status reason, boolean greeted);
     }
 
-    /** @param dialled whether this end has dialled: it sees to pings */
-    Connection(Owner owner, boolean dialled) {
+    /**
+     * @param dialled whether this end has dialled, and therefore sends the pings
+     * @param arena memory for large messages; null to receive them on the heap
+     */
+    Connection(Owner owner, boolean dialled, @Nullable FrameArena arena) {
+        this.hasArena = arena != null;
         this.owner = owner;
         this.dialled = dialled;
-        this.reader = new FrameReader(dialled);
+        this.reader = new FrameReader(dialled, arena);
     }
 
     Outgoing outgoing() {
@@ -90,10 +101,13 @@ final class Connection extends ChannelDuplexHandler {
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
+        var reads = new AdaptiveRecvByteBufAllocator(SMALLEST_READ, FIRST_READ, LARGEST_READ);
+        boolean inPlace = hasArena && context.pipeline().get(SslHandler.class) == null;
         context.channel()
                 .config()
                 .setWriteBufferWaterMark(UNSENT)
-                .setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(SMALLEST_READ, FIRST_READ, LARGEST_READ));
+                .setRecvByteBufAllocator(
+                        inPlace ? new InPlaceReads(reader, reads.maxMessagesPerRead(IN_PLACE_READS)) : reads);
         if (context.channel().isActive()) {
             begin(context);
         }
@@ -234,7 +248,11 @@ final class Connection extends ChannelDuplexHandler {
     private void deliver(ChannelHandlerContext context, Frame frame) {
         if (!frame.isControl()) {
             requested--;
-            owner.received(frame.content());
+            try {
+                owner.received(frame.content(), frame.length());
+            } finally {
+                frame.release();
+            }
             return;
         }
         try {
@@ -282,7 +300,9 @@ final class Connection extends ChannelDuplexHandler {
         if (!over) {
             over = true;
             outgoing.disconnected();
+            undelivered.forEach(Frame::release);
             undelivered.clear();
+            reader.discard();
             context.close();
             owner.closed(reason, isGreeted());
         }

@@ -10,6 +10,7 @@ import io.thalweg.proto.v1.StreamControl;
 import io.thalweg.proto.v1.StreamEnd;
 import io.thalweg.proto.v1.StreamHalfClose;
 import io.thalweg.proto.v1.StreamOpening;
+import java.io.InputStream;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -79,7 +80,7 @@ final class DirectCall<Q, A> extends DeferredCall<Q, A> {
 
     /** One connection that is dialled for the call. It becomes the delegate when the server answers the greeting. */
     private final class Attempt extends ClientCall<Q, A> implements Connection.Owner {
-        private final Connection connection = new Connection(this, true);
+        private final Connection connection = new Connection(this, true, options.getOption(FrameArena.OPTION));
         private final Listener<A> listener;
         private final Metadata headers;
 
@@ -152,7 +153,7 @@ final class DirectCall<Q, A> extends DeferredCall<Q, A> {
         }
 
         @Override
-        public void received(HeldMessage message) {
+        public void received(InputStream message, int bytes) {
             try {
                 listener.onMessage(method.parseResponse(message));
             } catch (RuntimeException e) {

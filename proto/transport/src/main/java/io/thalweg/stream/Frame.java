@@ -14,13 +14,20 @@ import java.nio.charset.StandardCharsets;
  * What a direct stream consists of: a length, four bytes, and so many bytes of a message. With the highest bit of the
  * length set they are a control message.
  */
-record Frame(boolean isControl, HeldMessage content) {
+record Frame(boolean isControl, InputStream content, int length) {
     /** Both ends begin with these; no other protocol of a port begins with the first of them. */
     static final byte[] GREETING = "THALWEG1".getBytes(StandardCharsets.US_ASCII);
 
     static final int LENGTH_MASK = 0x7fffffff;
 
     private static final int CONTROL_BIT = 0x80000000;
+
+    /** Returns the frame's memory to its arena, unless the receiver has retained it. */
+    void release() {
+        if (content instanceof LeasedMessage leased) {
+            leased.release();
+        }
+    }
 
     /** @param message which knows its length */
     static ByteBuf of(InputStream message, ByteBufAllocator memory) {

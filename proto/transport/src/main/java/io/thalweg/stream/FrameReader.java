@@ -1,13 +1,15 @@
 package io.thalweg.stream;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts frames together as their bytes arrive. Each is copied once, into an array in which its message then stays. For
- * one thread.
+ * Assembles frames as their bytes arrive. A frame is copied once into an array, in which its message then stays. A
+ * large frame goes into a {@link FrameArena} instead, if the call has one. For one thread.
  */
 final class FrameReader {
     /** No end sends larger messages. */
@@ -18,15 +20,23 @@ final class FrameReader {
 
     private static final int RESERVED_FOR_ARRIVED = 4;
 
+    /** After this many bytes of small frames, large frames are not expected. */
+    private static final int SMALL_RUN_BYTES = 32 << 10;
+
     private final int reservedUnseen;
+    private final @Nullable FrameArena arena;
     private int mostBytes = MOST_BYTES;
     private int head;
     private int headBytes;
     private byte @Nullable [] body;
     private int bodyBytes;
+    private @Nullable LeasedMessage leased;
+    private @Nullable ByteBuf lent;
+    private int bytesSinceLeased = SMALL_RUN_BYTES;
 
     /** @param dialled whether this end chose the other one, and so believes the lengths that it announces */
-    FrameReader(boolean dialled) {
+    FrameReader(boolean dialled, @Nullable FrameArena arena) {
+        this.arena = arena;
         this.reservedUnseen = dialled ? MOST_BYTES : RESERVED_FOR_ANYBODY;
     }
 
@@ -54,14 +64,56 @@ final class FrameReader {
         if (length > mostBytes) {
             throw new IOException("a frame of " + length + " bytes");
         }
-        byte[] content = take(bytes, length);
+        if (arena != null && body == null && leased == null) {
+            leased = head < 0 ? null : arena.lease(length);
+            bytesSinceLeased = leased != null ? 0 : Math.min(SMALL_RUN_BYTES, bytesSinceLeased + length);
+        }
+        InputStream content = leased != null ? fill(leased, bytes, length) : take(bytes, length);
         if (content == null) {
             return null;
         }
         boolean isControl = head < 0;
         head = 0;
         headBytes = 0;
-        return new Frame(isControl, new HeldMessage(content));
+        return new Frame(isControl, content, length);
+    }
+
+    /** Returns the missing part of a leased frame, which the socket fills for {@link #read}; otherwise null. */
+    @Nullable
+    ByteBuf unfilled() {
+        lent = leased == null
+                ? null
+                : Unpooled.wrappedBuffer(leased.content().position(bodyBytes)).clear();
+        return lent;
+    }
+
+    boolean expectsLargeFrames() {
+        return bytesSinceLeased < SMALL_RUN_BYTES;
+    }
+
+    /** Gives up an incomplete frame when the connection has ended. */
+    void discard() {
+        if (leased != null) {
+            leased.release();
+            leased = null;
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Only the buffer from unfilled() shares the frame's memory.
+    private @Nullable LeasedMessage fill(LeasedMessage message, ByteBuf bytes, int length) {
+        int more = Math.min(bytes.readableBytes(), length - bodyBytes);
+        if (bytes == lent) {
+            bytes.skipBytes(more);
+        } else {
+            bytes.readBytes(message.content().slice(bodyBytes, more));
+        }
+        bodyBytes += more;
+        if (bodyBytes < length) {
+            return null;
+        }
+        leased = null;
+        bodyBytes = 0;
+        return message;
     }
 
     /** The whole frame, a quarter, a sixteenth and so on: growing then copies at most a third of it. */
@@ -79,7 +131,7 @@ final class FrameReader {
         return body == null ? 0 : body.length;
     }
 
-    private byte @Nullable [] take(ByteBuf bytes, int length) {
+    private @Nullable HeldMessage take(ByteBuf bytes, int length) {
         byte[] all = body == null ? new byte[reserved(length, bytes.readableBytes())] : body;
         while (bodyBytes < length && bytes.isReadable()) {
             if (bodyBytes == all.length) {
@@ -95,6 +147,6 @@ final class FrameReader {
         }
         body = null;
         bodyBytes = 0;
-        return all;
+        return new HeldMessage(all);
     }
 }

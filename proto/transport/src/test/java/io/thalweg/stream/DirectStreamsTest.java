@@ -249,6 +249,28 @@ final class DirectStreamsTest {
     }
 
     @Test
+    void shouldReceiveLargeMessagesIntoAnArenaAndFreeThem() throws IOException {
+        FrameArena arena = new FrameArena(1 << 20);
+        List<Long> usedBytes = new CopyOnWriteArrayList<>();
+        Heard<FetchEvent> heard = new Heard<>() {
+            @Override
+            public void onNext(FetchEvent message) {
+                usedBytes.add(arena.usedBytes());
+                super.onNext(message);
+            }
+        };
+
+        FetchServiceGrpc.newStub(channel(listen(true)))
+                .withOption(FrameArena.OPTION, arena)
+                .fetchStream(heard)
+                .onNext(credit(30));
+
+        assertCarriesAll(heard, 30);
+        assertThat(usedBytes).allMatch(bytes -> bytes > BATCH_BYTES);
+        await().until(() -> arena.usedBytes() == 0);
+    }
+
+    @Test
     void shouldLeaveOtherCallsOfThePortToGrpc() throws IOException {
         ManagedChannel grpc = ((DirectChannel) channel(listen(true))).grpc();
 

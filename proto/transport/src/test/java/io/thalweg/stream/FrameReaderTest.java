@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class FrameReaderTest {
-    private final FrameReader reader = new FrameReader(false);
+    private final FrameReader reader = new FrameReader(false, null);
 
     /** Thousands of connections may announce much and send little. */
     @Test
@@ -29,7 +29,7 @@ final class FrameReaderTest {
     @ValueSource(booleans = {false, true})
     void shouldCopyLittleWhileAFrameGrows(boolean dialled) throws IOException {
         int length = (256 << 10) + 100;
-        FrameReader growing = new FrameReader(dialled);
+        FrameReader growing = new FrameReader(dialled, null);
         ByteBuf whole = Unpooled.buffer().writeInt(length).writeZero(length);
         Set<Integer> outgrown = new HashSet<>();
 
