@@ -82,6 +82,16 @@ public final class RecordBatch {
         return view(0, length);
     }
 
+    /** Returns this batch if it is on the heap, and otherwise a copy that outlives the reuse of pooled memory. */
+    public RecordBatch onHeap() {
+        if (!bytes.isDirect()) {
+            return this;
+        }
+        byte[] copy = new byte[length];
+        bytes.get(start, copy);
+        return new RecordBatch(ByteBuffer.wrap(copy), 0, length);
+    }
+
     /** The record section, still compressed, as a new view of the same memory. */
     public ByteBuffer recordBytes() {
         return view(HEADER_BYTES, length);

@@ -22,9 +22,10 @@ import io.thalweg.proto.v1.Hello;
 import io.thalweg.proto.v1.LeaderMessage;
 import io.thalweg.proto.v1.Mark;
 import io.thalweg.proto.v1.Ping;
-import io.thalweg.proto.v1.Push;
 import io.thalweg.proto.v1.ReplicaAcks;
 import io.thalweg.proto.v1.Welcome;
+import io.thalweg.stream.FrameArena;
+import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,7 +37,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The follower's side of a replication stream, which this broker opened to a leader, and its channel. Thread-safe. */
-final class DialedStream implements StreamObserver<LeaderMessage> {
+final class DialedStream implements StreamObserver<ReceivedMessage> {
     private static final Logger LOG = LoggerFactory.getLogger(DialedStream.class);
 
     private final BrokerId leader;
@@ -81,9 +82,10 @@ final class DialedStream implements StreamObserver<LeaderMessage> {
     }
 
     /** Begins the call and says hello. Before anything else, once. */
-    void open(Hello hello) {
+    void open(Hello hello, FrameArena arena) {
         outbound = new Outbound<>(ClientCalls.asyncBidiStreamingCall(
-                channel.newCall(LeaderMessages.method(), CallOptions.DEFAULT), this));
+                channel.newCall(LeaderMessages.method(), CallOptions.DEFAULT.withOption(FrameArena.OPTION, arena)),
+                this));
         send(message().setHello(hello));
     }
 
@@ -178,7 +180,7 @@ final class DialedStream implements StreamObserver<LeaderMessage> {
     }
 
     @Override
-    public void onNext(LeaderMessage message) {
+    public void onNext(ReceivedMessage message) {
         heardNanos = nanoClock.getAsLong();
         try {
             receive(message);
@@ -198,7 +200,8 @@ final class DialedStream implements StreamObserver<LeaderMessage> {
         end(Status.UNAVAILABLE.withDescription("the leader ended the stream"));
     }
 
-    private void receive(LeaderMessage message) {
+    private void receive(ReceivedMessage received) {
+        LeaderMessage message = received.message();
         PeerStream stream = id;
         if (stream == null) {
             welcome(message);
@@ -209,9 +212,12 @@ final class DialedStream implements StreamObserver<LeaderMessage> {
             case DIVERGED ->
                 deliver(stream, message.getDiverged().getSlot(), PeerDecoder.diverged(message.getDiverged()));
             case PUSH -> {
-                Push push = message.getPush();
-                for (Data data : push.getDataList()) {
-                    data(stream, data, push.getDataCount() > 1);
+                for (int index = 0; index < received.batches().size(); index++) {
+                    data(
+                            stream,
+                            message.getPush().getData(index),
+                            received.batches().get(index),
+                            received);
                 }
             }
             case MARKS -> {
@@ -242,12 +248,9 @@ final class DialedStream implements StreamObserver<LeaderMessage> {
         grant(grant);
     }
 
-    /**
-     * @param shared whether the bytes lie in one array with those of other partitions, which must not keep that alive
-     */
-    private void data(PeerStream stream, Data data, boolean shared) {
+    private void data(PeerStream stream, Data data, ByteBuffer batches, ReceivedMessage received) {
         PartitionUid partition = new PartitionUid(data.getSlot());
-        long bytes = data.getBatches().size();
+        long bytes = batches.remaining();
         synchronized (lock) {
             credit.received(bytes);
         }
@@ -256,12 +259,13 @@ final class DialedStream implements StreamObserver<LeaderMessage> {
         if (seed == null) {
             release(bytes);
         } else {
-            listener.fromLeader(stream, partition, PeerDecoder.data(data, seed, shared), bytes);
+            var decoded = PeerDecoder.data(data, batches, seed);
+            listener.fromLeader(stream, partition, decoded, bytes, received.retain());
         }
     }
 
     private void deliver(PeerStream stream, int slot, io.thalweg.broker.replication.message.LeaderMessage message) {
-        listener.fromLeader(stream, new PartitionUid(slot), message, 0);
+        listener.fromLeader(stream, new PartitionUid(slot), message, 0, () -> {});
     }
 
     private void grant(long bytes) {

@@ -8,14 +8,15 @@ import io.thalweg.proto.v1.FollowerMessage;
 import io.thalweg.proto.v1.LeaderMessage;
 import io.thalweg.proto.v1.ReplicationServiceGrpc;
 import io.thalweg.stream.HeldMessage;
+import io.thalweg.stream.LeasedMessage;
 import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * Parses what leaders send with one copy: network buffers into one array, in which the batches then stay. The generated
- * parser would copy them out of that array once more.
+ * Parses the messages of a leader without copying their batches. The batches stay in the memory in which the message
+ * was received: pooled direct memory or an array.
  */
-final class LeaderMessages implements MethodDescriptor.Marshaller<LeaderMessage> {
+final class LeaderMessages implements MethodDescriptor.Marshaller<ReceivedMessage> {
     private final MethodDescriptor.Marshaller<LeaderMessage> generated;
 
     private LeaderMessages(MethodDescriptor.Marshaller<LeaderMessage> generated) {
@@ -23,24 +24,30 @@ final class LeaderMessages implements MethodDescriptor.Marshaller<LeaderMessage>
     }
 
     /** The method to call, on the wire the same as the generated one. */
-    static MethodDescriptor<FollowerMessage, LeaderMessage> method() {
+    static MethodDescriptor<FollowerMessage, ReceivedMessage> method() {
         MethodDescriptor<FollowerMessage, LeaderMessage> method = ReplicationServiceGrpc.getSyncMethod();
         return method.toBuilder(method.getRequestMarshaller(), new LeaderMessages(method.getResponseMarshaller()))
                 .build();
     }
 
     @Override
-    public InputStream stream(LeaderMessage value) {
-        return generated.stream(value);
+    public InputStream stream(ReceivedMessage value) {
+        return generated.stream(value.message());
     }
 
     @Override
-    public LeaderMessage parse(InputStream stream) {
+    public ReceivedMessage parse(InputStream stream) {
         try {
+            if (stream instanceof LeasedMessage leased) {
+                PushReader.Parsed push = PushReader.read(leased.content());
+                if (push != null) {
+                    return new ReceivedMessage(push.message(), push.batches(), leased);
+                }
+            }
             CodedInputStream input = UnsafeByteOperations.unsafeWrap(HeldMessage.contentOf(stream))
                     .newCodedInput();
             input.enableAliasing(true);
-            return LeaderMessage.parseFrom(input);
+            return ReceivedMessage.onHeap(LeaderMessage.parseFrom(input));
         } catch (IOException e) {
             throw Status.INTERNAL
                     .withDescription("invalid replication message")

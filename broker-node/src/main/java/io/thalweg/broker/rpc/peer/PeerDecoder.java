@@ -11,7 +11,6 @@ import io.thalweg.broker.replication.message.FollowerMessage;
 import io.thalweg.broker.replication.message.Lane;
 import io.thalweg.broker.replication.message.LeaderMessage;
 import io.thalweg.broker.replication.message.ResetCause;
-import io.thalweg.broker.rpc.SharedBytes;
 import io.thalweg.metadata.model.LeaderEpoch;
 import io.thalweg.proto.v1.Ack;
 import io.thalweg.proto.v1.AskRows;
@@ -81,16 +80,15 @@ final class PeerDecoder {
     /**
      * Reads data.
      *
-     * @param copy whether the batches get an array of their own, else they stay where the message has them
+     * @param batches the message's batches, which stay in their memory
      * @throws IllegalArgumentException if a batch is malformed or its checksum is not that of the partition
      */
-    static LeaderMessage data(Data message, BatchSeed seed, boolean copy) {
-        ByteString batches = message.getBatches();
+    static LeaderMessage data(Data message, ByteBuffer batches, BatchSeed seed) {
         return new LeaderMessage.Data(
                 new LeaderEpoch(message.getLeaderEpoch()),
                 message.getLogStart(),
                 message.getHighWatermark(),
-                batches(copy ? ByteBuffer.wrap(batches.toByteArray()) : SharedBytes.buffer(batches), seed));
+                batches(batches, seed));
     }
 
     private static List<RecordBatch> batches(ByteBuffer bytes, BatchSeed seed) {
@@ -100,7 +98,8 @@ final class PeerDecoder {
                 if (!batch.crcMatches(seed)) {
                     throw new IllegalArgumentException("checksum of " + batch + " does not match");
                 }
-                batches.add(batch);
+                // Trackers keep parts of control batches beyond the write.
+                batches.add(batch.isControl() ? batch.onHeap() : batch);
             }
         } catch (MalformedBatchException e) {
             throw new IllegalArgumentException(e.getMessage(), e);

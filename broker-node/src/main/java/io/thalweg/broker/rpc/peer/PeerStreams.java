@@ -18,6 +18,7 @@ import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.proto.v1.Hello;
 import io.thalweg.proto.v1.ReplicationServiceGrpc;
 import io.thalweg.proto.v1.Welcome;
+import io.thalweg.stream.FrameArena;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,12 +45,16 @@ public final class PeerStreams implements PeerLinks {
      */
     static final long MARK_WAIT_MILLIS = 500;
 
+    /** Direct memory for the batches from all leaders, from their arrival until they are in the journal. */
+    private static final int ARENA_BYTES = 16 << 20;
+
     private static final Logger LOG = LoggerFactory.getLogger(PeerStreams.class);
 
     private final PeerSettings settings;
     private final PeerChannels channels;
     private final LongSupplier nanoClock;
     private final ScheduledThreadPoolExecutor thread;
+    private final FrameArena arena = new FrameArena(ARENA_BYTES);
     private final AtomicLong numbers = new AtomicLong();
     private final Map<PeerStream, DialedStream> dialed = new ConcurrentHashMap<>();
     private final Map<PeerStream, AcceptedStream> accepted = new ConcurrentHashMap<>();
@@ -253,14 +258,16 @@ public final class PeerStreams implements PeerLinks {
                 new DialedStream.Events(
                         welcomed -> onThread(() -> dialedWelcomed(welcomed)),
                         (ended, status) -> onThread(() -> dialedEnded(ended, status))));
-        stream.open(Hello.newBuilder()
-                .setClusterId(settings.clusterId().toString())
-                .setBrokerId(settings.self().value())
-                .setBrokerEpoch(known.ownEpoch().value())
-                .setProtocol(PeerSettings.PROTOCOL)
-                .setImageIndex(known.image().index())
-                .setLane(PeerEncoder.lane(target.lane()))
-                .build());
+        stream.open(
+                Hello.newBuilder()
+                        .setClusterId(settings.clusterId().toString())
+                        .setBrokerId(settings.self().value())
+                        .setBrokerEpoch(known.ownEpoch().value())
+                        .setProtocol(PeerSettings.PROTOCOL)
+                        .setImageIndex(known.image().index())
+                        .setLane(PeerEncoder.lane(target.lane()))
+                        .build(),
+                arena);
         return stream;
     }
 
@@ -342,7 +349,10 @@ public final class PeerStreams implements PeerLinks {
         public void fromFollower(PeerStream stream, PartitionUid partition, FollowerMessage message) {}
 
         @Override
-        public void fromLeader(PeerStream stream, PartitionUid partition, LeaderMessage message, long bytes) {}
+        public void fromLeader(
+                PeerStream stream, PartitionUid partition, LeaderMessage message, long bytes, Runnable release) {
+            release.run();
+        }
 
         @Override
         public void credit(PeerStream stream, long bytes) {}

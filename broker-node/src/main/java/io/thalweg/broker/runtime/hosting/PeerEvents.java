@@ -78,15 +78,21 @@ final class PeerEvents implements PeerListener {
     }
 
     @Override
-    public void fromLeader(PeerStream stream, PartitionUid uid, LeaderMessage message, long bytes) {
+    public void fromLeader(PeerStream stream, PartitionUid uid, LeaderMessage message, long bytes, Runnable release) {
         HostedPartition partition = hosted.get(uid);
         if (partition == null) {
             peers.release(stream, bytes);
+            release.run();
             return;
         }
         partition.loop().post(new LoopTask() {
             @Override
             public void run(Turn turn) {
+                if (bytes > 0) {
+                    turn.atEnd(release);
+                } else {
+                    release.run();
+                }
                 partition.onLeaderMessage(turn, stream, message, bytes);
             }
 

@@ -23,8 +23,10 @@ public interface PeerListener {
      * On a stream that this broker dialled. The checksum of every batch was checked.
      *
      * @param bytes bytes of batches in the message, to be given back by {@link PeerLinks#release}
+     * @param release to be run exactly once, when the batches are stored or dropped. Their memory is then reused, so
+     *     code that keeps a batch uses {@link io.thalweg.broker.record.RecordBatch#onHeap}
      */
-    void fromLeader(PeerStream stream, PartitionUid partition, LeaderMessage message, long bytes);
+    void fromLeader(PeerStream stream, PartitionUid partition, LeaderMessage message, long bytes, Runnable release);
 
     /** The broker at the other end says whether its disk is nearly full; about twice a second. */
     default void disk(PeerStream stream, boolean nearlyFull) {}

@@ -27,7 +27,8 @@ final class CachedTail implements PartitionTail {
 
     @Override
     public void append(RecordBatch batch) {
-        TailBatch added = new TailBatch(this, batch.baseOffset(), batch.nextOffset(), batch.bytes());
+        TailBatch added = new TailBatch(
+                this, batch.baseOffset(), batch.nextOffset(), batch.onHeap().bytes());
         List<TailBatch> gone = new ArrayList<>(2);
         synchronized (lock) {
             if (count > 0 && at(count - 1).nextOffset() != added.baseOffset()) {

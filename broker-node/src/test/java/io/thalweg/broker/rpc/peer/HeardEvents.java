@@ -37,7 +37,9 @@ final class HeardEvents implements PeerListener {
     }
 
     @Override
-    public void fromLeader(PeerStream stream, PartitionUid partition, LeaderMessage message, long bytes) {
+    public void fromLeader(
+            PeerStream stream, PartitionUid partition, LeaderMessage message, long bytes, Runnable release) {
+        release.run();
         heard.add(message.getClass().getSimpleName());
     }
 

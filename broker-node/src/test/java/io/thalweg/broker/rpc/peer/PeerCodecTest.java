@@ -94,8 +94,7 @@ final class PeerCodecTest {
         Data encoded = PeerEncoder.data(SLOT, new LeaderMessage.Data(EPOCH, 1, 2, List.of(first, second)));
 
         // when
-        LeaderMessage.Data decoded =
-                (LeaderMessage.Data) PeerDecoder.data(sent(encoded).getData(0), SEED, false);
+        LeaderMessage.Data decoded = decodeLast(SEED, encoded);
 
         // then
         assertThat(decoded.batches()).extracting(RecordBatch::baseOffset).containsExactly(10L, 11L);
@@ -111,8 +110,7 @@ final class PeerCodecTest {
         Data encoded = PeerEncoder.data(SLOT, new LeaderMessage.Data(EPOCH, 1, 2, List.of(batch(10))));
 
         // when
-        LeaderMessage.Data decoded =
-                (LeaderMessage.Data) PeerDecoder.data(sent(encoded, encoded).getData(1), SEED, true);
+        LeaderMessage.Data decoded = decodeLast(SEED, encoded, encoded);
 
         // then
         RecordBatch batch = decoded.batches().get(0);
@@ -120,20 +118,22 @@ final class PeerCodecTest {
         assertThat(batch.bytes().array()).hasSize(batch.length());
     }
 
-    private static Push sent(Data... data) {
-        return LeaderMessages.method()
+    private static LeaderMessage.Data decodeLast(BatchSeed seed, Data... data) {
+        ReceivedMessage received = LeaderMessages.method()
                 .parseResponse(new ByteArrayInputStream(io.thalweg.proto.v1.LeaderMessage.newBuilder()
                         .setPush(Push.newBuilder().addAllData(List.of(data)))
                         .build()
-                        .toByteArray()))
-                .getPush();
+                        .toByteArray()));
+        int last = data.length - 1;
+        return (LeaderMessage.Data) PeerDecoder.data(
+                received.message().getPush().getData(last), received.batches().get(last), seed);
     }
 
     @Test
     void shouldRefuseABatchOfAnotherPartition() {
         Data encoded = PeerEncoder.data(SLOT, new LeaderMessage.Data(EPOCH, 1, 2, List.of(batch(10))));
 
-        assertThatThrownBy(() -> PeerDecoder.data(encoded, new BatchSeed(7, 7, 1), false))
+        assertThatThrownBy(() -> decodeLast(new BatchSeed(7, 7, 1), encoded))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 

@@ -106,10 +106,9 @@ final class PeerMessagesFuzzTest implements FuzzRules {
     }
 
     private static void readData(Data message) {
-        for (boolean copy : new boolean[] {false, true}) {
-            LeaderMessage.Data data = (LeaderMessage.Data) PeerDecoder.data(message, SEED, copy);
-            assertThat(PeerEncoder.data(1, data).getBatches()).isEqualTo(message.getBatches());
-        }
+        var data = (LeaderMessage.Data)
+                PeerDecoder.data(message, ByteBuffer.wrap(message.getBatches().toByteArray()), SEED);
+        assertThat(PeerEncoder.data(1, data).getBatches()).isEqualTo(message.getBatches());
     }
 
     private static void readLeader(io.thalweg.proto.v1.LeaderMessage message) {
