@@ -12,7 +12,11 @@ import java.util.List;
 public final class BatchEncoder {
     private static final int FIRST_SIZE = 4 << 10;
 
+    /** Bounds the unused memory of a batch that stays smaller than expected. */
+    private static final int MAX_GROWTH = 8;
+
     private final int limit;
+    private final int expectedBytes;
     private byte[] buffer;
     private int position = BatchHeader.LENGTH;
     private int count;
@@ -21,7 +25,13 @@ public final class BatchEncoder {
 
     /** A batch that is full at {@code limit} bytes before compression; only its first record may go beyond. */
     public BatchEncoder(int limit) {
+        this(limit, 0);
+    }
+
+    /** @param expectedBytes the likely size, which the buffer reaches with fewer copies than by doubling */
+    public BatchEncoder(int limit, int expectedBytes) {
         this.limit = limit;
+        this.expectedBytes = expectedBytes + expectedBytes / MAX_GROWTH;
         this.buffer = new byte[Math.min(limit, FIRST_SIZE) + BatchHeader.LENGTH];
     }
 
@@ -65,8 +75,8 @@ public final class BatchEncoder {
     private void ensure(int more) {
         int needed = Math.addExact(position, more);
         if (needed > buffer.length) {
-            int doubled = Math.min(buffer.length * 2, Math.max(limit, needed));
-            buffer = Arrays.copyOf(buffer, Math.max(doubled, needed));
+            long grown = Math.max(2L * buffer.length, Math.min(expectedBytes, (long) MAX_GROWTH * buffer.length));
+            buffer = Arrays.copyOf(buffer, (int) Math.max(needed, Math.min(grown, limit)));
         }
     }
 

@@ -20,6 +20,7 @@ final class PartitionQueue {
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private boolean closed;
     private volatile int waiting;
+    private volatile int lastBatchBytes;
 
     /** @param compressed what compression makes of the topic's batches; told of those that are sealed */
     PartitionQueue(TopicPartition partition, CompressionRatio compressed) {
@@ -45,6 +46,7 @@ final class PartitionQueue {
 
     /** A batch that was taken from here is sealed. */
     void sealed(ProducerBatch batch) {
+        lastBatchBytes = batch.size();
         compressed.observe(batch.size(), batch.sealed().length());
     }
 
@@ -76,7 +78,7 @@ final class PartitionQueue {
             if (!mayBegin) {
                 return Appended.NO_ROOM;
             }
-            ProducerBatch fresh = new ProducerBatch(compressed.room(mostBytes), entry.createdNanos());
+            ProducerBatch fresh = new ProducerBatch(compressed.room(mostBytes), lastBatchBytes, entry.createdNanos());
             fresh.append(entry);
             batches.add(fresh);
             waiting = batches.size();

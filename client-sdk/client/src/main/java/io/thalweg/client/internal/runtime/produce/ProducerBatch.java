@@ -48,13 +48,18 @@ final class ProducerBatch {
     private int expired;
 
     ProducerBatch(int limit, long createdNanos) {
-        this(limit, createdNanos, new CompletableFuture<>());
+        this(limit, 0, createdNanos);
     }
 
-    private ProducerBatch(int limit, long createdNanos, CompletableFuture<Void> done) {
+    /** @param expectedBytes the likely size before compression */
+    ProducerBatch(int limit, int expectedBytes, long createdNanos) {
+        this(limit, expectedBytes, createdNanos, new CompletableFuture<>());
+    }
+
+    private ProducerBatch(int limit, int expectedBytes, long createdNanos, CompletableFuture<Void> done) {
         this.limit = limit;
         this.done = done;
-        this.encoder = new BatchEncoder(limit);
+        this.encoder = new BatchEncoder(limit, expectedBytes);
         this.createdNanos = createdNanos;
         this.startedNanos = createdNanos;
     }
@@ -144,7 +149,7 @@ final class ProducerBatch {
      */
     ProducerBatch from(int first) {
         List<TopicQueue.Waiting> entries = entries();
-        ProducerBatch rest = new ProducerBatch(limit, entries.get(first).createdNanos(), done);
+        ProducerBatch rest = new ProducerBatch(limit, 0, entries.get(first).createdNanos(), done);
         entries.subList(first, entries.size()).forEach(rest::append);
         return rest;
     }
