@@ -17,6 +17,7 @@ import io.thalweg.broker.metrics.MemoryMeters;
 import io.thalweg.broker.metrics.MetricsRegistry;
 import io.thalweg.broker.metrics.RoomMeters;
 import io.thalweg.broker.metrics.RuntimeMeters;
+import io.thalweg.broker.metrics.StoreMeters;
 import io.thalweg.broker.net.http.HttpEndpoints;
 import io.thalweg.broker.net.http.WebConsole;
 import io.thalweg.broker.replication.message.Lane;
@@ -298,6 +299,7 @@ final class NodeBuilder {
         BrokerRuntime runtime = BrokerRuntime.start(data, ports, callbacks, storage.recovered());
         MemoryMeters.register(metrics, "tails", runtime::tailBytes, data.tailBytesTotal());
         MemoryMeters.register(metrics, "direct", DirectMemory::usedBytes, DirectMemory.limitBytes());
+        StoreMeters.registerDirectWrites(metrics, storage, NodeStorage::directBytes);
         MemoryMeters.register(metrics, "store", storage::memoryBytes, storage.memoryLimitBytes());
         LaneMeters.register(metrics, "hot", () -> runtime.bytesUnderWay(Lane.HOT), () -> peers.heldBytes(Lane.HOT));
         LaneMeters.register(metrics, "bulk", () -> runtime.bytesUnderWay(Lane.BULK), () -> peers.heldBytes(Lane.BULK));

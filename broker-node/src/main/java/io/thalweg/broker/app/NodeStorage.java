@@ -13,6 +13,7 @@ import io.thalweg.broker.storage.folder.DataFolder;
 import io.thalweg.broker.storage.folder.DataFolderException;
 import io.thalweg.broker.storage.folder.FreeSpace;
 import io.thalweg.broker.storage.folder.QuarantineFolder;
+import io.thalweg.broker.storage.journal.DirectWrites;
 import io.thalweg.broker.storage.rocksdb.CollectorSettings;
 import io.thalweg.broker.storage.rocksdb.RocksDbLogStore;
 import io.thalweg.broker.storage.rocksdb.StorageSettings;
@@ -44,12 +45,19 @@ final class NodeStorage {
 
     private final DataFolder folder;
     private final RocksDbLogStore rocks;
+    private final DirectWrites direct;
     private final SyncObservingStore store;
     private final List<StoredLog> recovered;
     private final ShutdownKind kind;
     private final long recoveredSequence;
 
-    private NodeStorage(DataFolder folder, RocksDbLogStore rocks, SyncObservingStore store, List<StoredLog> recovered) {
+    private NodeStorage(
+            DataFolder folder,
+            RocksDbLogStore rocks,
+            DirectWrites direct,
+            SyncObservingStore store,
+            List<StoredLog> recovered) {
+        this.direct = direct;
         this.folder = folder;
         this.rocks = rocks;
         this.store = store;
@@ -81,7 +89,10 @@ final class NodeStorage {
             }
             CollectorSettings collection =
                     new CollectorSettings(node.eraseAfter(), DiskWatch.RESUME_BYTES, true, FORCES_COLLECTION);
-            RocksDbLogStore rocks = RocksDbLogStore.open(folder.logs(), SETTINGS, collection, fault -> {
+            DirectWrites direct = node.directWrites()
+                    ? DirectWrites.ifSupported(node.dataDirectory(), System::nanoTime)
+                    : DirectWrites.disabled();
+            RocksDbLogStore rocks = RocksDbLogStore.open(folder.logs(), SETTINGS, collection, direct, fault -> {
                 if (!fault.isDiskFull()) {
                     folder.recordIoError();
                 }
@@ -95,7 +106,7 @@ final class NodeStorage {
                 folder.recordDamage();
             });
             SyncObservingStore store = new SyncObservingStore(rocks);
-            NodeStorage storage = new NodeStorage(folder, rocks, store, store.recover());
+            NodeStorage storage = new NodeStorage(folder, rocks, direct, store, store.recover());
             boolean isNew = folder.previousEpoch() == 0 && storage.recovered.isEmpty();
             LOG.info("store open {}", isNew ? "in a new data directory" : "after a restart of kind " + storage.kind);
             storage.recovered.stream()
@@ -136,6 +147,11 @@ final class NodeStorage {
     /** Returns how the store uses its disk. */
     StorageUsage usage() {
         return rocks.usage();
+    }
+
+    /** Returns the bytes that were written with direct I/O. */
+    long directBytes() {
+        return direct.writtenBytes();
     }
 
     /** Bytes that the store holds outside the heap. */

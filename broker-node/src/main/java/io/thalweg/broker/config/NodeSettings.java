@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param rack where it stands; empty when not said
  * @param dataDirectory its only folder
  * @param eraseAfter how long deleted records may stay in that folder; null for no limit
+ * @param directWrites whether the journal may bypass the page cache
  * @param transactionMaxTimeoutMillis the longest timeout of a transaction that this broker coordinates
  */
 public record NodeSettings(
@@ -22,4 +23,5 @@ public record NodeSettings(
         String rack,
         Path dataDirectory,
         @Nullable Duration eraseAfter,
+        boolean directWrites,
         int transactionMaxTimeoutMillis) {}

@@ -19,6 +19,7 @@ public final class SettingCatalogue {
     static final String SESSION_TIMEOUT = "session.timeout";
     static final String COMPACTION_RATE = "compaction.bytes.per.second";
     static final String ERASE_AFTER = "storage.erase.after";
+    static final String DIRECT_WRITES = "storage.direct.writes";
     static final String BULK_RATE = "replication.bulk.bytes.per.second";
     static final String TRANSACTION_TIMEOUT = "transaction.max.timeout.ms";
     static final String SHUTDOWN_TIMEOUT = "shutdown.timeout";
@@ -167,6 +168,12 @@ public final class SettingCatalogue {
                     "never",
                     "a duration such as 12h or 30d, from 1s to 3650d, or never",
                     "How long deleted records may remain in the files of this broker."),
+            new Setting(
+                    DIRECT_WRITES,
+                    "true",
+                    "true or false",
+                    "Whether followers write large batches with direct I/O on ext4 and XFS, which saves CPU time and"
+                            + " page cache."),
             new Setting(
                     TRANSACTION_TIMEOUT,
                     "3600000",

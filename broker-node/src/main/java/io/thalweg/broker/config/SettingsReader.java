@@ -37,6 +37,7 @@ final class SettingsReader {
                 RackSetting.read(values),
                 folder(SettingCatalogue.DATA_DIR),
                 eraseAfter(),
+                values.choice(SettingCatalogue.DIRECT_WRITES, new Boolean[] {true, false}),
                 transactionMaxTimeoutMillis());
         QuorumSettings quorum = new QuorumSettings(
                 voters(),

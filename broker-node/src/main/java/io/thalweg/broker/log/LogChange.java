@@ -41,7 +41,7 @@ public sealed interface LogChange {
         }
     }
 
-    record Append(LogId log, RecordBatch batch, long chainAfter) implements LogChange {
+    record Append(LogId log, RecordBatch batch, long chainAfter, boolean cached) implements LogChange {
         @Override
         public void dispatch(Handler handler) {
             handler.append(this);

@@ -30,8 +30,17 @@ public final class LogChanges {
      * @param chainAfter {@link RecordBatch#chainAfter} of the log's chain hash before it
      */
     public LogChanges append(LogId log, RecordBatch batch, long chainAfter) {
+        return append(log, batch, chainAfter, true);
+    }
+
+    /**
+     * Adds a batch like {@link #append(LogId, RecordBatch, long)}.
+     *
+     * @param cached false if the batch will probably not be read soon, so that the store may bypass the page cache
+     */
+    public LogChanges append(LogId log, RecordBatch batch, long chainAfter, boolean cached) {
         bytes += batch.length();
-        return add(new LogChange.Append(log, batch, chainAfter));
+        return add(new LogChange.Append(log, batch, chainAfter, cached));
     }
 
     /**

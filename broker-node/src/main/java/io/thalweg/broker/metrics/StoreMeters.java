@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.thalweg.broker.log.StorageUsage;
 import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 
 /** Meters of the store's use of the disk and of its garbage collection. */
 public final class StoreMeters {
@@ -31,6 +32,13 @@ public final class StoreMeters {
         FunctionCounter.builder("thalweg.store.scrubbed.bytes", usage, source ->
                         (double) source.get().scrubbedBytes())
                 .description("Bytes of old batches that were read to check them for damage")
+                .register(metrics.meters());
+    }
+
+    /** @param owner the caller keeps a reference to it, because a counter holds it weakly */
+    public static <T> void registerDirectWrites(MetricsRegistry metrics, T owner, ToDoubleFunction<T> bytes) {
+        FunctionCounter.builder("thalweg.store.direct.bytes", owner, bytes)
+                .description("Bytes that were written to the journal with direct I/O")
                 .register(metrics.meters());
     }
 }

@@ -78,7 +78,8 @@ final class ActionExecutor implements ReplicaAction.Handler {
 
     @Override
     public void append(ReplicaAction.Append action) {
-        changes().append(log(), action.batch(), action.chainAfter());
+        boolean cached = resources.needsPageCache(partition.replica().role().leads());
+        changes().append(log(), action.batch(), action.chainAfter(), cached);
         resources.onAppend(action.batch());
     }
 

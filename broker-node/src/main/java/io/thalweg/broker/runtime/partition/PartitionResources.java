@@ -172,6 +172,14 @@ final class PartitionResources {
         return config.durability() == Durability.FSYNC;
     }
 
+    /**
+     * Whether new batches belong in the page cache: somebody is likely to read them, or they are acknowledged before
+     * they reach the disk.
+     */
+    boolean needsPageCache(boolean leads) {
+        return leads || tail != PartitionTail.NONE || applied.needTail() || !isFsync();
+    }
+
     boolean isStopped() {
         return stopCause != null;
     }
@@ -350,7 +358,7 @@ final class PartitionResources {
         }
         for (RecordBatch batch : unwritten) {
             if (batch.baseOffset() <= fromOffset && fromOffset < batch.nextOffset()) {
-                return List.of(batch.bytes());
+                return List.of(batch.onHeap().bytes());
             }
         }
         return List.of(environment

@@ -5,7 +5,10 @@ import io.thalweg.broker.record.SummedEnd;
 import io.thalweg.broker.storage.table.BatchBlock;
 import io.thalweg.broker.storage.table.BatchBlocks;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
@@ -13,6 +16,7 @@ import java.util.zip.CRC32C;
  * and {@link #value} then show where it lies, for a database that takes direct buffers. For one thread.
  */
 public final class Frame {
+    private static final int PAGE_BYTES = DirectWrites.PAGE_BYTES;
     private static final int LARGEST = 1 << 30;
     private static final int RESERVED_BATCHES = 16;
 
@@ -23,6 +27,12 @@ public final class Frame {
     private final SumOfParts payload = new SumOfParts();
 
     private int summedUpTo;
+    /** Begins at a page boundary, and has a page more than {@link #bytes}. */
+    private ByteBuffer memory;
+
+    /** Where the frame begins in {@link #memory}: at the same offset within a page as in its file. */
+    private int skew;
+
     private ByteBuffer bytes;
     private ByteBuffer key;
     private ByteBuffer value;
@@ -33,9 +43,30 @@ public final class Frame {
     private int batchCount;
     private long firstPosition;
 
+    /** The batches, by their number in the frame, that need not be in the page cache. */
+    private final BitSet uncached = new BitSet();
+
     /** @param reservedBytes capacity at first; it grows with the largest write */
     public Frame(int reservedBytes) {
-        bytes = ByteBuffer.allocateDirect(Math.max(reservedBytes, 2 * FrameHeader.BYTES));
+        memory = allocate(Math.max(reservedBytes, 2 * FrameHeader.BYTES));
+        bytes = view();
+        key = bytes.duplicate();
+        value = bytes.duplicate();
+        clear();
+    }
+
+    private static ByteBuffer allocate(int frameBytes) {
+        return ByteBuffer.allocateDirect(frameBytes + 3 * PAGE_BYTES).alignedSlice(PAGE_BYTES);
+    }
+
+    private ByteBuffer view() {
+        return memory.slice(skew, memory.capacity() - PAGE_BYTES);
+    }
+
+    /** Forgets the rows of the write before, and aligns the frame for direct writes at a place of a file. */
+    public void clear(long place) {
+        skew = (int) (place % PAGE_BYTES);
+        bytes = view();
         key = bytes.duplicate();
         value = bytes.duplicate();
         clear();
@@ -43,6 +74,7 @@ public final class Frame {
 
     /** Forgets the rows of the write before. */
     public void clear() {
+        uncached.clear();
         bytes.clear().position(FrameHeader.BYTES);
         payload.clear();
         summedUpTo = FrameHeader.BYTES;
@@ -88,6 +120,36 @@ public final class Frame {
         int at = bytes.position();
         BatchBlock.put(bytes, position, batch, summed, block);
         sumBlock(at, bytes.position() - Integer.BYTES);
+    }
+
+    /** Allows the last batch to bypass the page cache. */
+    public void markUncached() {
+        uncached.set(batchCount - 1);
+    }
+
+    /** A range of the frame's bytes. */
+    record Range(int from, int to) {}
+
+    /**
+     * Returns the ranges that are worth a direct write if the frame is stored at a place of a file: the whole pages of
+     * each long run of uncached batches.
+     */
+    List<Range> uncachedPages(long place) {
+        if (uncached.isEmpty() || place % PAGE_BYTES != skew) {
+            return List.of();
+        }
+        List<Range> ranges = new ArrayList<>();
+        for (int first = uncached.nextSetBit(0); first >= 0; ) {
+            int last = uncached.nextClearBit(first) - 1;
+            int from = batches[2 * first] + Math.floorMod(-(skew + batches[2 * first]), PAGE_BYTES);
+            int end = batches[2 * last] + batches[2 * last + 1];
+            int to = end - (skew + end) % PAGE_BYTES;
+            if (to - from >= DirectWrites.MIN_BYTES) {
+                ranges.add(new Range(from, to));
+            }
+            first = uncached.nextSetBit(last + 1);
+        }
+        return ranges;
     }
 
     /** The block has a checksum of its own, so its bytes are not summed again for the one of the frame. */
@@ -169,8 +231,8 @@ public final class Frame {
         if (needed > LARGEST) {
             throw new IllegalStateException("one write of more than " + LARGEST + " bytes");
         }
-        ByteBuffer larger = ByteBuffer.allocateDirect((int) Math.min(LARGEST, Math.max(needed, 2L * bytes.capacity())));
-        bytes = larger.put(bytes.flip());
+        memory = allocate((int) Math.min(LARGEST, Math.max(needed, 2L * bytes.capacity())));
+        bytes = view().put(bytes.flip());
         key = bytes.duplicate();
         value = bytes.duplicate();
     }

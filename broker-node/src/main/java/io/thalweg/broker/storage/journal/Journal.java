@@ -45,6 +45,7 @@ public final class Journal implements AutoCloseable {
     private final long begun;
     private final long segmentBytes;
     private final SpareFile spare;
+    private final DirectWrites direct;
     private final Runnable onWork;
     private final AtomicLong syncsOfOpenFile = new AtomicLong();
 
@@ -76,12 +77,20 @@ public final class Journal implements AutoCloseable {
     private volatile boolean failed;
     private volatile boolean wantsSpare;
 
-    private Journal(Path folder, long segmentBytes, SpareFile spare, Runnable onWork, Segment first, long durable) {
+    private Journal(
+            Path folder,
+            long segmentBytes,
+            SpareFile spare,
+            DirectWrites direct,
+            Runnable onWork,
+            Segment first,
+            long durable) {
         this.folder = folder;
         this.begun = durable + 1;
         this.nextPosition = first.batches().first();
         this.segmentBytes = segmentBytes;
         this.spare = spare;
+        this.direct = direct;
         this.onWork = onWork;
         this.appended = durable;
         this.durable = durable;
@@ -102,7 +111,8 @@ public final class Journal implements AutoCloseable {
      *     wanted ({@link #wantsSpare}); must not block
      * @throws DiskFullException if the file system is full
      */
-    public static Journal begin(Path folder, long next, long position, long segmentBytes, Runnable onWork)
+    public static Journal begin(
+            Path folder, long next, long position, long segmentBytes, DirectWrites direct, Runnable onWork)
             throws IOException {
         SpareFile spare = new SpareFile(folder, segmentBytes);
         spare.discard();
@@ -119,7 +129,7 @@ public final class Journal implements AutoCloseable {
                 Files.deleteIfExists(file.path());
             }
         }
-        return new Journal(folder, segmentBytes, spare, onWork, first, next - 1);
+        return new Journal(folder, segmentBytes, spare, direct, onWork, first, next - 1);
     }
 
     /** These would follow the new journal: they are gone for good before it begins, the last ones first. */
@@ -172,7 +182,7 @@ public final class Journal implements AutoCloseable {
             if (begins) {
                 beginSegment(sequence);
             }
-            open.append(frame, sequence, durable);
+            open.append(frame, sequence, durable, direct);
         } catch (IOException e) {
             failed = true;
             throw DiskFullException.ifSo(e, folder, frame.bytes());
@@ -189,6 +199,11 @@ public final class Journal implements AutoCloseable {
             onWork.run();
         }
         return sequence;
+    }
+
+    /** Returns where the next frame begins in the open file, for {@link Frame#clear(long)}. */
+    public long nextPlace() {
+        return open.size();
     }
 
     /** Makes the next frame begin a new file, so that the open one can be ingested. For the appending thread. */
@@ -211,6 +226,7 @@ public final class Journal implements AutoCloseable {
     }
 
     private void beginSegment(long first) throws IOException {
+        direct.closeFile();
         Segment next = Segment.create(folder, first, begun, nextPosition, spare);
         synchronized (lock) {
             segments.add(next);
@@ -430,6 +446,7 @@ public final class Journal implements AutoCloseable {
     public void close() throws IOException {
         try {
             untaken = List.of();
+            direct.closeFile();
             spare.discard();
         } finally {
             synchronized (lock) {

@@ -97,10 +97,22 @@ final class Segment {
         }
     }
 
-    /** Appends a whole frame. After an exception the file may end in a part of it. */
-    void append(Frame frame, long sequence, long durable) throws IOException {
+    /**
+     * Appends a whole frame, strictly from its first byte to its last. After an exception the file may end in a part of
+     * it. A preallocated file gets no direct writes, because its zeros are in the page cache.
+     */
+    void append(Frame frame, long sequence, long durable, DirectWrites direct) throws IOException {
         int place = Math.toIntExact(written);
-        write(frame.seal(sequence, durable, place));
+        ByteBuffer bytes = frame.seal(sequence, durable, place);
+        int end = bytes.limit();
+        for (Frame.Range pages : frame.uncachedPages(place)) {
+            if (!madeAhead && direct.isAvailable()) {
+                write(bytes.limit(pages.from()));
+                direct.write(file.path(), bytes.limit(pages.to()), written);
+                written += bytes.position() - pages.from();
+            }
+        }
+        write(bytes.limit(end));
         frame.addTo(batches, place);
         last = sequence;
     }
@@ -170,7 +182,7 @@ final class Segment {
 
     private void write(ByteBuffer bytes) throws IOException {
         while (bytes.hasRemaining()) {
-            written += channel.write(bytes);
+            written += channel.write(bytes, written);
         }
         size = written;
     }

@@ -59,7 +59,7 @@ final class SpareFile {
     }
 
     /**
-     * The whole file, open at its begin, or null if there is none yet. Who takes it gives it another name, then says
+     * The whole file, open for writing, or null if there is none yet. Who takes it gives it another name, then says
      * so.
      */
     @Nullable
@@ -106,7 +106,6 @@ final class SpareFile {
             if (made < bytes) {
                 return true;
             }
-            channel.position(0);
             making = null;
             zeros = null;
             whole = channel;

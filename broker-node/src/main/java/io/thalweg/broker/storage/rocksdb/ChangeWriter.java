@@ -99,7 +99,7 @@ final class ChangeWriter implements LogChange.Handler, AutoCloseable {
         LogHead after = draft().append(change);
         long position = nextPosition++;
         IndexEntry entry = IndexEntry.of(change.batch(), position, after.end());
-        rows.putBatch(position, change.batch());
+        rows.putBatch(position, change.batch(), change.cached());
         key.clear().putInt(log.partitionUid()).putLong(entry.baseOffset()).flip();
         indexValue.clear();
         entry.writeValue(indexValue);

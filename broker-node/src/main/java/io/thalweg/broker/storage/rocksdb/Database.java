@@ -1,6 +1,7 @@
 package io.thalweg.broker.storage.rocksdb;
 
 import io.thalweg.broker.log.StorageFault;
+import io.thalweg.broker.storage.journal.DirectWrites;
 import io.thalweg.broker.storage.journal.Journal;
 import io.thalweg.broker.storage.journal.JournalReplay;
 import java.io.IOException;
@@ -41,14 +42,14 @@ final class Database implements AutoCloseable {
      * Opens or creates the database and replays the journal. If that was damaged, {@link #journalDamage} says so, and
      * the database holds all writes up to the damage. Before the first write comes {@link #begin}.
      */
-    Database(Path directory, StorageSettings settings, Consumer<StorageFault> onFault) {
+    Database(Path directory, StorageSettings settings, DirectWrites direct, Consumer<StorageFault> onFault) {
         this.directory = directory;
         faults = new Faults(onFault);
         RunTableWriter.removeLeftover(directory);
         RocksEvents events = new RocksEvents();
         files = RocksFiles.open(directory, settings, events);
         ingester = new TableIngester(files, DatabaseJournal.folderIn(directory));
-        journal = new DatabaseJournal(directory, files, ingester, settings, faults);
+        journal = new DatabaseJournal(directory, files, ingester, settings, direct, faults);
         events.beforeFlush = journal::syncBeforeFlush;
         events.flushed = journal::wake;
         try {
@@ -121,6 +122,11 @@ final class Database implements AutoCloseable {
     /** Returns the directory of the database. */
     Path directory() {
         return directory;
+    }
+
+    /** Returns where the next frame begins in the open journal file. */
+    long nextFramePlace() {
+        return journal.nextPlace();
     }
 
     void write(Rows rows) {

@@ -2,6 +2,7 @@ package io.thalweg.broker.storage.rocksdb;
 
 import io.thalweg.broker.log.StorageFault;
 import io.thalweg.broker.storage.folder.DurableFiles;
+import io.thalweg.broker.storage.journal.DirectWrites;
 import io.thalweg.broker.storage.journal.Frame;
 import io.thalweg.broker.storage.journal.Journal;
 import io.thalweg.broker.storage.journal.JournalReplay;
@@ -44,6 +45,7 @@ final class DatabaseJournal implements AutoCloseable {
     private final Path folder;
     private final RocksFiles files;
     private final StorageSettings settings;
+    private final DirectWrites direct;
     private final Faults faults;
     private final ReadOptions flushedOnly = new ReadOptions().setReadTier(ReadTier.PERSISTED_TIER);
     private final ReadOptions newest = new ReadOptions();
@@ -63,7 +65,14 @@ final class DatabaseJournal implements AutoCloseable {
 
     private boolean makingSpare;
 
-    DatabaseJournal(Path directory, RocksFiles files, TableIngester tables, StorageSettings settings, Faults faults) {
+    DatabaseJournal(
+            Path directory,
+            RocksFiles files,
+            TableIngester tables,
+            StorageSettings settings,
+            DirectWrites direct,
+            Faults faults) {
+        this.direct = direct;
         folder = folderIn(directory);
         this.files = files;
         this.tables = tables;
@@ -124,7 +133,7 @@ final class DatabaseJournal implements AutoCloseable {
         try {
             DurableFiles.createFolders(folder);
             tables.begin();
-            journal = Journal.begin(folder, last + 1, position, settings.journalSegmentBytes(), this::wake);
+            journal = Journal.begin(folder, last + 1, position, settings.journalSegmentBytes(), direct, this::wake);
             if (!marked) {
                 mark(last, unlogged);
             }
@@ -145,6 +154,12 @@ final class DatabaseJournal implements AutoCloseable {
     /** Appends the rows of a write and gives its sequence. */
     long append(Frame rows) throws IOException {
         return begun().append(rows);
+    }
+
+    /** {@link Journal#nextPlace}; 0 before the journal has begun. */
+    long nextPlace() {
+        Journal begun = journal;
+        return begun == null ? 0 : begun.nextPlace();
     }
 
     /** Makes what was appended durable, if there is a journal already. */

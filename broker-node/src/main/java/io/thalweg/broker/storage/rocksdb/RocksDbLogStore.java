@@ -16,6 +16,7 @@ import io.thalweg.broker.log.StoredLog;
 import io.thalweg.broker.log.TableKey;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.storage.folder.DataFolder;
+import io.thalweg.broker.storage.journal.DirectWrites;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
@@ -84,13 +85,17 @@ public final class RocksDbLogStore implements LogStore {
      * @throws StorageFault if the database cannot be opened
      */
     public static RocksDbLogStore open(Path directory, StorageSettings settings, Consumer<StorageFault> onFault) {
-        return open(directory, settings, CollectorSettings.DEFAULTS, onFault);
+        return open(directory, settings, CollectorSettings.DEFAULTS, DirectWrites.disabled(), onFault);
     }
 
-    /** As {@link #open(Path, StorageSettings, Consumer)}, with settings for garbage collection. */
+    /** As {@link #open(Path, StorageSettings, Consumer)}, with settings for garbage collection and direct I/O. */
     public static RocksDbLogStore open(
-            Path directory, StorageSettings settings, CollectorSettings collection, Consumer<StorageFault> onFault) {
-        Database database = new Database(directory, settings, onFault);
+            Path directory,
+            StorageSettings settings,
+            CollectorSettings collection,
+            DirectWrites direct,
+            Consumer<StorageFault> onFault) {
+        Database database = new Database(directory, settings, direct, onFault);
         return new RocksDbLogStore(database, settings, collection, database::sync, database::freeBytes);
     }
 

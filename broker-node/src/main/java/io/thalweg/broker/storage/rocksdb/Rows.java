@@ -26,7 +26,7 @@ final class Rows implements AutoCloseable {
 
     /** Forgets the write before. */
     void clear() {
-        frame.clear();
+        frame.clear(database.nextFramePlace());
         batch.clear();
     }
 
@@ -42,8 +42,11 @@ final class Rows implements AutoCloseable {
     }
 
     /** Sets the batch at a position. It goes into the journal alone, which becomes a table of RocksDB's. */
-    void putBatch(long position, RecordBatch stored) {
+    void putBatch(long position, RecordBatch stored, boolean cached) {
         frame.putBatch(Family.DATA.code(), position, stored.bytes(), stored.summedEnd());
+        if (!cached) {
+            frame.markUncached();
+        }
     }
 
     private void putLast(Family family) {

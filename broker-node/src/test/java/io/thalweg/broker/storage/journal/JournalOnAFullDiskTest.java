@@ -35,12 +35,14 @@ final class JournalOnAFullDiskTest {
             Files.write(ballast, new byte[300_000]);
             long last = fill(segmentBytes);
             assertThat(TestFrames.replay(folder, 0)).isEqualTo(new JournalReplay.Outcome(last, null));
-            assertThatThrownBy(() -> Journal.begin(folder, last + 1, last + 1, segmentBytes, () -> {}))
+            assertThatThrownBy(() ->
+                            Journal.begin(folder, last + 1, last + 1, segmentBytes, DirectWrites.disabled(), () -> {}))
                     .isInstanceOf(DiskFullException.class);
             assertThat(TestFrames.replay(folder, 0)).isEqualTo(new JournalReplay.Outcome(last, null));
             Files.delete(ballast);
 
-            try (Journal journal = Journal.begin(folder, last + 1, last + 1, segmentBytes, () -> {})) {
+            try (Journal journal =
+                    Journal.begin(folder, last + 1, last + 1, segmentBytes, DirectWrites.disabled(), () -> {})) {
                 TestFrames.append(journal, last + 1, last + 2, VALUE);
             }
             assertThat(TestFrames.replay(folder, last)).isEqualTo(new JournalReplay.Outcome(last + 2, null));
@@ -50,7 +52,7 @@ final class JournalOnAFullDiskTest {
     @Test
     void shouldMakeNoFileAheadWhenRoomIsScarce() throws Exception {
         int segmentBytes = 70_000;
-        try (Journal journal = Journal.begin(folder, 1, 1, segmentBytes, () -> {})) {
+        try (Journal journal = Journal.begin(folder, 1, 1, segmentBytes, DirectWrites.disabled(), () -> {})) {
             TestFrames.append(journal, 1, 1 + segmentBytes / VALUE / 2, VALUE);
             assertThat(journal.wantsSpare()).isTrue();
             journal.makeSpare();
@@ -60,7 +62,7 @@ final class JournalOnAFullDiskTest {
     }
 
     private long fill(int segmentBytes) throws IOException {
-        try (Journal journal = Journal.begin(folder, 1, 1, segmentBytes, () -> {})) {
+        try (Journal journal = Journal.begin(folder, 1, 1, segmentBytes, DirectWrites.disabled(), () -> {})) {
             for (long sequence = 1; sequence < 1_000; sequence++) {
                 try {
                     journal.append(TestFrames.frame(sequence, VALUE));

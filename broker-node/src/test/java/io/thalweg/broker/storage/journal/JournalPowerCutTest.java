@@ -64,7 +64,8 @@ final class JournalPowerCutTest {
 
         private void live() throws IOException {
             disk.beforeBegin(last + 1);
-            try (Journal journal = Journal.begin(folder, last + 1, last + 1, SEGMENT, () -> {})) {
+            try (Journal journal =
+                    Journal.begin(folder, last + 1, last + 1, SEGMENT, DirectWrites.disabled(), () -> {})) {
                 disk.begun();
                 for (int step = random.nextInt(STEPS); step > 0; step--) {
                     step(journal);

@@ -42,7 +42,7 @@ final class JournalReplayTest {
         assertThat(TestFrames.replay(temp.resolve("none"), JournalReplay.NO_JOURNAL))
                 .isEqualTo(sound(0));
         assertThat(TestFrames.replay(folder, 0).damage()).contains("no journal file is left");
-        Journal.begin(folder, 7, 7, ENDLESS, () -> {}).close();
+        Journal.begin(folder, 7, 7, ENDLESS, DirectWrites.disabled(), () -> {}).close();
         assertThat(TestFrames.replay(folder, 6)).isEqualTo(sound(6));
     }
 
@@ -123,7 +123,8 @@ final class JournalReplayTest {
 
     /** Three frames in the first file, two in the second. */
     private void writeTwoFiles(long synced) throws IOException {
-        try (Journal journal = Journal.begin(folder, 1, 1, SegmentFile.HEADER_BYTES + 3L * FRAME, () -> {})) {
+        try (Journal journal =
+                Journal.begin(folder, 1, 1, SegmentFile.HEADER_BYTES + 3L * FRAME, DirectWrites.disabled(), () -> {})) {
             TestFrames.append(journal, 1, 3, VALUE);
             if (synced > 0) {
                 journal.sync();
@@ -207,7 +208,7 @@ final class JournalReplayTest {
 
     @Test
     void shouldTellZerosThatWereWrittenFromThoseThatWereNot() throws Exception {
-        try (Journal journal = Journal.begin(folder, 1, 1, ENDLESS, () -> {})) {
+        try (Journal journal = Journal.begin(folder, 1, 1, ENDLESS, DirectWrites.disabled(), () -> {})) {
             Frame frame = new Frame(16);
             frame.put(1, new byte[8], new byte[5_000]);
             journal.append(frame);
@@ -231,7 +232,7 @@ final class JournalReplayTest {
 
     @Test
     void shouldMissAFileBetweenOthersAndAtTheBegin() throws Exception {
-        try (Journal journal = Journal.begin(folder, 1, 1, 3L * FRAME, () -> {})) {
+        try (Journal journal = Journal.begin(folder, 1, 1, 3L * FRAME, DirectWrites.disabled(), () -> {})) {
             for (long sequence = 1; sequence <= 9; sequence++) {
                 journal.append(TestFrames.frame(sequence, VALUE));
                 journal.sync();
@@ -285,12 +286,12 @@ final class JournalReplayTest {
         Path before = temp.resolve("before");
         TestFrames.copy(folder, before);
 
-        Journal.begin(folder, 4, 4, ENDLESS, () -> {}).close();
+        Journal.begin(folder, 4, 4, ENDLESS, DirectWrites.disabled(), () -> {}).close();
         Files.copy(TestFrames.file(before), file);
         assertThat(SegmentFile.in(folder)).hasSize(2);
         assertThat(TestFrames.replay(folder, 3)).as("the old file came back").isEqualTo(sound(3));
 
-        try (Journal journal = Journal.begin(folder, 4, 4, ENDLESS, () -> {})) {
+        try (Journal journal = Journal.begin(folder, 4, 4, ENDLESS, DirectWrites.disabled(), () -> {})) {
             TestFrames.append(journal, 4, 5, 30);
         }
         assertThat(TestFrames.replay(folder, 3)).isEqualTo(sound(5));
@@ -361,7 +362,7 @@ final class JournalReplayTest {
             Random random = new Random(seed);
             int last = 1 + random.nextInt(12);
             long applied = random.nextInt(last + 1);
-            try (Journal journal = Journal.begin(folder, 1, 1, 2_000, () -> {})) {
+            try (Journal journal = Journal.begin(folder, 1, 1, 2_000, DirectWrites.disabled(), () -> {})) {
                 for (long sequence = 1; sequence <= last; sequence++) {
                     journal.append(TestFrames.frame(sequence, random.nextInt(1_500)));
                     if (random.nextInt(4) == 0) {
@@ -399,7 +400,7 @@ final class JournalReplayTest {
      * One file with frames up to a last one, of which all up to a middle one were synced before the next was written.
      */
     private void write(long from, long to, long synced) throws IOException {
-        try (Journal journal = Journal.begin(folder, from, from, ENDLESS, () -> {})) {
+        try (Journal journal = Journal.begin(folder, from, from, ENDLESS, DirectWrites.disabled(), () -> {})) {
             TestFrames.append(journal, from, Math.min(synced, to), VALUE);
             if (synced > 0) {
                 journal.sync();

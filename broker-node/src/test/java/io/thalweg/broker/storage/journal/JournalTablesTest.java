@@ -236,7 +236,7 @@ final class JournalTablesTest {
     }
 
     private Journal begin() throws IOException {
-        return Journal.begin(folder, 1, 1, SEGMENT, () -> {});
+        return Journal.begin(folder, 1, 1, SEGMENT, DirectWrites.disabled(), () -> {});
     }
 
     private List<Long> firsts() throws IOException {

@@ -69,7 +69,7 @@ final class JournalTest {
     @Test
     void shouldFillFilesAndSaySo() throws Exception {
         AtomicInteger told = new AtomicInteger();
-        try (Journal journal = Journal.begin(folder, 1, 1, SEGMENT, told::incrementAndGet)) {
+        try (Journal journal = Journal.begin(folder, 1, 1, SEGMENT, DirectWrites.disabled(), told::incrementAndGet)) {
             TestFrames.append(journal, 1, 40, VALUE);
             assertThat(journal.append(TestFrames.frame(41, 3 * (int) SEGMENT))).isEqualTo(41);
             TestFrames.append(journal, 42, 42, VALUE);
@@ -152,7 +152,7 @@ final class JournalTest {
     @Test
     void shouldGoOnInAFileThatWasMadeAhead() throws Exception {
         AtomicInteger asked = new AtomicInteger();
-        try (Journal journal = Journal.begin(folder, 1, 1, SEGMENT, asked::incrementAndGet)) {
+        try (Journal journal = Journal.begin(folder, 1, 1, SEGMENT, DirectWrites.disabled(), asked::incrementAndGet)) {
             assertThat(journal.wantsSpare()).as("nothing is written yet").isFalse();
             TestFrames.append(journal, 1, 1, VALUE);
             assertThat(asked).hasValue(1);
@@ -179,7 +179,7 @@ final class JournalTest {
     @Test
     void shouldMakeNoFileAheadThatComesTooLate() throws Exception {
         long mebibyte = 1 << 20;
-        try (Journal journal = Journal.begin(folder, 1, 1, 64 * mebibyte, () -> {})) {
+        try (Journal journal = Journal.begin(folder, 1, 1, 64 * mebibyte, DirectWrites.disabled(), () -> {})) {
             int value = 1 << 18;
             int next = 1;
             for (; next <= 100; next++) {
@@ -201,7 +201,7 @@ final class JournalTest {
 
     @Test
     void shouldMakeAFileAheadOnlyWhileSyncsAreSmall() throws Exception {
-        try (Journal journal = Journal.begin(folder, 1, 1, 2 << 20, () -> {})) {
+        try (Journal journal = Journal.begin(folder, 1, 1, 2 << 20, DirectWrites.disabled(), () -> {})) {
             int next = 1;
             for (; firsts().size() == 1; next++) {
                 TestFrames.append(journal, next, next, 100_000);
@@ -292,7 +292,7 @@ final class JournalTest {
         Path journals = folder.resolve("journal");
         Path away = folder.resolve("away");
         Files.createDirectory(journals);
-        try (Journal journal = Journal.begin(journals, 1, 1, SEGMENT, () -> {})) {
+        try (Journal journal = Journal.begin(journals, 1, 1, SEGMENT, DirectWrites.disabled(), () -> {})) {
             TestFrames.append(journal, 1, 5, VALUE);
             Files.move(journals, away);
             assertThat(journal.sync()).as("no new file").isEqualTo(5);
@@ -388,7 +388,7 @@ final class JournalTest {
     }
 
     private Journal begin(long next) throws IOException {
-        return Journal.begin(folder, next, next, SEGMENT, () -> {});
+        return Journal.begin(folder, next, next, SEGMENT, DirectWrites.disabled(), () -> {});
     }
 
     private List<Long> firsts() throws IOException {

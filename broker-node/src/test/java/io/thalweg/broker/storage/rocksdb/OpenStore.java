@@ -1,6 +1,7 @@
 package io.thalweg.broker.storage.rocksdb;
 
 import io.thalweg.broker.log.StoredLog;
+import io.thalweg.broker.storage.journal.DirectWrites;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -30,7 +31,7 @@ record OpenStore(Path directory, Database database, RocksDbLogStore store, List<
 
     static OpenStore in(
             Path directory, StorageSettings settings, CollectorSettings collection, LongSupplier freeBytes) {
-        Database database = new Database(directory, settings, fault -> {
+        Database database = new Database(directory, settings, DirectWrites.disabled(), fault -> {
             throw new AssertionError(fault);
         });
         RocksDbLogStore store = new RocksDbLogStore(database, settings, collection, database::sync, freeBytes);

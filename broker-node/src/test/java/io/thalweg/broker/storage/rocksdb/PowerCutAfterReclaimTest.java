@@ -6,6 +6,7 @@ import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.log.ReclaimControl;
 import io.thalweg.broker.log.StorageFault;
 import io.thalweg.broker.log.testing.TestLog;
+import io.thalweg.broker.storage.journal.DirectWrites;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -68,7 +69,8 @@ class PowerCutAfterReclaimTest {
      */
     private void cutAfterReclaim(Consumer<TestLog> lost) throws RocksDBException {
         TestLog[] log = new TestLog[1];
-        Database database = new Database(live, StorageSettings.defaults(), PowerCutAfterReclaimTest::unexpected);
+        Database database = new Database(
+                live, StorageSettings.defaults(), DirectWrites.disabled(), PowerCutAfterReclaimTest::unexpected);
         Runnable sync = () -> {
             database.sync();
             pauseBackgroundWork(database);

@@ -7,6 +7,7 @@ import io.thalweg.broker.log.LogChanges;
 import io.thalweg.broker.log.StorageFault;
 import io.thalweg.broker.log.StoredLog;
 import io.thalweg.broker.log.testing.TestLog;
+import io.thalweg.broker.storage.journal.DirectWrites;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -82,7 +83,7 @@ class RocksDbJournalTest {
 
     @Test
     void shouldRemoveWhatIsFlushedAndNothingElse() throws Exception {
-        Database database = new Database(folder(), SMALL, RocksDbJournalTest::unexpected);
+        Database database = new Database(folder(), SMALL, DirectWrites.disabled(), RocksDbJournalTest::unexpected);
         try (RocksDbLogStore store = new RocksDbLogStore(database, SMALL)) {
             store.recover();
             TestLog log = TestLog.created(store);
@@ -103,7 +104,7 @@ class RocksDbJournalTest {
     /** The table that RocksDB has is the journal's file under another name. */
     @Test
     void shouldWriteABatchOnce() throws Exception {
-        Database database = new Database(folder(), SMALL, RocksDbJournalTest::unexpected);
+        Database database = new Database(folder(), SMALL, DirectWrites.disabled(), RocksDbJournalTest::unexpected);
         try (RocksDbLogStore store = new RocksDbLogStore(database, SMALL)) {
             store.recover();
             TestLog log = TestLog.created(store);
@@ -250,7 +251,7 @@ class RocksDbJournalTest {
     }
 
     private Database open(StorageSettings settings, List<StorageFault> told) {
-        Database database = new Database(folder(), settings, told::add);
+        Database database = new Database(folder(), settings, DirectWrites.disabled(), told::add);
         database.begin();
         return database;
     }

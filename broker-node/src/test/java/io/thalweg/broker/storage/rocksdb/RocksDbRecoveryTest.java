@@ -10,6 +10,7 @@ import io.thalweg.broker.log.StoredLog;
 import io.thalweg.broker.log.testing.TestLog;
 import io.thalweg.broker.record.ChainHash;
 import io.thalweg.broker.record.EpochOffset;
+import io.thalweg.broker.storage.journal.DirectWrites;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -171,7 +172,7 @@ class RocksDbRecoveryTest {
     @Test
     void shouldFailEverythingAfterTheFirstFaultAndTellItOnce() {
         List<StorageFault> told = new ArrayList<>();
-        try (Database failing = new Database(folder(), StorageSettings.defaults(), told::add);
+        try (Database failing = new Database(folder(), StorageSettings.defaults(), DirectWrites.disabled(), told::add);
                 Rows rows = new Rows(failing, 100)) {
             failing.begin();
             failing.fail("test", new Exception("first"));
@@ -213,7 +214,11 @@ class RocksDbRecoveryTest {
     }
 
     private void change(Change change) {
-        try (Database opened = new Database(folder(), StorageSettings.defaults(), RocksDbRecoveryTest::unexpected);
+        try (Database opened = new Database(
+                        folder(),
+                        StorageSettings.defaults(),
+                        DirectWrites.disabled(),
+                        RocksDbRecoveryTest::unexpected);
                 Rows rows = new Rows(opened, 100)) {
             opened.begin();
             change.apply(opened, rows);

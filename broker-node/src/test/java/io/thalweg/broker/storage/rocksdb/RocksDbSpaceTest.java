@@ -6,6 +6,7 @@ import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.log.StorageFault;
 import io.thalweg.broker.log.testing.TestLog;
 import io.thalweg.broker.record.LogId;
+import io.thalweg.broker.storage.journal.DirectWrites;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,7 +44,7 @@ class RocksDbSpaceTest {
     }
 
     private void open(long freeBytes) {
-        database = new Database(folder, SMALL, RocksDbSpaceTest::unexpected);
+        database = new Database(folder, SMALL, DirectWrites.disabled(), RocksDbSpaceTest::unexpected);
         store = new RocksDbLogStore(database, SMALL, CollectorSettings.DEFAULTS, database::sync, () -> freeBytes);
         store.recover();
     }
