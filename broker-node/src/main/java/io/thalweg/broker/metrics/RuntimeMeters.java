@@ -40,6 +40,7 @@ public final class RuntimeMeters implements RuntimeListener {
     private final Timer syncs;
     private final Counter memoryReads;
     private final Counter storeReads;
+    private final Counter followerReads;
     private final Counter hotBytes;
     private final Counter bulkBytes;
     private final Counter faults;
@@ -76,6 +77,8 @@ public final class RuntimeMeters implements RuntimeListener {
         syncs = timer("thalweg.store.sync", "Duration of one fsync of the journal");
         memoryReads = reads("memory");
         storeReads = reads("store");
+        followerReads =
+                counter("thalweg.fetch.follower.bytes", "Bytes of batches read for consumers from follower replicas");
         hotBytes = sent("hot");
         bulkBytes = sent("bulk");
         faults = counter("thalweg.partition.faults", "Replicas that were found damaged or were stopped by an error");
@@ -203,6 +206,11 @@ public final class RuntimeMeters implements RuntimeListener {
     @Override
     public void read(boolean fromMemory, long bytes) {
         (fromMemory ? memoryReads : storeReads).increment((double) bytes);
+    }
+
+    @Override
+    public void servedAsFollower(long bytes) {
+        followerReads.increment((double) bytes);
     }
 
     @Override

@@ -8,7 +8,9 @@ import io.thalweg.broker.replication.message.FollowerMessage;
 import io.thalweg.broker.replication.message.Lane;
 import io.thalweg.broker.replication.message.LeaderMessage;
 import io.thalweg.broker.replication.message.PeerStream;
+import io.thalweg.broker.replication.view.FollowerServing;
 import io.thalweg.metadata.model.BrokerId;
+import java.util.Map;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +69,13 @@ final class FollowingState implements ReplicaState, LeaderMessage.Handler {
     @Override
     public ReplicaContext context() {
         return context;
+    }
+
+    @Override
+    public FollowerServing followerServing() {
+        return context.rules().keeps(ReplicationRules.Rule.SERVE_ONLY_MATCHED)
+                ? FollowerServing.NONE
+                : new FollowerServing(context.lastFollow(), Map.of());
     }
 
     @Override

@@ -83,6 +83,8 @@ public final class ReplicationRules {
         /** A recovery ranks a log by its adopted epoch, not only by the epoch of its last batch. */
         RANK_BY_ADOPTION,
         /** Logs whose epoch lists have no entry in common are compared by their chain hashes. */
-        MATCH_BY_CHAIN
+        MATCH_BY_CHAIN,
+        /** A follower serves consumers only while it is matched. */
+        SERVE_ONLY_MATCHED
     }
 }

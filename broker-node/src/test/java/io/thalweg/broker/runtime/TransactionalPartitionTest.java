@@ -16,6 +16,7 @@ import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.broker.runtime.access.CommittedBatches;
 import io.thalweg.broker.runtime.access.Outcome;
+import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.runtime.partition.HostedName;
 import io.thalweg.broker.runtime.testing.Appends;
@@ -208,9 +209,22 @@ final class TransactionalPartitionTest {
                 .join();
     }
 
+    /** What the leader serves. The followers must serve the same. */
     private List<String> values(ReadMode mode) {
+        for (PartitionAccess follower : partition.followers()) {
+            await().atMost(Duration.ofMinutes(1))
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(10))
+                    .ignoreException(IllegalStateException.class)
+                    .untilAsserted(() -> assertThat(values(follower, mode.orFollower()))
+                            .isEqualTo(values(partition.leader(), mode)));
+        }
+        return values(partition.leader(), mode);
+    }
+
+    private List<String> values(PartitionAccess replica, ReadMode mode) {
         List<String> values = new ArrayList<>();
-        CommittedBatches data = read(partition.positions().logStart(), mode);
+        CommittedBatches data = read(replica, partition.positions().logStart(), mode);
         while (!data.batches().isEmpty()) {
             for (ByteBuffer buffer : data.batches()) {
                 for (RecordBatch batch : RecordBatches.of(buffer)) {
@@ -219,15 +233,13 @@ final class TransactionalPartitionTest {
                     addValues(batch, values);
                 }
             }
-            data = read(data.nextOffset(), mode);
+            data = read(replica, data.nextOffset(), mode);
         }
         return values;
     }
 
-    private CommittedBatches read(long offset, ReadMode mode) {
-        return partition
-                .leader()
-                .read(ID, offset, OptionalLong.empty(), 1 << 20, ByteBuffer::allocate, mode)
+    private static CommittedBatches read(PartitionAccess replica, long offset, ReadMode mode) {
+        return replica.read(ID, offset, OptionalLong.empty(), 1 << 20, ByteBuffer::allocate, mode)
                 .orElseThrow(refusal -> new IllegalStateException("read at " + offset + ": " + refusal));
     }
 

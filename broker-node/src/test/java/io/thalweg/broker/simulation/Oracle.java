@@ -31,6 +31,7 @@ final class Oracle {
     private final KeyOracle keys;
     private final ElectionFaults elections;
     private final EpochOracle epochs = new EpochOracle(this);
+    private final FollowerReadOracle followerReads = new FollowerReadOracle(this);
     private final Map<PartitionUid, History> histories = new HashMap<>();
     private final Map<PartitionUid, CommittedLog> committed = new HashMap<>();
     /** By partition, epoch and end: the chain that a batch ended with wherever it was appended. */
@@ -71,6 +72,10 @@ final class Oracle {
 
     EpochOracle epochs() {
         return epochs;
+    }
+
+    FollowerReadOracle followerReads() {
+        return followerReads;
     }
 
     KeyOracle keys() {

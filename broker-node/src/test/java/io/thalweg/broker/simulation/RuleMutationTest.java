@@ -70,6 +70,20 @@ final class RuleMutationTest {
         assertThat(found.failure()).hasMessageContaining("S22");
     }
 
+    @Test
+    void shouldFindThatAnUnmatchedFollowerServesRecordsThatARecoveryDiscarded() {
+        ReplicationRules rules = ReplicationRules.without(Rule.SERVE_ONLY_MATCHED);
+
+        Simulation.Result found = Simulation.runRecovering(1, rules, false);
+        for (long seed = 2; seed <= 100 && found.failure() == null; seed++) {
+            found = Simulation.runRecovering(seed, rules, false);
+        }
+
+        assertThat(found.failure()).hasMessageContaining("S24");
+        System.out.println("recovering seed " + found.seed() + ": "
+                + Objects.requireNonNull(found.failure()).getMessage());
+    }
+
     private static Simulation.Result firstFailure(ReplicationRules rules, long first, long last) {
         Simulation.Result result = Simulation.run(first, rules, false);
         for (long seed = first + 1; seed <= last && result.failure() == null; seed++) {

@@ -258,6 +258,7 @@ final class Simulation {
             if (positions.readable()) {
                 oracle.checkContent(replica, positions.highWatermark());
             }
+            oracle.followerReads().check(replica);
         }
         clock.in(READ_MILLIS, this::read);
     }

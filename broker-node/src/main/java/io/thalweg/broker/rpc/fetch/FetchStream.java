@@ -10,15 +10,18 @@ import io.thalweg.broker.rpc.StatusMapper;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.authorization.TopicCheck;
 import io.thalweg.broker.runtime.access.CommittedBatches;
+import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.security.quota.Direction;
 import io.thalweg.broker.security.quota.Throttle;
+import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.FetchCommand;
 import io.thalweg.proto.v1.FetchEvent;
 import io.thalweg.proto.v1.OpenPartition;
+import io.thalweg.proto.v1.Redirect;
 import io.thalweg.stream.Payload;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -30,14 +33,17 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * One consumer's fetch stream, which serves many partitions. Partitions that may have data are served round-robin, one
- * message each, while the client has granted credit and the connection is writable; nothing is polled. Commands,
- * wake-ups and writability changes are signals from any thread. One reader thread at a time processes them and owns the
- * state.
+ * message each, while the client has granted credit and the connection is writable. Commands, wake-ups and
+ * writability changes are signals from any thread. One reader thread at a time processes them and owns the state. Only
+ * subscriptions with a rack or on a follower are polled, once a second, because the right replica for them can change.
  *
  * <p>The memory that a client can occupy is bounded: commands are read from the connection only as fast as they are
  * executed, no command is executed while the client is not reading its responses, and the number of subscriptions is
@@ -50,6 +56,8 @@ final class FetchStream implements StreamObserver<FetchCommand> {
     private static final int MESSAGE_BYTES = 512 << 10;
     private static final int READY_THRESHOLD_BYTES = 1 << 20;
     private static final int MESSAGES_PER_ROUND = 8;
+    private static final long REVIEW_MILLIS = 1_000;
+    private static final int MAX_RACK_CHARS = 256;
 
     /** Commands that are read before the first of them is obeyed. */
     static final int COMMANDS_READ_AHEAD = 256;
@@ -68,6 +76,7 @@ final class FetchStream implements StreamObserver<FetchCommand> {
     private final SerialTask task;
     private volatile boolean halfClosed;
     private volatile boolean cancelled;
+    private volatile boolean reviewDue;
 
     // Of the working thread:
     private final Map<Integer, FetchSubscription> subscriptions = new HashMap<>();
@@ -76,6 +85,7 @@ final class FetchStream implements StreamObserver<FetchCommand> {
     private final TopicCheck rights;
     private long accessIndex;
     private boolean ended;
+    private @Nullable Future<?> reviews;
 
     /** @param allSubscriptions counts the subscriptions of all streams of the broker */
     FetchStream(
@@ -129,6 +139,11 @@ final class FetchStream implements StreamObserver<FetchCommand> {
         }
     }
 
+    private void review() {
+        reviewDue = true;
+        task.signal();
+    }
+
     private boolean stepSafely() {
         try {
             return step();
@@ -157,11 +172,19 @@ final class FetchStream implements StreamObserver<FetchCommand> {
                 turns.add(subscription);
             }
         }
+        if (reviewDue) {
+            reviewDue = false;
+            subscriptions.values().stream()
+                    .filter(FetchSubscription::needsReview)
+                    .forEach(turns::add);
+        }
         for (int sent = 0; sent < MESSAGES_PER_ROUND && mayPush(); sent++) {
             Iterator<FetchSubscription> first = turns.iterator();
             FetchSubscription next = first.next();
             first.remove();
-            push(next);
+            if (!redirect(next)) {
+                push(next);
+            }
         }
         return mayPush();
     }
@@ -216,6 +239,9 @@ final class FetchStream implements StreamObserver<FetchCommand> {
 
     private void release() {
         ended = true;
+        if (reviews != null) {
+            reviews.cancel(false);
+        }
         subscriptions.values().forEach(FetchSubscription::close);
         allSubscriptions.closed(subscriptions.size());
         subscriptions.clear();
@@ -240,6 +266,10 @@ final class FetchStream implements StreamObserver<FetchCommand> {
             tellEnd(number, Failure.invalid("Subscription " + number + " is already open."));
             return;
         }
+        if (open.getRack().length() > MAX_RACK_CHARS) {
+            tellEnd(number, Failure.invalid("A rack name may have at most " + MAX_RACK_CHARS + " characters."));
+            return;
+        }
         try {
             PartitionId partition = names.resolve(rights, open.getTopicId(), "", open.getPartition());
             if (subscriptions.size() >= MOST_SUBSCRIPTIONS || !allSubscriptions.tryOpen()) {
@@ -248,9 +278,15 @@ final class FetchStream implements StreamObserver<FetchCommand> {
             }
             OptionalLong epoch =
                     open.hasPositionEpoch() ? OptionalLong.of(open.getPositionEpoch()) : OptionalLong.empty();
-            FetchSubscription subscription = new FetchSubscription(
-                    number, partition, open.getOffset(), epoch, NativeBatches.mode(open.getReadUncommitted()));
+            ReadMode mode = NativeBatches.mode(open.getReadUncommitted());
+            mode = open.getFromFollower() ? mode.orFollower() : mode;
+            FetchSubscription subscription =
+                    new FetchSubscription(number, partition, open.getOffset(), epoch, mode, open.getRack());
             subscriptions.put(number, subscription);
+            if (subscription.needsReview() && reviews == null) {
+                reviews = parts.timer()
+                        .scheduleWithFixedDelay(this::review, REVIEW_MILLIS, REVIEW_MILLIS, TimeUnit.MILLISECONDS);
+            }
             subscription.wakeBy(parts.partitions().onCommitted(partition, () -> wake(number)));
             turns.add(subscription);
         } catch (RejectedException e) {
@@ -271,6 +307,21 @@ final class FetchStream implements StreamObserver<FetchCommand> {
             turns.remove(subscription);
             allSubscriptions.closed(1);
         }
+    }
+
+    /** Sends the consumer to a follower in its rack, if there is one; returns whether it did. */
+    private boolean redirect(FetchSubscription subscription) {
+        BrokerId follower =
+                parts.partitions().readReplica(subscription.partition(), subscription.rack(), subscription.offset());
+        if (follower == null) {
+            return false;
+        }
+        close(subscription.number());
+        client.onNext(FetchAnswer.of(FetchEvent.newBuilder()
+                .setSubscription(subscription.number())
+                .setRedirect(Redirect.newBuilder().setBrokerId(follower.value()))
+                .build()));
+        return true;
     }
 
     private void push(FetchSubscription subscription) {
@@ -303,6 +354,10 @@ final class FetchStream implements StreamObserver<FetchCommand> {
     }
 
     private void refuse(FetchSubscription subscription, Refusal refusal) {
+        if (subscription.mode().allowsFollower() && refusal instanceof Refusal.OffsetNotYetAvailable) {
+            // The consumer is ahead of the follower's high watermark, whose next advance wakes it.
+            return;
+        }
         close(subscription.number());
         tellEnd(subscription.number(), RefusalMapper.failure(refusal, subscription.partition(), parts.hints()));
     }

@@ -12,12 +12,15 @@ final class FetchSubscription {
     private final int number;
     private final PartitionId partition;
     private final ReadMode mode;
+    private final String rack;
     private long offset;
     private OptionalLong positionEpoch;
     private boolean told;
     private @Nullable Subscription wakeUps;
 
-    FetchSubscription(int number, PartitionId partition, long offset, OptionalLong positionEpoch, ReadMode mode) {
+    FetchSubscription(
+            int number, PartitionId partition, long offset, OptionalLong positionEpoch, ReadMode mode, String rack) {
+        this.rack = rack;
         this.mode = mode;
         this.number = number;
         this.partition = partition;
@@ -35,6 +38,16 @@ final class FetchSubscription {
 
     ReadMode mode() {
         return mode;
+    }
+
+    /** The consumer's rack; empty for none. */
+    String rack() {
+        return rack;
+    }
+
+    /** Whether it may have to move to another replica for a reason that causes no wake-up. */
+    boolean needsReview() {
+        return !rack.isEmpty() || mode.allowsFollower();
     }
 
     long offset() {

@@ -17,6 +17,8 @@ import io.thalweg.proto.v1.Push;
 import io.thalweg.proto.v1.Welcome;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -33,6 +35,9 @@ final class AcceptedStream implements StreamObserver<FollowerMessage> {
      */
     static final int PUSH_BYTES = 64 << 10;
 
+    /** How long after an ack with consumers the watermarks of that partition are sent without delay. */
+    static final long PROMPT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     private static final Logger LOG = LoggerFactory.getLogger(AcceptedStream.class);
 
     private final Outbound<io.thalweg.proto.v1.LeaderMessage> outbound;
@@ -40,9 +45,13 @@ final class AcceptedStream implements StreamObserver<FollowerMessage> {
     private final LongSupplier nanoClock;
     private final Events events;
     private final AtomicBoolean over = new AtomicBoolean();
+    /** By slot: when the follower last reported consumers. */
+    private final Map<Integer, Long> consumersHeardNanos = new ConcurrentHashMap<>();
+
     private final Object lock = new Object();
     // Guarded by lock.
     private final Map<Integer, Mark> heldWatermarks = new LinkedHashMap<>();
+    private final Map<Integer, Mark> promptWatermarks = new LinkedHashMap<>();
     private Push.Builder heldData = Push.newBuilder();
     private int heldBytes;
     private boolean watermarksAnnounced;
@@ -133,6 +142,7 @@ final class AcceptedStream implements StreamObserver<FollowerMessage> {
         synchronized (lock) {
             // The data carries newer positions of this partition.
             heldWatermarks.remove(data.getSlot());
+            promptWatermarks.remove(data.getSlot());
             heldData.addData(data);
             heldBytes += data.getBatches().size();
             if (heldBytes >= PUSH_BYTES) {
@@ -144,6 +154,11 @@ final class AcceptedStream implements StreamObserver<FollowerMessage> {
     private void hold(Mark watermark) {
         boolean first;
         synchronized (lock) {
+            if (consumersHeardNanos.containsKey(watermark.getSlot())) {
+                heldWatermarks.remove(watermark.getSlot());
+                promptWatermarks.put(watermark.getSlot(), watermark);
+                return;
+            }
             heldWatermarks.put(watermark.getSlot(), watermark);
             first = !watermarksAnnounced;
             watermarksAnnounced = true;
@@ -153,10 +168,11 @@ final class AcceptedStream implements StreamObserver<FollowerMessage> {
         }
     }
 
-    /** Sends the data that was held back. */
+    /** Sends the data that was held back, and the watermarks that consumers are waiting for. */
     void flush() {
         synchronized (lock) {
             sendData();
+            sendAll(promptWatermarks);
         }
     }
 
@@ -178,16 +194,22 @@ final class AcceptedStream implements StreamObserver<FollowerMessage> {
         synchronized (lock) {
             sendData();
             watermarksAnnounced = false;
-            if (!heldWatermarks.isEmpty()) {
-                Marks watermarks =
-                        Marks.newBuilder().addAllMarks(heldWatermarks.values()).build();
-                heldWatermarks.clear();
-                send(message().setMarks(watermarks));
-            }
+            sendAll(promptWatermarks);
+            sendAll(heldWatermarks);
+        }
+    }
+
+    private void sendAll(Map<Integer, Mark> watermarks) {
+        if (!watermarks.isEmpty()) {
+            Marks marks = Marks.newBuilder().addAllMarks(watermarks.values()).build();
+            watermarks.clear();
+            send(message().setMarks(marks));
         }
     }
 
     void ping(long imageIndex) {
+        long now = nanoClock.getAsLong();
+        consumersHeardNanos.values().removeIf(heard -> now - heard >= PROMPT_NANOS);
         send(message().setPing(Ping.newBuilder().setImageIndex(imageIndex).setNearlyFull(listener.nearlyFull())));
     }
 
@@ -234,6 +256,9 @@ final class AcceptedStream implements StreamObserver<FollowerMessage> {
                         PeerDecoder.follow(message.getFollow()));
             case ACKS -> {
                 for (Ack ack : message.getAcks().getAcksList()) {
+                    if (ack.getHasConsumers()) {
+                        consumersHeardNanos.put(ack.getSlot(), heardNanos);
+                    }
                     listener.fromFollower(stream, new PartitionUid(ack.getSlot()), PeerDecoder.ack(ack));
                 }
             }

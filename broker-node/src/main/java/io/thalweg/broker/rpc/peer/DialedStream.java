@@ -122,8 +122,12 @@ final class DialedStream implements StreamObserver<ReceivedMessage> {
 
             @Override
             public void ack(FollowerMessage.Ack ack) {
+                Ack encoded = PeerEncoder.ack(slot, ack);
+                if (listener.hasConsumers(partition)) {
+                    encoded = encoded.toBuilder().setHasConsumers(true).build();
+                }
                 synchronized (lock) {
-                    heldAcks.put(slot, PeerEncoder.ack(slot, ack));
+                    heldAcks.put(slot, encoded);
                 }
             }
 

@@ -44,6 +44,12 @@ final class PeerEvents implements PeerListener {
         return environment.disk().nearlyFull();
     }
 
+    @Override
+    public boolean hasConsumers(PartitionUid uid) {
+        HostedPartition partition = hosted.get(uid);
+        return partition != null && partition.demand().isActive();
+    }
+
     /** Each partition that asks for the stream causes a call, so a pass for each call would take quadratic time. */
     @Override
     public void leaderConnected(PeerStream stream) {

@@ -116,7 +116,7 @@ public final class RuntimeAccess implements PartitionAccess {
         }
         PartitionReader reader = found.reader();
         boolean asFollower = mode.allowsFollower() && !reader.isLeading();
-        if (asFollower && !isEligibleFollower(found)) {
+        if (asFollower && !admitsAsFollower(found)) {
             return new Outcome.Refused<>(notHosted(partition));
         }
         try {
@@ -196,19 +196,27 @@ public final class RuntimeAccess implements PartitionAccess {
     @Override
     public Outcome<PartitionPositions> followerPositions(PartitionId partition, long offset) {
         HostedPartition found = hosted.get(partition);
-        return found == null || !isEligibleFollower(found)
+        return found == null || !admitsAsFollower(found)
                 ? new Outcome.Refused<>(notHosted(partition))
                 : found.reader().followerPositions(offset);
     }
 
-    /** Uses the newest image, so that a follower whose loop is blocked on the disk also gives up its consumers. */
-    private boolean isEligibleFollower(HostedPartition replica) {
+    /**
+     * Checks a follower's eligibility, and records the demand. Uses the newest image, so that a follower whose loop is
+     * blocked on the disk also gives up its consumers.
+     */
+    private boolean admitsAsFollower(HostedPartition replica) {
         ClusterImage image = hosted.image();
-        Partition partition = image == null ? null : image.partition(replica.name().uid());
-        return !closed
+        Partition partition =
+                image == null ? null : image.partition(replica.name().uid());
+        boolean eligible = !closed
                 && image != null
                 && partition != null
                 && ReadReplicas.isEligible(image, partition, replica.self().id());
+        if (eligible) {
+            replica.demand().request();
+        }
+        return eligible;
     }
 
     @Override

@@ -12,7 +12,7 @@ import io.thalweg.metadata.model.PartitionUid;
 /**
  * The replication streams to other brokers. Thread-safe, never blocks; what is sent on a stream that is gone is
  * dropped. Data may be held back until {@link #flushData}, acknowledgements until {@link #flush}, watermarks for
- * half a second.
+ * half a second, or like data if the follower has consumers.
  */
 public interface PeerLinks extends AutoCloseable {
     /** Begins to accept and to make streams. Called once, before anything else. */

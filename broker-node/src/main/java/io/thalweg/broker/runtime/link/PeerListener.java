@@ -36,6 +36,11 @@ public interface PeerListener {
         return false;
     }
 
+    /** Whether consumers read from this broker's follower replica, so that it needs high watermarks promptly. */
+    default boolean hasConsumers(PartitionUid partition) {
+        return false;
+    }
+
     /** The follower of this stream takes so many bytes more. */
     void credit(PeerStream stream, long bytes);
 }

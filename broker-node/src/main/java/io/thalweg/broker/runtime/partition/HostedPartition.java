@@ -103,6 +103,11 @@ public final class HostedPartition implements TurnMember {
         return resources.reader();
     }
 
+    /** From any thread. */
+    public FollowerDemand demand() {
+        return resources.demand();
+    }
+
     /** Trims and cleans the log; from any thread. */
     public LogShortener shortener() {
         return new LogShortener(this, resources, environment, executor.proposals());

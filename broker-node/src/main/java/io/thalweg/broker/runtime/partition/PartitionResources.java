@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the runtime keeps beside a replica core: the tail in memory, the waiting appends, the applier, and what is
- * published to other threads. Only for the loop, but for {@link #reader}, {@link #config} and
+ * published to other threads. Only for the loop, but for {@link #reader}, {@link #config}, {@link #demand} and
  * {@link #logEnd}.
  */
 final class PartitionResources {
@@ -39,6 +39,7 @@ final class PartitionResources {
     private final ReplicaLogs logs;
     private final AppendListeners pending = new AppendListeners();
     private final MetadataTrim trim = new MetadataTrim();
+    private final FollowerDemand demand = new FollowerDemand();
     /** Batches of a write that has not returned. */
     private List<RecordBatch> unwritten = List.of();
 
@@ -76,10 +77,14 @@ final class PartitionResources {
         return tail.read(fromOffset, endOffsetExclusive, maxBytes);
     }
 
-    private void remember(RecordBatch batch, boolean leads) {
+    FollowerDemand demand() {
+        return demand;
+    }
+
+    private void remember(RecordBatch batch, boolean serves) {
         if (tail == PartitionTail.NONE) {
             PartitionTail opened = environment.tails().open();
-            opened.leads(leads);
+            opened.leads(serves);
             tail = opened;
         }
         tail.append(batch);
@@ -254,10 +259,11 @@ final class PartitionResources {
         transactions().written();
         long records = 0;
         long bytes = 0;
-        boolean kept = leads || applied.needTail();
+        boolean serves = leads || demand.isActive();
+        boolean kept = serves || applied.needTail();
         for (RecordBatch batch : unwritten) {
             if (kept) {
-                remember(batch, leads);
+                remember(batch, serves);
             }
             if (!leads || !CompactionRecords.isWithheld(batch)) {
                 records += batch.recordCount();
@@ -305,6 +311,9 @@ final class PartitionResources {
         if (!isStopped()) {
             applied.tick(nowMillis);
             reportHighWatermark(nowMillis);
+        }
+        if (demand.expire(nowMillis) && !isLeading() && !applied.needTail()) {
+            forgetTail();
         }
     }
 

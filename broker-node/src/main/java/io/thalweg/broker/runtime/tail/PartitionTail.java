@@ -30,7 +30,7 @@ public interface PartitionTail {
 
     /**
      * Keeps as much as the role needs from now on: followers and consumers read from a leader; from a follower, only
-     * its own applier.
+     * its own applier. A follower that serves consumers counts as a leader.
      */
     void leads(boolean leading);
 

@@ -77,6 +77,8 @@ final class FetchStreamTest {
     private boolean fromDisk;
     private @Nullable RecordBatch onDisk;
     private int subscribed;
+    private @Nullable BrokerId inRack;
+    private @Nullable Refusal refusal;
 
     FetchStreamTest() {
         ImageView view = access.view;
@@ -126,6 +128,39 @@ final class FetchStreamTest {
         // then
         assertThat(client.heard).hasSize(1);
         assertThat(client.requested).isEqualTo(FetchStream.COMMANDS_READ_AHEAD + 1);
+    }
+
+    @Test
+    void shouldRedirectAnIdleSubscriptionOnceAFollowerInItsRackIsReady() {
+        // given
+        refusal = new Refusal.OffsetNotYetAvailable(1, 0);
+        OpenPartition.Builder open = open(1, TOPIC).getOpen().toBuilder();
+        stream.onNext(FetchCommand.newBuilder()
+                .setOpen(open.setRack("a").setFromFollower(true))
+                .build());
+        stream.onNext(credit(1));
+        work();
+        assertThat(client.heard).as("waits for the high watermark").isEmpty();
+
+        // when
+        inRack = new BrokerId(2);
+        timeouts.remove().run();
+        work();
+
+        // then
+        assertThat(client.heard)
+                .extracting(answer -> answer.event().getRedirect().getBrokerId())
+                .containsExactly(2);
+        assertThat(subscribed).isZero();
+    }
+
+    @Test
+    void shouldStartNoTimerForConsumersWithoutARack() {
+        stream.onNext(open(1, TOPIC));
+        stream.onNext(credit(1));
+        work();
+
+        assertThat(timeouts).isEmpty();
     }
 
     @Test
@@ -348,7 +383,11 @@ final class FetchStreamTest {
                 subscribed++;
                 yield (Subscription) () -> subscribed--;
             }
+            case "readReplica" -> "a".equals(arguments[1]) ? inRack : null;
             case "read" -> {
+                if (refusal != null) {
+                    yield new Outcome.Refused<>(refusal);
+                }
                 if (onDisk != null) {
                     ByteBuffer memory = (ByteBuffer) ((IntFunction<?>) arguments[4]).apply(onDisk.length());
                     long end = onDisk.nextOffset();

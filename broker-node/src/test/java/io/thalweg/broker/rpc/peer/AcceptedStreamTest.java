@@ -7,12 +7,20 @@ import io.grpc.stub.StreamObserver;
 import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.replication.message.Lane;
 import io.thalweg.broker.replication.message.LeaderMessage;
+import io.thalweg.broker.replication.message.PeerStream;
 import io.thalweg.broker.replication.message.ResetCause;
+import io.thalweg.metadata.model.BrokerEpoch;
+import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.LeaderEpoch;
 import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.proto.v1.Ack;
 import io.thalweg.proto.v1.Data;
+import io.thalweg.proto.v1.FollowerMessage;
 import io.thalweg.proto.v1.Mark;
+import io.thalweg.proto.v1.ReplicaAcks;
+import io.thalweg.proto.v1.Welcome;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -28,6 +36,7 @@ final class AcceptedStreamTest {
 
     private final List<io.thalweg.proto.v1.LeaderMessage> sent = Collections.synchronizedList(new ArrayList<>());
     private final List<AcceptedStream> holding = new ArrayList<>();
+    private long nowNanos;
     private final AcceptedStream stream = new AcceptedStream(
             new StreamObserver<>() {
                 @Override
@@ -42,7 +51,7 @@ final class AcceptedStreamTest {
                 public void onCompleted() {}
             },
             new HeardEvents(),
-            () -> 0,
+            () -> this.nowNanos,
             new AcceptedStream.Events((same, hello) -> {}, holding::add, (same, status) -> {}));
 
     @Test
@@ -62,6 +71,32 @@ final class AcceptedStreamTest {
                 .satisfies(message -> assertThat(message.getMarks().getMarksList())
                         .extracting(Mark::getSlot, Mark::getHighWatermark)
                         .containsExactlyInAnyOrder(tuple(1, 11L), tuple(2, 20L)));
+    }
+
+    @Test
+    void shouldFlushOnlyTheWatermarksOfPartitionsThatRecentlyHadConsumers() {
+        // given
+        stream.accept(new PeerStream(new BrokerId(2), new BrokerEpoch(1), 1, Lane.HOT), Welcome.getDefaultInstance());
+        Ack ack = Ack.newBuilder().setSlot(1).setLeaderEpoch(7).build();
+        stream.onNext(FollowerMessage.newBuilder()
+                .setAcks(ReplicaAcks.newBuilder()
+                        .addAcks(ack.toBuilder().setHasConsumers(true))
+                        .addAcks(ack.toBuilder().setSlot(2)))
+                .build());
+
+        // when
+        stream.send(FIRST, mark(10));
+        stream.send(SECOND, mark(20));
+        stream.flush();
+        nowNanos += AcceptedStream.PROMPT_NANOS;
+        stream.ping(1);
+        stream.send(FIRST, mark(11));
+        stream.flush();
+
+        // then
+        assertThat(sent.stream().flatMap(message -> message.getMarks().getMarksList().stream()))
+                .extracting(Mark::getHighWatermark)
+                .containsExactly(10L);
     }
 
     @Test

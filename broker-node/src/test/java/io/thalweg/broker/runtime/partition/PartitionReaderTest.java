@@ -24,6 +24,7 @@ import io.thalweg.broker.rpc.peer.PeerStreams;
 import io.thalweg.broker.runtime.access.CommittedBatches;
 import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionPositions;
+import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.broker.runtime.link.PeerDisks;
@@ -46,6 +47,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -249,6 +251,40 @@ final class PartitionReaderTest {
         leased.set(false);
 
         assertThat(reader.read(0, OptionalLong.empty(), 1 << 20, HEAP)).isInstanceOf(Outcome.Found.class);
+    }
+
+    @Test
+    void shouldNotAnswerAsAFollowerThatWasMatchedAgainDuringTheRead() {
+        looks.addAll(List.of(follower(1), follower(1), follower(1), follower(2)));
+        ReadMode mode = ReadMode.COMMITTED.orFollower();
+
+        assertThat(reader.read(0, OptionalLong.empty(), 1 << 20, HEAP, mode)).isInstanceOf(Outcome.Found.class);
+        assertThat(reader.read(0, OptionalLong.empty(), 1 << 20, HEAP, mode)).isInstanceOf(Outcome.Refused.class);
+    }
+
+    @Test
+    void shouldNotRedirectToAFollowerWhoseLogStartsAboveTheOffset() {
+        Published leader = serving(leader(5, 0, 4), new FollowerServing(0, Map.of(OTHER, 2L)));
+        looks.addAll(List.of(leader, leader));
+
+        assertThat(reader.mayRedirect(OTHER, 1)).isFalse();
+        assertThat(reader.mayRedirect(OTHER, 2)).isTrue();
+    }
+
+    private static Published follower(long match) {
+        return serving(published(ReplicaRole.FOLLOWER, 5, 0, 4), new FollowerServing(match, Map.of()));
+    }
+
+    private static Published serving(Published plain, FollowerServing serving) {
+        return new Published(
+                LOG,
+                plain.positions(),
+                plain.epochs(),
+                plain.layout(),
+                plain.offer(),
+                TransactionView.NONE,
+                serving,
+                null);
     }
 
     private static Published leader(long epoch, long logStart, long highWatermark) {

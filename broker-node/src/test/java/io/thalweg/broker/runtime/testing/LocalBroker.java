@@ -113,7 +113,7 @@ public final class LocalBroker implements AutoCloseable {
                 incarnation,
                 beginning.storageId(),
                 listeners,
-                "",
+                "rack-" + id,
                 kind,
                 previousEpoch,
                 store.writtenSequence(),

@@ -78,6 +78,12 @@ public final class ReplicatedPartition implements AutoCloseable {
         brokers.values().forEach(LocalBroker::awaitImage);
     }
 
+    /** Applies a metadata command, and waits until all brokers have it. */
+    public void apply(Command command) {
+        metadata.apply(command);
+        brokers.values().forEach(LocalBroker::awaitImage);
+    }
+
     /** Changes settings of the topic, and waits until all brokers have them. */
     public void alter(Map<String, String> settings) {
         long version =
@@ -109,6 +115,14 @@ public final class ReplicatedPartition implements AutoCloseable {
 
     public PartitionAccess leader() {
         return broker(leaderId()).access();
+    }
+
+    /** The running brokers that do not lead. */
+    public List<PartitionAccess> followers() {
+        return brokers.keySet().stream()
+                .filter(id -> id != leaderId())
+                .map(id -> broker(id).access())
+                .toList();
     }
 
     /** Those of the leader. */
