@@ -20,8 +20,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds a client. Not thread-safe. */
 public final class ThalwegClientBuilder {
+    private static final int MAX_RACK_CHARS = 256;
+
     private List<BrokerAddress> bootstrap = List.of(new BrokerAddress("127.0.0.1", BrokerAddress.DEFAULT_PORT));
     private String clientId = "thalweg-java";
+    private String rack = "";
     private Duration connectTimeout = Duration.ofSeconds(10);
     private Duration requestTimeout = Duration.ofSeconds(30);
     private @Nullable Tls tls;
@@ -86,6 +89,19 @@ public final class ThalwegClientBuilder {
     /** Sets the name that identifies this client in the cluster's tools and logs. Default {@code thalweg-java}. */
     public ThalwegClientBuilder clientId(String name) {
         clientId = name;
+        return this;
+    }
+
+    /**
+     * Sets the rack or availability zone in which this client runs. Its consumers and listeners then read from an
+     * in-sync replica on a broker with the same {@code broker.rack}, and from the leader while there is none. Default:
+     * empty, which means no rack.
+     */
+    public ThalwegClientBuilder rack(String name) {
+        if (Objects.requireNonNull(name, "rack must not be null").length() > MAX_RACK_CHARS) {
+            throw new IllegalArgumentException("rack must have at most " + MAX_RACK_CHARS + " characters");
+        }
+        rack = name.strip();
         return this;
     }
 
@@ -177,6 +193,6 @@ public final class ThalwegClientBuilder {
     }
 
     ClientOptions options() {
-        return new ClientOptions(interceptors, closeTimeout, clock);
+        return new ClientOptions(interceptors, closeTimeout, clock, rack);
     }
 }

@@ -6,6 +6,7 @@ import io.thalweg.broker.config.ServerSettings;
 import io.thalweg.broker.config.SettingsException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -84,6 +85,11 @@ public final class ClusterBroker {
             node.kill();
             running.compareAndSet(node, null);
         }
+    }
+
+    /** The port of its metrics, while it is running. */
+    int httpPort() {
+        return Objects.requireNonNull(running.get()).ports().http();
     }
 
     /** Starts it without waiting, because a cluster forms only when several brokers start together. */

@@ -20,20 +20,22 @@ final class ClusterLayout {
     private final Path folder;
     private final List<Ports> ports;
     private final Map<String, String> shared;
+    private final List<String> racks;
 
-    private ClusterLayout(Path folder, List<Ports> ports, Map<String, String> shared) {
+    private ClusterLayout(Path folder, List<Ports> ports, Map<String, String> shared, List<String> racks) {
         this.shared = Map.copyOf(shared);
+        this.racks = List.copyOf(racks);
         this.folder = folder;
         this.ports = List.copyOf(ports);
     }
 
     /** @param shared further settings of all brokers */
-    static ClusterLayout of(Path folder, int brokers, Map<String, String> shared) {
+    static ClusterLayout of(Path folder, int brokers, Map<String, String> shared, List<String> racks) {
         List<Integer> free = FreePorts.find(3 * brokers);
         List<Ports> ports = IntStream.range(0, brokers)
                 .mapToObj(index -> new Ports(free.get(3 * index), free.get(3 * index + 1), free.get(3 * index + 2)))
                 .toList();
-        return new ClusterLayout(folder, ports, shared);
+        return new ClusterLayout(folder, ports, shared, racks);
     }
 
     int brokers() {
@@ -56,7 +58,9 @@ final class ClusterLayout {
      */
     Map<String, String> settings(int broker) {
         Map<String, String> all = new HashMap<>(shared);
-
+        if (!racks.isEmpty()) {
+            all.put("broker.rack", racks.get((broker - 1) % racks.size()));
+        }
         all.putAll(place(broker));
         return all;
     }

@@ -85,13 +85,14 @@ public final class ThalwegCluster implements AutoCloseable {
     }
 
     /** Starts a cluster in {@code folder}, or in a temporary directory that {@link #close} deletes. */
-    static ThalwegCluster start(int brokers, @Nullable Path folder, boolean secure, Map<String, String> settings) {
+    static ThalwegCluster start(
+            int brokers, @Nullable Path folder, boolean secure, Map<String, String> settings, List<String> racks) {
         Path data = folder == null ? temporaryFolder() : folder;
         ClusterSecrets secrets = secure ? new ClusterSecrets(data.resolve("secrets")) : null;
         Map<String, String> shared = new HashMap<>(secrets == null ? Map.of() : secrets.settings());
         shared.putAll(settings);
-        ThalwegCluster cluster =
-                new ThalwegCluster(ClusterLayout.of(data, brokers, shared), folder == null ? data : null, secrets);
+        ThalwegCluster cluster = new ThalwegCluster(
+                ClusterLayout.of(data, brokers, shared, racks), folder == null ? data : null, secrets);
         try {
             cluster.startBrokers();
             return cluster;

@@ -18,6 +18,7 @@ public final class ThalwegClusterBuilder {
     private int brokers = 3;
     private @Nullable Path folder;
     private boolean secure;
+    private List<String> racks = List.of();
     private final Map<String, String> settings = new HashMap<>();
     private final List<NewUser> users = new ArrayList<>();
     private final List<AccessRule> rules = new ArrayList<>();
@@ -43,6 +44,12 @@ public final class ThalwegClusterBuilder {
      */
     public ThalwegClusterBuilder folder(Path path) {
         folder = path;
+        return this;
+    }
+
+    /** Assigns the brokers to these racks in turn, starting with broker 1. Default: no racks. */
+    public ThalwegClusterBuilder racks(String... names) {
+        racks = List.of(names);
         return this;
     }
 
@@ -83,7 +90,7 @@ public final class ThalwegClusterBuilder {
      * @throws IllegalStateException if a broker fails to start; the other brokers are then stopped
      */
     public ThalwegCluster start() {
-        ThalwegCluster cluster = ThalwegCluster.start(brokers, folder, secure, settings);
+        ThalwegCluster cluster = ThalwegCluster.start(brokers, folder, secure, settings, racks);
         try {
             users.forEach(user -> cluster.client().access().createUser(user).join());
             if (!rules.isEmpty()) {

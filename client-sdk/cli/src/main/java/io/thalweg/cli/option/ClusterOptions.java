@@ -43,10 +43,15 @@ public final class ClusterOptions {
 
     /** Connects; the caller closes. Only the first call asks for a password. */
     public ThalwegClient connect(String purpose) {
+        return connect(purpose, "");
+    }
+
+    /** The same, for a client whose consumers prefer the replicas in a rack. */
+    public ThalwegClient connect(String purpose, String rack) {
         if (builder == null) {
             builder = connection().builder(invocation());
         }
-        builder.clientId("thalweg-cli-" + purpose).requestTimeout(requestTimeout());
+        builder.clientId("thalweg-cli-" + purpose).rack(rack).requestTimeout(requestTimeout());
         if (timeout != null) {
             builder.connectTimeout(timeout);
         }

@@ -70,6 +70,12 @@ final class ConsumeCommand implements Callable<Integer> {
     @Option(names = "--read-uncommitted", description = "also print the records of open and aborted transactions")
     private boolean readUncommitted;
 
+    @Option(
+            names = "--rack",
+            paramLabel = "RACK",
+            description = "read from a replica in this rack if there is one (default: empty, from the leaders)")
+    private String rack = "";
+
     @Option(names = "--max", paramLabel = "N", description = "stop after this many records")
     private @Nullable Long max;
 
@@ -102,7 +108,7 @@ final class ConsumeCommand implements Callable<Integer> {
         if (max != null && max < 0) {
             throw new IllegalArgumentException("--max must not be negative");
         }
-        try (ThalwegClient client = cluster.connect("consume")) {
+        try (ThalwegClient client = cluster.connect("consume", rack)) {
             TopicDescription described = cluster.await(client.admin().describeTopic(topic));
             List<TopicPartition> wanted = TopicPartitions.select(
                     topic, partition, described.partitions().size());

@@ -8,6 +8,7 @@ import io.grpc.stub.StreamObserver;
 import io.thalweg.harness.Ports;
 import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.MemberCommand;
+import io.thalweg.proto.v1.OpenPartition;
 import io.thalweg.proto.v1.ProduceRequest;
 import io.thalweg.proto.v1.ProduceResponse;
 import java.io.IOException;
@@ -48,6 +49,10 @@ public final class FakeBroker {
     private volatile boolean watchesLate;
     private final FakeTokens tokens = new FakeTokens();
     private volatile int throttleMillis;
+    private volatile String rack = "";
+    private volatile boolean fenced;
+    private volatile boolean servingAsFollower = true;
+    private final List<OpenPartition> opens = new CopyOnWriteArrayList<>();
     private Server server;
 
     FakeBroker(FakeCluster cluster, int id) throws IOException {
@@ -71,6 +76,39 @@ public final class FakeBroker {
                 .intercept(tokens)
                 .build()
                 .start();
+    }
+
+    /** Leaders redirect the consumers of this rack to this broker, whatever its state. */
+    public void rack(String name) {
+        rack = name;
+    }
+
+    String rack() {
+        return rack;
+    }
+
+    /** The metadata shows it as fenced, and its fetch streams stay open and silent. */
+    public void fence() {
+        fenced = true;
+        cluster.changed();
+    }
+
+    boolean isFenced() {
+        return fenced;
+    }
+
+    /** If off, it ends redirected subscriptions with an error that would be final if a leader sent it. */
+    public void serveAsFollower(boolean on) {
+        servingAsFollower = on;
+    }
+
+    boolean servesAsFollower() {
+        return servingAsFollower;
+    }
+
+    /** The partitions that consumers have opened here, in order. */
+    public List<OpenPartition> opens() {
+        return opens;
     }
 
     public FakeTokens tokens() {

@@ -264,6 +264,15 @@ public final class FakeCluster implements AutoCloseable {
         return found;
     }
 
+    /** The id of the broker in a rack; 0 if there is none. */
+    int brokerIn(String rack) {
+        return brokers.stream()
+                .filter(broker -> !rack.isEmpty() && broker.rack().equals(rack))
+                .mapToInt(FakeBroker::id)
+                .findFirst()
+                .orElse(0);
+    }
+
     synchronized List<String> topicNames() {
         return new ArrayList<>(topics.keySet());
     }
@@ -276,7 +285,7 @@ public final class FakeCluster implements AutoCloseable {
                     .setBrokerId(broker.id())
                     .setHost("127.0.0.1")
                     .setPort(broker.port())
-                    .setState(BrokerState.BROKER_STATE_ACTIVE));
+                    .setState(broker.isFenced() ? BrokerState.BROKER_STATE_FENCED : BrokerState.BROKER_STATE_ACTIVE));
         }
         for (String name : wanted) {
             FakeTopic topic = topics.get(name);

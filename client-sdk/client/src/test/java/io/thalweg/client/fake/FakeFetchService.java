@@ -1,6 +1,7 @@
 package io.thalweg.client.fake;
 
 import io.grpc.stub.StreamObserver;
+import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.FetchCommand;
 import io.thalweg.proto.v1.FetchEvent;
 import io.thalweg.proto.v1.FetchResponse;
@@ -8,6 +9,7 @@ import io.thalweg.proto.v1.FetchServiceGrpc;
 import io.thalweg.proto.v1.ListOffsetsRequest;
 import io.thalweg.proto.v1.ListOffsetsResponse;
 import io.thalweg.proto.v1.OpenPartition;
+import io.thalweg.proto.v1.Redirect;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -75,15 +77,33 @@ final class FakeFetchService extends FetchServiceGrpc.FetchServiceImplBase {
         }
 
         private void open(OpenPartition open) {
+            broker.opens().add(open);
             try {
                 FakeTopic topic = cluster.topic("", open.getTopicId());
-                FakePartition partition = cluster.led(broker.id(), topic, open.getPartition());
+                FakePartition partition = served(topic, open);
+                int inRack = cluster.brokerIn(open.getRack());
+                if (inRack != 0 && inRack != broker.id()) {
+                    out.onNext(FetchEvent.newBuilder()
+                            .setSubscription(open.getSubscription())
+                            .setRedirect(Redirect.newBuilder().setBrokerId(inRack))
+                            .build());
+                    return;
+                }
                 partition.onChange(watcher);
-                positions.put(
-                        open.getSubscription(), new Position(topic, partition, open.getPartition(), open.getOffset()));
+                positions.put(open.getSubscription(), new Position(topic, partition, open));
             } catch (Refused e) {
                 end(open.getSubscription(), e);
             }
+        }
+
+        private FakePartition served(FakeTopic topic, OpenPartition open) throws Refused {
+            if (!open.getFromFollower()) {
+                return cluster.led(broker.id(), topic, open.getPartition());
+            }
+            if (!broker.servesAsFollower()) {
+                throw new Refused(ErrorReason.ERROR_REASON_OFFSET_OUT_OF_RANGE, "refused by the test");
+            }
+            return topic.partitions().get(open.getPartition());
         }
 
         private void end(int subscription, Refused refused) {
@@ -97,7 +117,7 @@ final class FakeFetchService extends FetchServiceGrpc.FetchServiceImplBase {
         private synchronized void push() {
             for (Map.Entry<Integer, Position> entry : Map.copyOf(positions).entrySet()) {
                 boolean more = true;
-                while (more && credit > 0 && !over) {
+                while (more && credit > 0 && !over && !broker.isFenced()) {
                     more = push(entry.getKey(), entry.getValue());
                 }
             }
@@ -105,7 +125,7 @@ final class FakeFetchService extends FetchServiceGrpc.FetchServiceImplBase {
 
         private boolean push(int subscription, Position position) {
             try {
-                FakePartition partition = cluster.led(broker.id(), position.topic, position.index);
+                FakePartition partition = served(position.topic, position.open);
                 byte[] data = partition.read(position.offset, MAX_PUSH);
                 if (data.length == 0) {
                     return false;
@@ -146,14 +166,14 @@ final class FakeFetchService extends FetchServiceGrpc.FetchServiceImplBase {
     private static final class Position {
         private final FakeTopic topic;
         private final FakePartition partition;
-        private final int index;
+        private final OpenPartition open;
         private long offset;
 
-        Position(FakeTopic topic, FakePartition partition, int index, long offset) {
+        Position(FakeTopic topic, FakePartition partition, OpenPartition open) {
             this.topic = topic;
             this.partition = partition;
-            this.index = index;
-            this.offset = offset;
+            this.open = open;
+            this.offset = open.getOffset();
         }
     }
 }

@@ -49,6 +49,7 @@ public final class ThalwegAutoConfiguration {
         ThalwegClientBuilder builder = connection.clientBuilder();
         ifSet(environment.getProperty("spring.application.name"), builder::clientId);
         ifSet(properties.clientId(), builder::clientId);
+        ifSet(properties.rack(), builder::rack);
         ifSet(properties.connectTimeout(), builder::connectTimeout);
         ifSet(properties.requestTimeout(), builder::requestTimeout);
         ifSet(properties.closeTimeout(), builder::closeTimeout);

@@ -17,6 +17,7 @@ import org.springframework.util.unit.DataSize;
  * @param bootstrap Bootstrap brokers, as HOST:PORT.
  * @param profile Name of a command-line profile, or the path of its file.
  * @param clientId Client id in tools, logs and metrics. Default: the application name.
+ * @param rack Rack or availability zone of the application. Consumers prefer a replica in it.
  * @param failFast Whether startup fails if no broker responds.
  * @param connectTimeout How long startup waits for a broker if fail-fast is enabled.
  * @param requestTimeout Timeout of a request, including retries.
@@ -27,6 +28,7 @@ record ThalwegProperties(
         @Nullable List<String> bootstrap,
         @Nullable String profile,
         @Nullable String clientId,
+        @Nullable String rack,
         boolean failFast,
         @Nullable Duration connectTimeout,
         @Nullable Duration requestTimeout,

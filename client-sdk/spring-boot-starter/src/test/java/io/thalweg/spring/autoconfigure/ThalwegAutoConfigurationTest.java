@@ -133,6 +133,7 @@ final class ThalwegAutoConfigurationTest {
     @Test
     void shouldSayWhatIsWrongWithTheSettings() {
         assertFails(worker("thalweg.fail-fast=true", "thalweg.connect-timeout=10ms"), "RetriableException");
+        assertFails(worker("thalweg.rack=" + "x".repeat(257)), "rack must have at most");
         assertFails(worker("thalweg.listener.concurency=3"), "concurency");
         assertFails(worker("thalweg.security.user=ada"), "set thalweg.security.password");
         assertFails(worker("workers=0"), "worker.bill: concurrency must be");

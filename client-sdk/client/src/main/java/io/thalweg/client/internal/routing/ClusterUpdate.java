@@ -14,6 +14,7 @@ import java.util.Set;
  * @param topics topics that were asked for or that changed
  * @param missing topics that were asked for or watched and do not exist (any more)
  * @param forbidden topics that were asked for or watched and that the user may not describe
+ * @param fenced ids of the fenced brokers
  */
 public record ClusterUpdate(
         String clusterId,
@@ -21,11 +22,13 @@ public record ClusterUpdate(
         Map<Integer, BrokerAddress> brokers,
         List<TopicRoute> topics,
         Set<String> missing,
-        Set<String> forbidden) {
+        Set<String> forbidden,
+        Set<Integer> fenced) {
     public ClusterUpdate {
         brokers = Map.copyOf(brokers);
         topics = List.copyOf(topics);
         missing = Set.copyOf(missing);
         forbidden = Set.copyOf(forbidden);
+        fenced = Set.copyOf(fenced);
     }
 }

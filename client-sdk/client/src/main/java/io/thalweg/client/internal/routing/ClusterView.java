@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** All that is known about the cluster. Immutable; each report gives the next view. */
 public final class ClusterView {
-    public static final ClusterView EMPTY = new ClusterView("", -1, Map.of(), Map.of(), Set.of(), Set.of());
+    public static final ClusterView EMPTY = new ClusterView("", -1, Map.of(), Map.of(), Set.of(), Set.of(), Set.of());
 
     private final String clusterId;
     private final long index;
@@ -24,6 +24,7 @@ public final class ClusterView {
     private final Map<String, TopicRoute> topics;
     private final Set<String> missing;
     private final Set<String> forbidden;
+    private final Set<Integer> fenced;
 
     private ClusterView(
             String clusterId,
@@ -31,13 +32,15 @@ public final class ClusterView {
             Map<Integer, BrokerAddress> brokers,
             Map<String, TopicRoute> topics,
             Set<String> missing,
-            Set<String> forbidden) {
+            Set<String> forbidden,
+            Set<Integer> fenced) {
         this.clusterId = clusterId;
         this.index = index;
         this.brokers = brokers;
         this.topics = topics;
         this.missing = missing;
         this.forbidden = forbidden;
+        this.fenced = fenced;
     }
 
     /**
@@ -61,7 +64,7 @@ public final class ClusterView {
             update.forbidden().stream()
                     .filter(name -> !topics.containsKey(name) && !missing.contains(name))
                     .forEach(nextForbidden::add);
-            return new ClusterView(clusterId, index, brokers, nextTopics, nextMissing, nextForbidden);
+            return new ClusterView(clusterId, index, brokers, nextTopics, nextMissing, nextForbidden, fenced);
         }
         for (String name : update.missing()) {
             nextTopics.remove(name);
@@ -71,7 +74,13 @@ public final class ClusterView {
         nextMissing.removeAll(update.forbidden());
         nextForbidden.addAll(update.forbidden());
         return new ClusterView(
-                update.clusterId(), update.index(), update.brokers(), nextTopics, nextMissing, nextForbidden);
+                update.clusterId(),
+                update.index(),
+                update.brokers(),
+                nextTopics,
+                nextMissing,
+                nextForbidden,
+                update.fenced());
     }
 
     private static TopicRoute newer(TopicRoute known, TopicRoute reported) {
@@ -108,7 +117,7 @@ public final class ClusterView {
         routes.set(partition.partition(), leader);
         Map<String, TopicRoute> nextTopics = new HashMap<>(topics);
         nextTopics.put(topic.name(), topic.withPartitions(routes));
-        return new ClusterView(clusterId, index, brokers, nextTopics, missing, forbidden);
+        return new ClusterView(clusterId, index, brokers, nextTopics, missing, forbidden, fenced);
     }
 
     /** Id of the cluster, empty before the first report. */
@@ -123,6 +132,11 @@ public final class ClusterView {
 
     public Map<Integer, BrokerAddress> brokers() {
         return brokers;
+    }
+
+    /** The address of a broker; null if it is unknown or fenced. */
+    public @Nullable BrokerAddress liveAddress(int brokerId) {
+        return fenced.contains(brokerId) ? null : brokers.get(brokerId);
     }
 
     /** The addresses of all brokers, in order of their ids. */

@@ -22,7 +22,11 @@ final class ClusterMapping {
 
     static ClusterUpdate toUpdate(MetadataUpdate update) {
         Map<Integer, BrokerAddress> brokers = new HashMap<>();
+        Set<Integer> fenced = new HashSet<>();
         for (BrokerInfo broker : update.getBrokersList()) {
+            if (broker.getState() == BrokerState.BROKER_STATE_FENCED) {
+                fenced.add(broker.getBrokerId());
+            }
             if (!broker.getHost().isEmpty() && broker.getPort() > 0) {
                 brokers.put(broker.getBrokerId(), new BrokerAddress(broker.getHost(), broker.getPort()));
             }
@@ -38,14 +42,14 @@ final class ClusterMapping {
                 brokers,
                 topics,
                 missing,
-                Set.copyOf(update.getForbiddenTopicsList()));
+                Set.copyOf(update.getForbiddenTopicsList()),
+                fenced);
     }
 
     static Map<Integer, BrokerAddress> toLiveBrokers(MetadataUpdate update) {
-        Map<Integer, BrokerAddress> live = new HashMap<>(toUpdate(update).brokers());
-        update.getBrokersList().stream()
-                .filter(broker -> broker.getState() == BrokerState.BROKER_STATE_FENCED)
-                .forEach(broker -> live.remove(broker.getBrokerId()));
+        ClusterUpdate known = toUpdate(update);
+        Map<Integer, BrokerAddress> live = new HashMap<>(known.brokers());
+        live.keySet().removeAll(known.fenced());
         return live;
     }
 

@@ -44,6 +44,9 @@ final class GrpcFetchStream implements FetchStream {
                 BrokerError error = StatusMapper.toError(event.getEnded());
                 listener.onEnded(event.getSubscription(), error);
             }
+            case REDIRECT ->
+                listener.onRedirected(
+                        event.getSubscription(), event.getRedirect().getBrokerId());
             case EVENT_NOT_SET -> {}
         }
     }
@@ -71,6 +74,8 @@ final class GrpcFetchStream implements FetchStream {
                 .setTopicId(Ids.toBytes(command.topicId()))
                 .setPartition(command.partition())
                 .setOffset(command.offset())
+                .setRack(command.rack())
+                .setFromFollower(command.fromFollower())
                 .setReadUncommitted(command.isolation() == Isolation.READ_UNCOMMITTED);
         if (command.positionEpoch() >= 0) {
             open.setPositionEpoch(command.positionEpoch());

@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param chosenCloseTimeout null if the application has set none
  * @param recordClock gives records their create time
+ * @param rack where the client runs; empty if unknown
  */
 public record ClientOptions(
-        List<Interceptor> interceptors, @Nullable Duration chosenCloseTimeout, InstantSource recordClock) {
+        List<Interceptor> interceptors, @Nullable Duration chosenCloseTimeout, InstantSource recordClock, String rack) {
     public static final Duration DEFAULT_CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
     public ClientOptions {

@@ -52,7 +52,7 @@ final class BrokerFetcher {
     }
 
     /** Opens a partition; returns its subscription. */
-    int open(PartitionFetch fetch, OpenOffset at) {
+    int open(PartitionFetch fetch, OpenOffset at, ReplicaChoice replica) {
         Connection now = connection;
         if (now == null) {
             network.connectNow(broker);
@@ -63,7 +63,14 @@ final class BrokerFetcher {
         int subscription = nextSubscription++;
         subscriptions.put(subscription, fetch);
         now.stream.open(new OpenCommand(
-                subscription, at.topicId(), at.partition(), at.offset(), at.positionEpoch(), at.isolation()));
+                subscription,
+                at.topicId(),
+                at.partition(),
+                at.offset(),
+                at.positionEpoch(),
+                at.isolation(),
+                replica.requestedRack(),
+                replica.isOnFollower()));
         topUp();
         return subscription;
     }
@@ -115,6 +122,13 @@ final class BrokerFetcher {
         }
     }
 
+    private void redirected(Connection from, int subscription, int brokerId) {
+        PartitionFetch fetch = from == connection ? subscriptions.remove(subscription) : null;
+        if (fetch != null) {
+            fetch.redirected(brokerId);
+        }
+    }
+
     private void lost(Connection from, BrokerError error) {
         if (from != connection) {
             return;
@@ -157,6 +171,11 @@ final class BrokerFetcher {
         @Override
         public void onEnded(int subscription, BrokerError error) {
             loop.execute(() -> ended(from, subscription, error));
+        }
+
+        @Override
+        public void onRedirected(int subscription, int brokerId) {
+            loop.execute(() -> redirected(from, subscription, brokerId));
         }
 
         @Override

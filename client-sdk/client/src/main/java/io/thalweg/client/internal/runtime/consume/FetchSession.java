@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the partitions of one consumer open at their leaders. The first methods may be called by the polling thread;
+ * Keeps the partitions of one consumer open at their brokers. The first methods may be called by the polling thread;
  * the rest belongs to the client's loop.
  */
 final class FetchSession {
@@ -177,6 +177,10 @@ final class FetchSession {
 
     Isolation isolation() {
         return isolation;
+    }
+
+    String rack() {
+        return core.options().rack();
     }
 
     OffsetReset resetPolicy() {

@@ -1,5 +1,6 @@
 package io.thalweg.client.internal.runtime.consume;
 
+import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.Position;
 import io.thalweg.client.api.ThalwegException;
@@ -27,6 +28,8 @@ import org.slf4j.LoggerFactory;
  * offset whenever the leader moves or the stream breaks. An offset belongs to the topic that it was read from; when
  * another one has taken over the name, that one is read from its start. Belongs to the client's loop. After
  * {@link #stop} it does nothing.
+ *
+ * <p>The leader may redirect it to a follower. Any failure there leads back to the leader, whose errors alone count.
  */
 final class PartitionFetch {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionFetch.class);
@@ -37,6 +40,7 @@ final class PartitionFetch {
     private final int generation;
     private final Backoff backoff = new Backoff();
     private final FetchMeters meters;
+    private final ReplicaChoice replica;
     /** When the partition was opened, or its last data came while somebody observed. */
     private long wantedNanos;
 
@@ -60,6 +64,7 @@ final class PartitionFetch {
         this.generation = generation;
         this.start = start;
         this.meters = session.meters(partition.topic());
+        this.replica = new ReplicaChoice(session.rack());
     }
 
     /** Begins in the topic that has the name now, as soon as there is one. */
@@ -215,7 +220,7 @@ final class PartitionFetch {
         }
     }
 
-    /** Opens the partition at its leader, if it is known where to begin and who that is. */
+    /** Opens the partition at its leader or follower, if it is known where to begin and who leads. */
     private void open() {
         UUID id = topicId;
         PartitionRoute route = session.view().route(partition);
@@ -226,11 +231,38 @@ final class PartitionFetch {
             return;
         }
         routeEpoch = route.leaderEpoch();
-        BrokerFetcher to = session.fetcher(route.address());
+        BrokerAddress address =
+                replica.isOnFollower() ? session.view().liveAddress(replica.follower()) : route.address();
+        if (address == null) {
+            fallBack("it is fenced or has no address");
+            return;
+        }
+        BrokerFetcher to = session.fetcher(address);
         fetcher = to;
         wantedNanos = session.nowNanos();
-        subscription = to.open(
-                this, new OpenOffset(id, partition.partition(), nextOffset, positionEpoch, session.isolation()));
+        OpenOffset at = new OpenOffset(id, partition.partition(), nextOffset, positionEpoch, session.isolation());
+        subscription = to.open(this, at, replica);
+    }
+
+    /** The leader ended the subscription, and named a follower in the consumer's rack. */
+    void redirected(int brokerId) {
+        leaveFetcher();
+        LOG.debug("{} is read from the follower on broker {}", partition, brokerId);
+        replica.redirected(brokerId, session.nowNanos());
+        open();
+    }
+
+    /** Continues at the leader, and asks for a follower again later. */
+    private void fallBack(String why) {
+        LOG.info("{} is read from its leader instead of broker {}: {}", partition, replica.follower(), why);
+        meters.retried();
+        leaveFetcher();
+        session.loop().after(replica.followerFailed(session.nowNanos()), () -> {
+            replica.endFallback();
+            leaveFetcher();
+            open();
+        });
+        open();
     }
 
     /** The cluster has changed. */
@@ -246,10 +278,13 @@ final class PartitionFetch {
         PartitionRoute route = view.route(partition);
         if (route != null && route.leaderEpoch() > routeEpoch && route.address() != null) {
             BrokerFetcher from = fetcher;
-            if (from != null && !from.broker().equals(route.address())) {
+            if (from != null && (replica.isOnFollower() || !from.broker().equals(route.address()))) {
                 leaveFetcher();
             }
+            replica.leaderChanged();
             pausing = false;
+        } else if (replica.isOnFollower() && view.liveAddress(replica.follower()) == null) {
+            fallBack("it is fenced");
         }
         open();
     }
@@ -261,6 +296,7 @@ final class PartitionFetch {
             start = new StartAt.Offset(nextOffset, positionEpoch, before);
         }
         leaveFetcher();
+        replica.leaderChanged();
         pausing = false;
         routeEpoch = UNKNOWN;
         begin();
@@ -309,6 +345,10 @@ final class PartitionFetch {
             session.release(from);
         }
         if (stopped) {
+            return;
+        }
+        if (replica.isOnFollower()) {
+            fallBack(error.message());
             return;
         }
         if (error.reason() == ErrorReason.OFFSET_OUT_OF_RANGE) {

@@ -21,6 +21,9 @@ public interface FetchStream {
         /** The broker stopped one subscription. */
         void onEnded(int subscription, BrokerError error);
 
+        /** The leader stopped one subscription, because this follower is in the consumer's rack. */
+        void onRedirected(int subscription, int brokerId);
+
         /** The stream is over; called once, also when it could not be opened. Not called after {@code close}. */
         void onClosed(BrokerError error);
     }

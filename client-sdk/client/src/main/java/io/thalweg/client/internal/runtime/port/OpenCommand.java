@@ -12,6 +12,15 @@ import java.util.UUID;
  * @param offset the first offset wanted
  * @param positionEpoch leader epoch of the record before it, -1 if unknown
  * @param isolation which records of transactions are wanted
+ * @param rack the consumer's rack, if the leader may redirect it; otherwise empty
+ * @param fromFollower whether the leader has redirected the consumer to this broker
  */
 public record OpenCommand(
-        int subscription, UUID topicId, int partition, long offset, long positionEpoch, Isolation isolation) {}
+        int subscription,
+        UUID topicId,
+        int partition,
+        long offset,
+        long positionEpoch,
+        Isolation isolation,
+        String rack,
+        boolean fromFollower) {}
