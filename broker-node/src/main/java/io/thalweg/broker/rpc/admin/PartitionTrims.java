@@ -9,6 +9,7 @@ import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.Refusal;
+import io.thalweg.broker.runtime.access.Subscription;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
@@ -17,9 +18,11 @@ import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.TrimPartitionRequest;
 import io.thalweg.proto.v1.TrimPartitionResponse;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /** Deletes the oldest records of partitions that this broker leads. Thread-safe, never blocks. */
 final class PartitionTrims {
@@ -27,12 +30,22 @@ final class PartitionTrims {
     /** In place of an offset: all that is committed, up to the oldest open transaction. */
     private static final long HIGH_WATERMARK = -1;
 
+    /** A commit is acknowledged before its markers are written. They are repeated at least once per second. */
+    private static final Duration DEFAULT_MARKER_WAIT = Duration.ofSeconds(2);
+
     private final PartitionAccess partitions;
     private final LeaderHints hints;
     private final Executor answers;
+    private final Duration markerWait;
 
     /** @param answers goes on when a trim is done, so that no log line is written on the partition's loop */
     PartitionTrims(PartitionAccess partitions, LeaderHints hints, Executor answers) {
+        this(partitions, hints, answers, DEFAULT_MARKER_WAIT);
+    }
+
+    /** @param markerWait how long a trim waits for the end of a transaction whose records it would delete */
+    PartitionTrims(PartitionAccess partitions, LeaderHints hints, Executor answers, Duration markerWait) {
+        this.markerWait = markerWait;
         this.partitions = partitions;
         this.hints = hints;
         this.answers = answers;
@@ -43,13 +56,48 @@ final class PartitionTrims {
         try {
             Topic topic = TopicChanges.named(image, request.getTopic(), request.getTopicId());
             requireTrimmable(image, topic);
-            return trim(
-                    PartitionLookup.partition(image, topic, request.getPartition())
-                            .id(),
-                    request);
+            PartitionId partition = PartitionLookup.partition(image, topic, request.getPartition())
+                    .id();
+            long committed = found(partitions.positions(partition), partition).highWatermark();
+            long end = request.getOffset() == HIGH_WATERMARK ? committed : request.getOffset();
+            return end <= committed && isBlocked(partition, end)
+                    ? trimAfterMarkers(partition, end, request)
+                    : trim(partition, request);
         } catch (RejectedException e) {
             return CompletableFuture.failedFuture(e);
         }
+    }
+
+    /** Whether this broker leads the partition, and a transaction without a marker begins below the offset. */
+    private boolean isBlocked(PartitionId partition, long offset) {
+        return partitions.positions(partition) instanceof Outcome.Found<PartitionPositions> found
+                && found.value().leading()
+                && found.value().blocking() != null
+                && found.value().lastStableOffset() < offset;
+    }
+
+    /** Lets a client delete the records that it has just committed. */
+    private CompletableFuture<TrimPartitionResponse> trimAfterMarkers(
+            PartitionId partition, long end, TrimPartitionRequest request) {
+        var stable = new CompletableFuture<Boolean>();
+        Runnable check = () -> {
+            if (!isBlocked(partition, end)) {
+                stable.complete(true);
+            }
+        };
+        Subscription subscription = partitions.onCommitted(partition, check);
+        check.run();
+        return stable.completeOnTimeout(false, markerWait.toMillis(), TimeUnit.MILLISECONDS)
+                .thenComposeAsync(
+                        unused -> {
+                            subscription.close();
+                            try {
+                                return trim(partition, request);
+                            } catch (RejectedException e) {
+                                return CompletableFuture.failedFuture(e);
+                            }
+                        },
+                        answers);
     }
 
     private static void requireTrimmable(ClusterImage image, Topic topic) throws RejectedException {

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.thalweg.broker.rpc.LeaderHints;
 import io.thalweg.broker.rpc.Replies;
+import io.thalweg.broker.transaction.OpenTransaction;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.TrimPartitionRequest;
 import io.thalweg.proto.v1.TrimPartitionResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +23,7 @@ final class PartitionTrimsTest {
 
     private final StandingPartitions partitions = new StandingPartitions();
     private LaggingMetadata metadata = withTopic(FeatureLevel.COMPACTION);
+    private Duration markerWait = Duration.ofHours(1);
 
     private static LaggingMetadata withTopic(int level) {
         LaggingMetadata metadata = new LaggingMetadata(3, level);
@@ -34,7 +37,7 @@ final class PartitionTrimsTest {
     }
 
     private CompletableFuture<TrimPartitionResponse> trim(TrimPartitionRequest.Builder request) {
-        return new PartitionTrims(partitions, new LeaderHints(metadata.view, "peer"), Runnable::run)
+        return new PartitionTrims(partitions, new LeaderHints(metadata.view, "peer"), Runnable::run, markerWait)
                 .trim(metadata.image(), request.build());
     }
 
@@ -60,6 +63,43 @@ final class PartitionTrimsTest {
         assertRefused(to(11), ErrorReason.ERROR_REASON_OFFSET_OUT_OF_RANGE);
         assertRefused(to(-2), ErrorReason.ERROR_REASON_OFFSET_OUT_OF_RANGE);
         assertRefused(to(1).setPartition(1), ErrorReason.ERROR_REASON_PARTITION_OUT_OF_RANGE);
+    }
+
+    @Test
+    void shouldWaitForTheMarkerOfATransactionThatHasJustEnded() {
+        partitions.blocking = openFrom(3);
+        var toOffset = trim(to(6));
+        var toEnd = trim(to(-1));
+        assertThat(trim(to(3))).isCompleted();
+        assertThat(partitions.trims).containsExactly(3L);
+
+        partitions.blocking = openFrom(8);
+        partitions.watchers.forEach(Runnable::run);
+        assertThat(toOffset).isCompleted();
+        assertThat(toEnd).isNotDone();
+        partitions.blocking = null;
+        partitions.watchers.forEach(Runnable::run);
+
+        assertThat(partitions.trims).containsExactly(3L, 6L, 10L);
+        assertThat(partitions.watchers).isEmpty();
+    }
+
+    @Test
+    void shouldKeepTheRecordsOfATransactionThatStaysOpen() {
+        partitions.blocking = openFrom(3);
+        assertRefused(to(11), ErrorReason.ERROR_REASON_OFFSET_OUT_OF_RANGE);
+        markerWait = Duration.ofMillis(1);
+
+        Throwable problem = trim(to(6)).handle((done, thrown) -> thrown).join();
+
+        assertThat(Replies.failure(problem).reason()).isEqualTo(ErrorReason.ERROR_REASON_OFFSET_OUT_OF_RANGE);
+        assertThat(trim(to(-1)).join().getLogStart()).isEqualTo(3);
+        assertThat(partitions.trims).containsExactly(3L);
+        assertThat(partitions.watchers).isEmpty();
+    }
+
+    private static OpenTransaction openFrom(long offset) {
+        return new OpenTransaction(1, 0, 1, offset, 1, 0);
     }
 
     @Test

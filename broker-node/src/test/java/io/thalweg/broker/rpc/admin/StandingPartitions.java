@@ -10,6 +10,7 @@ import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.access.ReplicaReport;
 import io.thalweg.broker.runtime.access.Subscription;
 import io.thalweg.broker.runtime.link.DiskSpace;
+import io.thalweg.broker.transaction.OpenTransaction;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.PartitionUid;
 import java.nio.ByteBuffer;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -25,11 +27,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class StandingPartitions implements PartitionAccess, DiskSpace {
     final List<Long> trims = new ArrayList<>();
+    final List<Runnable> watchers = new CopyOnWriteArrayList<>();
     long committed = 10;
     long committedPerLook;
     boolean hosted = true;
     boolean full;
     boolean leased = true;
+
+    @Nullable
+    OpenTransaction blocking;
 
     @Override
     public Outcome<PartitionPositions> positions(PartitionId partition) {
@@ -37,8 +43,8 @@ final class StandingPartitions implements PartitionAccess, DiskSpace {
             return new Outcome.Refused<>(new Refusal.NotReady());
         }
         committed = Math.min(10, committed + committedPerLook);
-        return new Outcome.Found<>(
-                new PartitionPositions(partition, true, 1, 0, committed, 10, 10, committed > 0, leased));
+        return new Outcome.Found<>(new PartitionPositions(
+                partition, true, 1, 0, committed, 10, 10, committed > 0, leased, committed, 0, blocking));
     }
 
     @Override
@@ -89,7 +95,8 @@ final class StandingPartitions implements PartitionAccess, DiskSpace {
 
     @Override
     public Subscription onCommitted(PartitionId partition, Runnable wakeUp) {
-        throw new AssertionError("nobody writes to these partitions or reads them");
+        watchers.add(wakeUp);
+        return () -> watchers.remove(wakeUp);
     }
 
     @Override
