@@ -45,6 +45,9 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
     /** Smaller pieces of an answer are copied together. */
     private static final int GATHERED_BYTES = 8 << 10;
 
+    /** A smaller rest of a frame is read together with what follows it, which saves a system call. */
+    private static final int MIN_LENT_BYTES = 16 << 10;
+
     private final Channel channel;
     private final HeldBytes requests;
     private final HeldBytes answers;
@@ -54,6 +57,9 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
     private final KafkaConnection connection;
     /** What was read and not handed on: whole frames, then the beginning of one. */
     private ByteBuf unread = Unpooled.EMPTY_BUFFER;
+
+    /** The part of {@link #unread} that the latest read from the socket was to fill. */
+    private @Nullable ByteBuf lent;
 
     private long unsentBytes;
     /** Whether the frame that has begun got its room. */
@@ -78,13 +84,36 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
             bytes.release();
             return;
         }
-        if (unread.isReadable()) {
+        if (isLent(bytes)) {
+            unread.writerIndex(unread.writerIndex() + bytes.readableBytes());
+            bytes.release();
+        } else if (unread.isReadable()) {
             append(bytes);
         } else {
             unread.release();
             unread = bytes;
         }
         resumeReading();
+    }
+
+    /**
+     * Returns the part of the current frame's memory that the next read from the socket can fill, or null if there is
+     * none or it is small. Only without TLS, where the bytes that are read are those of the frame.
+     */
+    @Nullable
+    ByteBuf lendRestOfFrame() {
+        int bytes = hasRoom && !ended ? Math.min(lacking(), unread.writableBytes()) : 0;
+        lent = bytes < MIN_LENT_BYTES
+                ? null
+                : unread.retainedSlice(unread.writerIndex(), bytes).clear();
+        return lent;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Buffers with equal content are equal.
+    private boolean isLent(ByteBuf bytes) {
+        boolean same = bytes == lent;
+        lent = null;
+        return same;
     }
 
     /** Copies no more than the frame that has begun lacks, if the connection takes that frame. */

@@ -90,12 +90,17 @@ public final class KafkaPort {
             accepted.close();
             return;
         }
+        KafkaChannel frames = new KafkaChannel(accepted, service, requests, answers, streams);
         if (tls != null) {
             tls.negotiate(accepted);
+        } else {
+            accepted.config()
+                    .setRecvByteBufAllocator(
+                            new FrameReads(frames, LEAST_READ_BYTES, FIRST_READ_BYTES, MOST_READ_BYTES));
         }
         accepted.pipeline()
                 .addLast(new IdleStateHandler(0, 0, IDLE_MINUTES, TimeUnit.MINUTES))
-                .addLast(new KafkaChannel(accepted, service, requests, answers, streams));
+                .addLast(frames);
     }
 
     /** The port that is bound. */
