@@ -59,9 +59,10 @@
     - "IncrementalAlterConfigs v# | broker | responses[''].errorCode: NONE -> INVALID_CONFIG"
     - "IncrementalAlterConfigs v# | group | responses[g].errorCode: NONE -> INVALID_REQUEST"
 
-- reason: Fetch sessions are optional. Session 0 tells the client to send full requests.
+- reason: A fetch session belongs to its connection, so no other user can take it over. Clients start a new one.
   differences:
-    - "Fetch v# | new session | sessionId: <positive> -> 0"
+    - "Fetch v# | session on another connection | errorCode: NONE -> FETCH_SESSION_ID_NOT_FOUND"
+    - "Fetch v# | session on another connection | sessionId: <session 2> -> 0"
 
 - reason: Group offsets and transactions are stored in another format, so Kafka's internal topics do not exist.
   differences:

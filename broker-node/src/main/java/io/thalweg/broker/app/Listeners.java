@@ -188,7 +188,8 @@ final class Listeners {
         }
         KafkaSettings kafka = settings.kafka();
         if (kafka != null) {
-            client.add(bindKafka(kafka.listener(), NodeKafka.service(kafka, services, security, clients.handlers())));
+            KafkaService service = NodeKafka.service(kafka, services, security, clients.handlers(), metrics);
+            client.add(bindKafka(kafka.listener(), service));
         }
         return client;
     }

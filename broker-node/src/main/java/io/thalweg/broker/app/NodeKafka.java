@@ -13,10 +13,14 @@ import io.thalweg.broker.kafka.admin.AdminApis;
 import io.thalweg.broker.kafka.classic.ClassicApis;
 import io.thalweg.broker.kafka.cluster.ClusterApis;
 import io.thalweg.broker.kafka.fetch.FetchApis;
+import io.thalweg.broker.kafka.fetch.SessionMemory;
 import io.thalweg.broker.kafka.group.GroupApis;
 import io.thalweg.broker.kafka.produce.ProduceApis;
 import io.thalweg.broker.kafka.security.SecurityApis;
 import io.thalweg.broker.kafka.transaction.TransactionApis;
+import io.thalweg.broker.metrics.FetchSessionMeters;
+import io.thalweg.broker.metrics.MemoryMeters;
+import io.thalweg.broker.metrics.MetricsRegistry;
 import io.thalweg.broker.rpc.authorization.AccessGate;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -28,14 +32,18 @@ final class NodeKafka {
 
     /** @param handlers runs our own services for those APIs that ask them */
     static KafkaService service(
-            KafkaSettings settings, ClientServices services, NodeSecurity security, Executor handlers) {
+            KafkaSettings settings,
+            ClientServices services,
+            NodeSecurity security,
+            Executor handlers,
+            MetricsRegistry metrics) {
         AccessGate gate = security.authorization().interceptor();
         KafkaParts parts = services.forKafka(gate, handlers);
         ApiTable table = new ApiTable();
         NewTopics newTopics = new NewTopics(settings.createsTopics(), settings.defaultPartitions());
         ClusterApis.addTo(table, parts, newTopics);
         ProduceApis.addTo(table, parts);
-        FetchApis.addTo(table, parts);
+        FetchApis.addTo(table, parts, fetchSessions(metrics));
         AdminApis.addTo(table, parts, newTopics);
         ClassicApis.addTo(table, parts);
         GroupApis.addTo(table, parts, settings.consumerSessionTimeout());
@@ -54,5 +62,12 @@ final class NodeKafka {
                 parts.listener(),
                 parts.nanos(),
                 parts.groups().transactions()::nextConnection);
+    }
+
+    private static SessionMemory fetchSessions(MetricsRegistry metrics) {
+        SessionMemory memory = new SessionMemory(SessionMemory.MAX_BYTES);
+        MemoryMeters.register(metrics, "fetch_sessions", memory::heldBytes, SessionMemory.MAX_BYTES);
+        FetchSessionMeters.register(metrics, memory::sessions, memory::rejections);
+        return memory;
     }
 }

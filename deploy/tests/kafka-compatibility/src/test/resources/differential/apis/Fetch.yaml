@@ -34,9 +34,6 @@
     Fetch: {topics: [{topic: $unknown, topicId: AQEBAQEBAQEBAQEBAQEBAQ, partitions: [{partitionMaxBytes: 100}]}]}
   no topics:
     Fetch: {}
-  new session:
-    versions: 7+
-    Fetch: {sessionEpoch: 0, topics: [{topic: $t, topicId: $id, partitions: [{partition: 1}]}]}
   unknown session:
     versions: 7+
     Fetch: {sessionId: 12345, sessionEpoch: 1}
@@ -80,6 +77,74 @@
     Fetch: {topics: [{topic: $t, topicId: $id, partitions: [{fetchOffset: 2, partitionMaxBytes: 9999}]}]}
   after deleting all records:
     Fetch: {topics: [{topic: $t, topicId: $id, partitions: [{fetchOffset: 6, partitionMaxBytes: 9999}]}]}
+- given: [topic, records]
+  open a session:
+    versions: 7+
+    Fetch:
+      sessionEpoch: 0
+      topics: [{topic: $t, topicId: $id, partitions: [{fetchOffset: 3, partitionMaxBytes: 9999}]}]
+    save: {session: sessionId}
+  session with the same offset:
+    versions: 7+
+    Fetch: {sessionId: $session, sessionEpoch: 1}
+  session at the end:
+    versions: 7+
+    Fetch:
+      sessionId: $session
+      sessionEpoch: 2
+      topics: [{topic: $t, topicId: $id, partitions: [{fetchOffset: 5, partitionMaxBytes: 9999}]}]
+  session with a repeated epoch:
+    versions: 7+
+    Fetch: {sessionId: $session, sessionEpoch: 2}
+  session with an added partition:
+    versions: 7+
+    Fetch:
+      sessionId: $session
+      sessionEpoch: 3
+      topics: [{topic: $t, topicId: $id, partitions: [{partition: 1, partitionMaxBytes: 9999}]}]
+  write during the session:
+    Produce:
+      acks: -1
+      timeoutMs: 30000
+      topicData: [{name: $t, topicId: $id, partitionData: [{index: 1, records: [{values: [f]}]}]}]
+  session with a new record:
+    versions: 7+
+    Fetch: {sessionId: $session, sessionEpoch: 4}
+  session with a forgotten partition:
+    versions: 7+
+    Fetch: {sessionId: $session, sessionEpoch: 5, forgottenTopicsData: [{topic: $t, topicId: $id, partitions: [1]}]}
+  session with an offset out of range:
+    versions: 7+
+    Fetch:
+      sessionId: $session
+      sessionEpoch: 6
+      topics: [{topic: $t, topicId: $id, partitions: [{fetchOffset: 6, partitionMaxBytes: 9999}]}]
+  session with a lasting error:
+    versions: 7+
+    Fetch: {sessionId: $session, sessionEpoch: 7}
+  session without partitions:
+    versions: 7+
+    Fetch: {sessionId: $session, sessionEpoch: 8, forgottenTopicsData: [{topic: $t, topicId: $id, partitions: [0]}]}
+  session after its last partition:
+    versions: 7+
+    Fetch: {sessionId: $session, sessionEpoch: 9}
+  open another session:
+    versions: 7+
+    Fetch: {sessionEpoch: 0, topics: [{topic: $t, topicId: $id, partitions: [{fetchOffset: 5}]}]}
+    save: {session: sessionId}
+  session on another connection:
+    versions: 7+
+    on: second
+    Fetch: {sessionId: $session, sessionEpoch: 1}
+  close the session:
+    versions: 7+
+    Fetch: {sessionId: $session, sessionEpoch: -1}
+  closed session:
+    versions: 7+
+    Fetch: {sessionId: $session, sessionEpoch: 1}
+  rack without a replica:
+    versions: 11+
+    Fetch: {rackId: far, topics: [{topic: $t, topicId: $id, partitions: [{partitionMaxBytes: 9999}]}]}
 - given: [topic, producer, transaction]
   committed with an open transaction:
     Fetch: {isolationLevel: 1, topics: [{topic: $t, topicId: $id, partitions: [{partitionMaxBytes: 100000}]}]}

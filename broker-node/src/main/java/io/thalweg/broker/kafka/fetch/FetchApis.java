@@ -13,14 +13,8 @@ public final class FetchApis {
 
     private FetchApis() {}
 
-    public static void addTo(ApiTable table, KafkaParts parts) {
-        ReadAhead.Shared ahead = ReadAhead.Shared.of(parts);
-        table.add(
-                ApiKeys.FETCH,
-                4,
-                18,
-                FetchRequestData.class,
-                (request, call) -> PendingFetch.start(parts, ahead, request, call));
+    public static void addTo(ApiTable table, KafkaParts parts, SessionMemory sessions) {
+        table.add(ApiKeys.FETCH, 4, 18, FetchRequestData.class, new FetchApi(parts, sessions));
         table.add(ApiKeys.LIST_OFFSETS, 1, 11, ListOffsetsRequestData.class, new ListOffsetsApi(parts));
         table.add(
                 ApiKeys.OFFSET_FOR_LEADER_EPOCH, 2, 4, OffsetForLeaderEpochRequestData.class, new EpochEndsApi(parts));

@@ -63,14 +63,32 @@ final class LedPartitions {
 
     /** @param leaderEpoch in which the client believes the partition to be; negative if it does not say */
     PartitionPositions positions(Topic topic, int index, int leaderEpoch) throws Refused {
-        if (index < 0 || index >= topic.partitions().size()) {
-            throw new Refused(Errors.UNKNOWN_TOPIC_OR_PARTITION);
-        }
-        PartitionId partition = new PartitionId(topic.id(), index);
+        PartitionId partition = partition(topic, index);
         PartitionPositions positions = found(parts.partitions().positions(partition), partition);
         if (!positions.leading()) {
             throw new Refused(Errors.NOT_LEADER_OR_FOLLOWER);
         }
+        return inEpoch(positions, leaderEpoch);
+    }
+
+    /** As {@link #positions}, but also of a follower that may serve a consumer at the offset. */
+    PartitionPositions replicaPositions(Topic topic, int index, int leaderEpoch, long offset) throws Refused {
+        PartitionId partition = partition(topic, index);
+        PartitionPositions positions = found(parts.partitions().positions(partition), partition);
+        if (!positions.leading()) {
+            positions = found(parts.partitions().followerPositions(partition, offset), partition);
+        }
+        return inEpoch(positions, leaderEpoch);
+    }
+
+    static PartitionId partition(Topic topic, int index) throws Refused {
+        if (index < 0 || index >= topic.partitions().size()) {
+            throw new Refused(Errors.UNKNOWN_TOPIC_OR_PARTITION);
+        }
+        return new PartitionId(topic.id(), index);
+    }
+
+    private static PartitionPositions inEpoch(PartitionPositions positions, int leaderEpoch) throws Refused {
         int own = KafkaIds.leaderEpoch(positions.leaderEpoch());
         if (leaderEpoch >= 0 && own >= 0 && leaderEpoch != own) {
             throw new Refused(leaderEpoch < own ? Errors.FENCED_LEADER_EPOCH : Errors.UNKNOWN_LEADER_EPOCH);

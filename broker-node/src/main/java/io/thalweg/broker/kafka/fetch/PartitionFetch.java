@@ -1,5 +1,6 @@
 package io.thalweg.broker.kafka.fetch;
 
+import io.thalweg.broker.kafka.KafkaIds;
 import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.kafka.RecordBuffers;
 import io.thalweg.broker.record.MalformedBatchException;
@@ -7,14 +8,15 @@ import io.thalweg.broker.rpc.fetch.ReadMemory;
 import io.thalweg.broker.runtime.access.CommittedBatches;
 import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.ReadMode;
+import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.proto.v1.ErrorReason;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
-import thalweg.shaded.kafka.common.message.FetchRequestData.FetchPartition;
 import thalweg.shaded.kafka.common.message.FetchResponseData.PartitionData;
 import thalweg.shaded.kafka.common.protocol.Errors;
 
@@ -27,49 +29,68 @@ final class PartitionFetch {
     /** Reads that find control batches only, after which the client is moved on and asks again. */
     private static final int MOST_EMPTY_READS = 32;
 
+    /** What the partitions of a request share. */
+    record Context(KafkaParts parts, LedPartitions led, ReadAhead ahead, ReadMode mode, ConsumerRack rack) {}
+
     private final KafkaParts parts;
     private final LedPartitions led;
     private final ReadAhead ahead;
     private final ReadMode mode;
-    private final Topic topic;
-    private final FetchPartition wanted;
+    private final ConsumerRack rack;
+    private final SessionPartition wanted;
     private final PartitionData answer;
+    private @Nullable Topic topic;
+    private @Nullable PartitionId id;
+    private boolean onFollower;
     private long countedTo;
     private long countedBytes;
 
     /** Where the client stands after the answer. */
     private long nextOffset;
 
-    PartitionFetch(
-            KafkaParts parts,
-            ReadAhead ahead,
-            ReadMode mode,
-            Topic topic,
-            FetchPartition wanted,
-            PartitionData answer) {
-        this.parts = parts;
-        this.led = new LedPartitions(parts);
-        this.ahead = ahead;
-        this.mode = mode;
-        this.topic = topic;
+    /** The caller must then either {@link #resolve} or {@link #fail} it. */
+    PartitionFetch(Context context, SessionPartition wanted) {
+        this.parts = context.parts();
+        this.led = context.led();
+        this.ahead = context.ahead();
+        this.mode = context.mode();
+        this.rack = context.rack();
         this.wanted = wanted;
-        this.answer = answer;
+        // Clients do not accept null for the records.
+        this.answer = new PartitionData()
+                .setPartitionIndex(wanted.key().index())
+                .setHighWatermark(-1)
+                .setRecords(new RecordBuffers());
         this.countedTo = wanted.fetchOffset();
         this.nextOffset = wanted.fetchOffset();
     }
 
-    /** The answer of a partition without records; clients take no null there. */
-    static PartitionData emptyAnswer(int index) {
-        return new PartitionData().setPartitionIndex(index).setHighWatermark(-1).setRecords(new RecordBuffers());
+    void resolve(Topic found) {
+        try {
+            id = LedPartitions.partition(found, wanted.key().index());
+            topic = found;
+        } catch (LedPartitions.Refused e) {
+            fail(e.error());
+        }
     }
 
-    /** Only for one that has not failed. */
+    /** Whether the partition exists, and the client could read it when the request arrived. */
+    boolean isResolved() {
+        return id != null;
+    }
+
+    /** Only if it {@link #isResolved}. */
     PartitionId id() {
-        return new PartitionId(topic.id(), wanted.partition());
+        return Objects.requireNonNull(id);
     }
 
+    /** Only if it {@link #isResolved}. */
     Topic topic() {
-        return topic;
+        return Objects.requireNonNull(topic);
+    }
+
+    SessionPartition wanted() {
+        return wanted;
     }
 
     PartitionData answer() {
@@ -81,13 +102,45 @@ final class PartitionFetch {
     }
 
     void fail(Errors error) {
-        answer.setErrorCode(error.code());
+        answer.setErrorCode(error.code()).setPreferredReadReplica(KafkaIds.UNKNOWN);
+    }
+
+    /** Whether the response sends the client to a follower. */
+    boolean isRedirected() {
+        return answer.preferredReadReplica() >= 0;
+    }
+
+    private boolean redirects(PartitionPositions positions) {
+        if (!isRedirected() && positions.leading()) {
+            BrokerId follower = rack.redirect(id(), wanted.fetchOffset());
+            if (follower != null) {
+                answer.setPreferredReadReplica(follower.value());
+            }
+        }
+        return isRedirected();
+    }
+
+    /** After {@link #fill}: whether the response for this offset can only change with a wake-up of the partition. */
+    boolean isUpToDate() {
+        long offset = wanted.fetchOffset();
+        return !hasFailed() && !isRedirected() && offset >= reportedEnd() && offset <= answer.highWatermark();
+    }
+
+    /** After {@link #fill}: a follower that has not learned of the commit during the whole wait gives up. */
+    void failIfFollowerLags() {
+        if (!hasFailed() && onFollower && wanted.fetchOffset() > answer.highWatermark()) {
+            fail(Errors.OFFSET_NOT_AVAILABLE);
+        }
     }
 
     /** How many bytes wait for the client, counted no further than that. Up to 1 it reads nothing. */
     long available(int enough) {
         try {
-            long end = Isolation.end(positions(), mode);
+            PartitionPositions positions = positions();
+            if (redirects(positions)) {
+                return 0;
+            }
+            long end = Isolation.end(positions, mode);
             if (enough <= 1) {
                 return wanted.fetchOffset() < end ? 1 : 0;
             }
@@ -116,10 +169,10 @@ final class PartitionFetch {
             PartitionPositions positions = positions();
             long offset = wanted.fetchOffset();
             long end = reportEnds(positions);
-            if (offset >= end || room <= 0) {
+            if (redirects(positions) || offset >= end || room <= 0) {
                 return 0;
             }
-            int maxBytes = Math.max(1, Math.min(room, wanted.partitionMaxBytes()));
+            int maxBytes = Math.max(1, Math.min(room, wanted.maxBytes()));
             KafkaBatches batches = new KafkaBatches(offset, maxBytes, version >= FIRST_VERSION_WITH_ZSTD);
             CommittedBatches early =
                     ahead.take(new EarlyRead.Range(id(), offset, maxBytes, mode), positions.leaderEpoch(), memory);
@@ -137,7 +190,7 @@ final class PartitionFetch {
                 reportEnds(positions());
             }
             answer.setRecords(batches.buffers());
-            parts.listener().onFetched(topic.id(), batches.records(), bytes);
+            parts.listener().onFetched(topic().id(), batches.records(), bytes);
             if (batches.convertedRecords() > 0) {
                 parts.listener().onConverted(batches.convertedRecords(), true);
             }
@@ -172,10 +225,10 @@ final class PartitionFetch {
 
     /** What the client will ask for next; null at the end, or if the batches are larger than it asks for. */
     EarlyRead.@Nullable Range rest() {
-        boolean oversized = answer.records().sizeInBytes() > wanted.partitionMaxBytes();
-        return hasFailed() || oversized || nextOffset >= reportedEnd()
+        boolean oversized = answer.records().sizeInBytes() > wanted.maxBytes();
+        return hasFailed() || isRedirected() || oversized || nextOffset >= reportedEnd()
                 ? null
-                : new EarlyRead.Range(id(), nextOffset, Math.max(1, wanted.partitionMaxBytes()), mode);
+                : new EarlyRead.Range(id(), nextOffset, Math.max(1, wanted.maxBytes()), mode);
     }
 
     private void collect(KafkaBatches batches, long end, int maxBytes, IntFunction<ByteBuffer> memory)
@@ -200,8 +253,12 @@ final class PartitionFetch {
 
     /** Only a leader that surely leads says that an offset is beyond the log: a newer one's may be longer. */
     private PartitionPositions positions() throws LedPartitions.Refused {
-        PartitionPositions positions = led.positions(topic, wanted.partition(), wanted.currentLeaderEpoch());
         long offset = wanted.fetchOffset();
+        int index = wanted.key().index();
+        PartitionPositions positions = mode.allowsFollower()
+                ? led.replicaPositions(topic(), index, wanted.leaderEpoch(), offset)
+                : led.positions(topic(), index, wanted.leaderEpoch());
+        onFollower = !positions.leading();
         if (offset < positions.logStart()
                 || offset > positions.logEnd() && positions.epochCommitted() && positions.leased()) {
             throw new LedPartitions.Refused(Errors.OFFSET_OUT_OF_RANGE);

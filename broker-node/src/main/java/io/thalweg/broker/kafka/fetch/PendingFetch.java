@@ -1,39 +1,34 @@
 package io.thalweg.broker.kafka.fetch;
 
 import io.thalweg.broker.kafka.KafkaCall;
-import io.thalweg.broker.kafka.KafkaIds;
 import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.kafka.fetch.SessionPartition.TopicKey;
 import io.thalweg.broker.rpc.SerialTask;
 import io.thalweg.broker.rpc.fetch.ReadMemory;
-import io.thalweg.broker.runtime.access.Subscription;
 import io.thalweg.broker.security.authorization.Right;
 import io.thalweg.broker.security.quota.Direction;
 import io.thalweg.broker.security.quota.Throttle;
-import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.Broker;
-import io.thalweg.metadata.model.BrokerId;
-import io.thalweg.metadata.model.Endpoint;
-import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.stream.Payload;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import thalweg.shaded.kafka.common.message.FetchRequestData;
-import thalweg.shaded.kafka.common.message.FetchRequestData.FetchTopic;
 import thalweg.shaded.kafka.common.message.FetchResponseData;
-import thalweg.shaded.kafka.common.message.FetchResponseData.FetchableTopicResponse;
-import thalweg.shaded.kafka.common.message.FetchResponseData.NodeEndpoint;
-import thalweg.shaded.kafka.common.message.FetchResponseData.PartitionData;
 import thalweg.shaded.kafka.common.protocol.Errors;
 
 /**
- * One Fetch. It is answered when enough bytes wait, a partition has failed, or the client's wait is over, and reads
- * records only then. It runs on one reader thread at a time; a signal during a run schedules another.
+ * One Fetch, which examines the active partitions of its {@link FetchSession}. It completes when enough bytes are
+ * available, a partition has failed or is redirected, or the client's wait is over, and reads records only then. It
+ * runs on one reader thread at a time; a signal during a run schedules another.
  */
 final class PendingFetch {
 
@@ -45,70 +40,85 @@ final class PendingFetch {
 
     private static final long ROOM_LOOK_MILLIS = 20;
 
-    private static final int FIRST_VERSION_WITH_LEADER = 16;
-    private static final int FIRST_VERSION_WITH_TOPIC_IDS = 13;
+    /** The topic that a request names, or the reason why the client cannot read it. */
+    private record Lookup(@Nullable Topic topic, Errors error) {}
 
     private final KafkaParts parts;
+    private final PartitionFetch.Context context;
     private final FetchRequestData request;
     private final KafkaCall call;
+    private final SessionSlot slot;
+    private final SessionSlot.Use use;
+    private final FetchSession session;
     private final Throttle throttle;
-    private final ReadAhead ahead;
-    private final FetchResponseData response = new FetchResponseData();
     private final CompletableFuture<FetchResponseData> answer = new CompletableFuture<>();
-    private final List<PartitionFetch> partitions = new ArrayList<>();
+    private final Map<TopicKey, Lookup> topics = new HashMap<>();
+    private final Map<SessionPartition, PartitionFetch> partitions = new LinkedHashMap<>();
     private final List<Runnable> endsOfWaiting = new ArrayList<>();
     private final SerialTask task;
     private final AtomicBoolean awaitsRoom = new AtomicBoolean();
     private volatile boolean waitIsOver;
-    private boolean hasRefusedTopic;
 
-    private PendingFetch(KafkaParts parts, ReadAhead ahead, FetchRequestData request, KafkaCall call) {
-        this.parts = parts;
-        this.ahead = ahead;
+    /** A full fetch watches only if it must wait, because some clients ask for a new session in every request. */
+    private boolean watches;
+
+    PendingFetch(
+            PartitionFetch.Context context,
+            FetchRequestData request,
+            KafkaCall call,
+            SessionSlot slot,
+            SessionSlot.Use use) {
+        this.parts = context.parts();
+        this.context = context;
         this.request = request;
         this.call = call;
+        this.slot = slot;
+        this.use = use;
+        this.session = use.session();
+        this.watches = use.incremental();
         this.throttle = call.caller().throttle(Direction.FETCH);
         this.waitIsOver = request.maxWaitMs() <= 0;
         this.task = SerialTask.on(parts.readers(), this::lookSafely);
     }
 
-    /** There are no fetch sessions. A client that asks for one is told session 0, and sends whole requests. */
-    static CompletableFuture<FetchResponseData> start(
-            KafkaParts parts, ReadAhead.Shared shared, FetchRequestData request, KafkaCall call) {
-        if (request.sessionId() != 0 && request.sessionEpoch() > 0) {
-            return CompletableFuture.completedFuture(
-                    new FetchResponseData().setErrorCode(Errors.FETCH_SESSION_ID_NOT_FOUND.code()));
-        }
-        ReadAhead ahead = call.connection().state(ReadAhead.class, () -> new ReadAhead(shared));
-        ahead.onAsked();
-        PendingFetch fetch = new PendingFetch(parts, ahead, request, call);
-        request.topics().forEach(fetch::add);
-        fetch.task.signal();
-        return fetch.answer;
+    CompletableFuture<FetchResponseData> start() {
+        task.signal();
+        return answer;
     }
 
-    private void add(FetchTopic wanted) {
-        var topicAnswer = new FetchableTopicResponse().setTopic(wanted.topic()).setTopicId(wanted.topicId());
-        response.responses().add(topicAnswer);
-        List<PartitionData> answers = topicAnswer.partitions();
-        wanted.partitions().forEach(partition -> answers.add(PartitionFetch.emptyAnswer(partition.partition())));
+    private void addActivePartitions() {
+        for (SessionPartition wanted : session.active()) {
+            partitions.computeIfAbsent(wanted, this::open);
+        }
+    }
+
+    private PartitionFetch open(SessionPartition wanted) {
+        PartitionFetch partition = new PartitionFetch(context, wanted);
+        Lookup lookup = topics.computeIfAbsent(wanted.key().topic(), this::lookUp);
+        Topic topic = lookup.topic();
+        if (topic == null) {
+            partition.fail(lookup.error());
+        } else {
+            partition.resolve(topic);
+        }
+        watch(partition);
+        return partition;
+    }
+
+    private Lookup lookUp(TopicKey key) {
         try {
-            LedPartitions led = new LedPartitions(parts);
-            Topic topic = call.version() >= FIRST_VERSION_WITH_TOPIC_IDS
-                    ? led.topic(call.caller(), Operation.READ, wanted.topicId())
-                    : led.topic(call.caller(), Operation.READ, wanted.topic());
-            for (int i = 0; i < answers.size(); i++) {
-                partitions.add(new PartitionFetch(
-                        parts,
-                        ahead,
-                        Isolation.mode(request.isolationLevel()),
-                        topic,
-                        wanted.partitions().get(i),
-                        answers.get(i)));
-            }
+            Topic topic = call.version() >= FetchApi.FIRST_VERSION_WITH_TOPIC_IDS
+                    ? context.led().topic(call.caller(), Operation.READ, key.id())
+                    : context.led().topic(call.caller(), Operation.READ, key.name());
+            return new Lookup(topic, Errors.NONE);
         } catch (LedPartitions.Refused e) {
-            hasRefusedTopic = true;
-            answers.forEach(partition -> partition.setErrorCode(e.error().code()));
+            return new Lookup(null, e.error());
+        }
+    }
+
+    private void watch(PartitionFetch partition) {
+        if (watches && partition.isResolved()) {
+            session.watch(partition.wanted(), partition.id());
         }
     }
 
@@ -122,6 +132,7 @@ final class PendingFetch {
             look();
         } catch (RuntimeException | OutOfMemoryError e) {
             endsOfWaiting.forEach(Runnable::run);
+            slot.end(use, false);
             answer.completeExceptionally(e);
         }
     }
@@ -130,16 +141,13 @@ final class PendingFetch {
         if (answer.isDone()) {
             return;
         }
+        addActivePartitions();
         boolean throttled = throttle.waitNanos() > 0;
         long room = call.connection().roomForAnswers();
         boolean heldBack = throttled || room <= 0;
         if (waitIsOver || isReady(heldBack)) {
             endsOfWaiting.forEach(Runnable::run);
-            int mostBytes = heldBack ? 0 : mostBytes(room);
-            fill(mostBytes);
-            List<EarlyRead.Range> expected = expectedNext(mostBytes);
-            call.whenOver(() -> ahead.onAnswered(expected));
-            answer.complete(response);
+            complete(heldBack ? 0 : mostBytes(room));
             return;
         }
         if (throttled) {
@@ -153,22 +161,31 @@ final class PendingFetch {
         }
     }
 
+    private void complete(int maxBytes) {
+        fill(maxBytes);
+        List<EarlyRead.Range> expected = expectedNext(maxBytes);
+        call.whenOver(() -> context.ahead().onAnswered(expected));
+        FetchResponseData response = respond();
+        slot.end(use, true);
+        answer.complete(response);
+    }
+
     private void lookForRoom() {
         awaitsRoom.set(false);
         task.signal();
     }
 
-    /** @param heldBack whether only a failure counts */
+    /** @param heldBack whether only a failure or a redirect counts */
     private boolean isReady(boolean heldBack) {
         int enough = Math.min(request.minBytes(), MOST_AWAITED_BYTES);
         long available = 0;
-        for (PartitionFetch partition : partitions) {
-            available += partition.available(heldBack ? 1 : enough);
-            if (partition.hasFailed() || !heldBack && available >= enough) {
+        for (PartitionFetch partition : partitions.values()) {
+            available += partition.hasFailed() ? 0 : partition.available(heldBack ? 1 : enough);
+            if (partition.hasFailed() || partition.isRedirected() || !heldBack && available >= enough) {
                 return true;
             }
         }
-        return hasRefusedTopic || partitions.isEmpty();
+        return session.size() == 0 || !heldBack && enough <= 0;
     }
 
     private void beginWaiting() {
@@ -176,10 +193,9 @@ final class PendingFetch {
                 .schedule(this::endWait, Math.min(request.maxWaitMs(), LONGEST_WAIT_MILLIS), TimeUnit.MILLISECONDS);
         endsOfWaiting.add(() -> timeout.cancel(false));
         endsOfWaiting.add(call.connection().onClose(this::endWait));
-        partitions.stream().map(PartitionFetch::id).distinct().forEach(id -> {
-            Subscription subscription = parts.partitions().onCommitted(id, task::signal);
-            endsOfWaiting.add(subscription::close);
-        });
+        endsOfWaiting.add(session.onWake(task::signal));
+        watches = true;
+        partitions.values().forEach(this::watch);
         // Something may have come before the subscriptions were there.
         task.signal();
     }
@@ -192,8 +208,10 @@ final class PendingFetch {
     private void fill(int mostBytes) {
         int bytes = 0;
         boolean full = false;
-        for (PartitionFetch partition : partitions) {
-            if (!call.caller().may(Right.topic(Operation.READ, partition.topic().name()))) {
+        for (PartitionFetch partition : partitions.values()) {
+            if (partition.isResolved()
+                    && !call.caller()
+                            .may(Right.topic(Operation.READ, partition.topic().name()))) {
                 partition.fail(Errors.TOPIC_AUTHORIZATION_FAILED);
             }
             if (!partition.hasFailed()) {
@@ -201,7 +219,9 @@ final class PendingFetch {
                 full |= more == PartitionFetch.DOES_NOT_FIT;
                 bytes += Math.max(0, more);
             }
-            nameLeader(partition);
+            if (waitIsOver) {
+                partition.failIfFollowerLags();
+            }
         }
         throttle.charge(bytes);
         call.connection().holdAnswer(call, bytes);
@@ -218,12 +238,12 @@ final class PendingFetch {
         }
     }
 
-    /** What the next answer will hold. Clients take turns: they ask first for the partitions that got nothing. */
+    /** What the next answer will hold. The partitions that got nothing come first, with or without a session. */
     private List<EarlyRead.Range> expectedNext(int mostBytes) {
         List<EarlyRead.Range> expected = new ArrayList<>();
         long bytes = 0;
         for (boolean served : new boolean[] {false, true}) {
-            for (PartitionFetch partition : partitions) {
+            for (PartitionFetch partition : partitions.values()) {
                 EarlyRead.Range rest = partition.wasServed() == served ? partition.rest() : null;
                 if (rest != null && bytes + rest.maxBytes() <= mostBytes) {
                     bytes += rest.maxBytes();
@@ -234,33 +254,29 @@ final class PendingFetch {
         return expected;
     }
 
-    /** Spares a client that asked the wrong broker its question for metadata. */
-    private void nameLeader(PartitionFetch fetch) {
-        short error = fetch.answer().errorCode();
-        if (call.version() < FIRST_VERSION_WITH_LEADER
-                || error != Errors.NOT_LEADER_OR_FOLLOWER.code() && error != Errors.FENCED_LEADER_EPOCH.code()) {
-            return;
+    /** Builds the response, and records in the session what the client has been told. */
+    private FetchResponseData respond() {
+        FetchResponse response = new FetchResponse(use.id(), call.version());
+        List<SessionPartition> served = new ArrayList<>();
+        for (PartitionFetch partition : partitions.values()) {
+            SessionPartition wanted = partition.wanted();
+            if (partition.hasFailed() && partition.isResolved()) {
+                response.nameLeader(
+                        partition,
+                        parts.view().image(),
+                        parts.self(),
+                        context.rack().isLocal());
+            }
+            if (wanted.report(partition.answer()) || !use.incremental()) {
+                response.add(wanted.key().topic(), partition.answer());
+            }
+            if (partition.wasServed()) {
+                served.add(wanted);
+            } else if (partition.isUpToDate()) {
+                session.deactivate(wanted);
+            }
         }
-        ClusterImage image = parts.view().image();
-        Partition partition = image.partition(fetch.id());
-        BrokerId leader = partition == null ? null : partition.leader();
-        Broker broker = leader == null ? null : image.broker(leader);
-        Endpoint endpoint = KafkaIds.endpoint(broker);
-        if (partition == null || broker == null || endpoint == null) {
-            return;
-        }
-        int id = broker.id().value();
-        fetch.answer()
-                .currentLeader()
-                .setLeaderId(id)
-                .setLeaderEpoch(KafkaIds.leaderEpoch(partition.leaderEpoch().value()));
-        if (response.nodeEndpoints().find(id) == null) {
-            response.nodeEndpoints()
-                    .add(new NodeEndpoint()
-                            .setNodeId(id)
-                            .setHost(endpoint.host())
-                            .setPort(endpoint.port())
-                            .setRack(broker.rack().isEmpty() ? null : broker.rack()));
-        }
+        session.onServed(served);
+        return response.data();
     }
 }

@@ -104,7 +104,8 @@ public final class KafkaCluster implements AutoCloseable {
         try (var in = page.toURL().openStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
-                    .filter(line -> line.startsWith(name + "{") && line.contains(label))
+                    .filter(line ->
+                            (line.startsWith(name + "{") || line.startsWith(name + " ")) && line.contains(label))
                     .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
                     .reduce(Double::sum)
                     .orElseThrow();

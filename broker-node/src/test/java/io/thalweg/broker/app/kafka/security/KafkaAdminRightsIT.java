@@ -3,6 +3,8 @@ package io.thalweg.broker.app.kafka.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.thalweg.broker.app.TestCluster;
+import io.thalweg.broker.app.kafka.RawSession;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What Kafka's admin client may do as a user with few rights. */
+/** What Kafka's clients may do as a user with few rights. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class KafkaAdminRightsIT {
 
@@ -105,6 +107,29 @@ final class KafkaAdminRightsIT {
 
             created.all().get();
             assertAllFail(TopicAuthorizationException.class, created.config("own"));
+        }
+    }
+
+    @Test
+    void shouldKeepAFetchSessionToItsUserAndApplyChangedAcls() throws Exception {
+        Uuid id = create("watched");
+        AclBinding acl = new AclBinding(
+                new ResourcePattern(ResourceType.TOPIC, "watched", PatternType.LITERAL),
+                new AccessControlEntry("User:owner", "*", AclOperation.READ, AclPermissionType.ALLOW));
+        String token = kafka.user("owner");
+        kafka.admin.createAcls(List.of(acl)).all().get();
+
+        try (RawSession owner = new RawSession(kafka.rawWith(token), 17, "watched", id);
+                RawSession other = new RawSession(kafka.rawWith(kafka.user("other")), 17, "watched", id)) {
+            TestCluster.soon(() -> assertThat(owner.fetch(Map.of(0, 0))).containsExactly("0: end 0"));
+            assertThat(other.fetch(owner.next(Map.of()))).containsExactly("FETCH_SESSION_ID_NOT_FOUND");
+            assertThat(owner.fetch(Map.of())).isEmpty();
+
+            kafka.admin.deleteAcls(List.of(acl.toFilter())).all().get();
+            assertThat(owner.fetch(owner.waiting())).containsExactly("0: TOPIC_AUTHORIZATION_FAILED");
+
+            kafka.admin.createAcls(List.of(acl)).all().get();
+            assertThat(owner.fetch(Map.of())).containsExactly("0: end 0");
         }
     }
 

@@ -61,14 +61,8 @@ final class ResponseView {
             "source");
 
     private static final Set<String> FREE_TEXT = Set.of("errorMessage", "batchIndexErrorMessage", "documentation");
-    private static final Set<String> MEASURED = Set.of(
-            "port",
-            "logAppendTimeMs",
-            "totalBytes",
-            "usableBytes",
-            "partitionSize",
-            "sessionId",
-            "transactionStartTimeMs");
+    private static final Set<String> MEASURED =
+            Set.of("port", "logAppendTimeMs", "totalBytes", "usableBytes", "partitionSize", "transactionStartTimeMs");
 
     private final int version;
     private final Variables variables;
@@ -165,6 +159,7 @@ final class ResponseView {
             case "clusterId" -> variables.placeholder("cluster", text);
             case "producerId" -> variables.placeholder("producer", text);
             case "generationId" -> variables.placeholder("generation", text);
+            case "sessionId" -> text.equals("0") ? text : variables.placeholder("session", text);
             case "memberId", "leader" -> variables.placeholder("member", text);
             default -> MEASURED.contains(name) && !text.equals("0") ? "<positive>" : variables.withoutSuffix(text);
         };

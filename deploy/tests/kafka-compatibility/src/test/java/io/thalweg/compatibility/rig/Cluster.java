@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 
 /** Three broker processes with the Kafka port, and Thalweg's own client as the witness of what is in them. */
@@ -39,10 +40,11 @@ public final class Cluster implements AutoCloseable {
     private final BrokerSet brokers;
     private final ThalwegClient client;
 
-    private Cluster(String name, Map<String, String> variables, UnaryOperator<ThalwegClientBuilder> access) {
+    private Cluster(
+            String name, IntFunction<Map<String, String>> variables, UnaryOperator<ThalwegClientBuilder> access) {
         brokers = BrokerSet.of(HOME, Scratch.path(name), "9s", BrokerSet.SIZE, NetworkKind.LOOPBACK)
                 .withKafkaPort();
-        brokers.all().forEach(broker -> variables.forEach(broker::setVariable));
+        brokers.all().forEach(broker -> variables.apply(broker.id()).forEach(broker::setVariable));
         heal();
         client = access.apply(ThalwegClient.builder()
                         .bootstrap(brokers.bootstrap())
@@ -53,7 +55,12 @@ public final class Cluster implements AutoCloseable {
     }
 
     static Cluster open() {
-        return new Cluster("open", Map.of(), builder -> builder);
+        return new Cluster("open", id -> Map.of(), builder -> builder);
+    }
+
+    /** Broker n is in the rack {@code rack-n}. */
+    public static Cluster withRacks() {
+        return new Cluster("racks", id -> Map.of("THALWEG_BROKER_RACK", "rack-" + id), builder -> builder);
     }
 
     /** With TLS and rules; the own client is the admin. */
@@ -65,7 +72,7 @@ public final class Cluster implements AutoCloseable {
     public static Cluster secured(String name, SecurityFiles files) {
         return new Cluster(
                 name,
-                files.variables(),
+                id -> files.variables(),
                 builder -> builder.tls(Tls.trusting(files.caFile())).credentials(files.admin()));
     }
 

@@ -1,0 +1,72 @@
+package io.thalweg.broker.kafka.fetch;
+
+import io.thalweg.broker.kafka.ApiTable;
+import io.thalweg.broker.kafka.KafkaCall;
+import io.thalweg.broker.kafka.KafkaConnection;
+import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.runtime.access.ReadMode;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import thalweg.shaded.kafka.common.message.FetchRequestData;
+import thalweg.shaded.kafka.common.message.FetchResponseData;
+
+/** Handles Fetch: applies the request to its session, and starts a {@link PendingFetch}. Thread-safe. */
+final class FetchApi implements ApiTable.Handler<FetchRequestData> {
+    static final int FIRST_VERSION_WITH_TOPIC_IDS = 13;
+
+    /** The interval at which sessions expire and redirects are forgotten. */
+    private static final long CLEANUP_SECONDS = 10;
+
+    /** What a connection keeps between its fetches. */
+    private record ConnectionState(SessionSlot slot, ReadAhead ahead, RecentRedirects redirects) {}
+
+    private final KafkaParts parts;
+    private final LedPartitions led;
+    private final Executor later;
+    private final ReadAhead.Shared readAhead;
+    private final SessionSlot.Shared sessions;
+
+    FetchApi(KafkaParts parts, SessionMemory memory) {
+        this.parts = parts;
+        this.led = new LedPartitions(parts);
+        this.later = task -> parts.timer().schedule(task, CLEANUP_SECONDS, TimeUnit.SECONDS);
+        this.readAhead = ReadAhead.Shared.of(parts);
+        // The random start keeps the ids of different runs apart, for a proxy that shares connections.
+        AtomicInteger ids = new AtomicInteger(parts.ids().get().hashCode());
+        this.sessions = new SessionSlot.Shared(
+                () -> new FetchSession(parts.partitions()::onCommitted),
+                memory,
+                () -> Math.floorMod(ids.incrementAndGet(), Integer.MAX_VALUE) + 1,
+                parts.nanos(),
+                later);
+    }
+
+    @Override
+    public CompletableFuture<FetchResponseData> answer(FetchRequestData request, KafkaCall call) {
+        ConnectionState state = call.connection().state(ConnectionState.class, () -> open(call.connection()));
+        SessionSlot.Use use;
+        try {
+            use = state.slot().begin(request, call.version() >= FIRST_VERSION_WITH_TOPIC_IDS);
+        } catch (LedPartitions.Refused e) {
+            return CompletableFuture.completedFuture(
+                    new FetchResponseData().setErrorCode(e.error().code()));
+        }
+        ConsumerRack rack = new ConsumerRack(parts, request.rackId(), state.redirects());
+        use.session()
+                .require(new FetchSession.Conditions(
+                        call.caller().accessIndex(), request.isolationLevel(), rack.reviewPeriod()));
+        ReadMode mode = Isolation.mode(request.isolationLevel());
+        state.ahead().onAsked();
+        var context =
+                new PartitionFetch.Context(parts, led, state.ahead(), rack.isLocal() ? mode.orFollower() : mode, rack);
+        return new PendingFetch(context, request, call, state.slot(), use).start();
+    }
+
+    private ConnectionState open(KafkaConnection connection) {
+        SessionSlot slot = new SessionSlot(sessions);
+        connection.onClose(slot::close);
+        return new ConnectionState(slot, new ReadAhead(readAhead), new RecentRedirects(later));
+    }
+}
