@@ -13,7 +13,7 @@ final class Isolation {
         return level == IsolationLevel.READ_UNCOMMITTED.id() ? ReadMode.KAFKA_UNCOMMITTED : ReadMode.KAFKA_COMMITTED;
     }
 
-    /** The end offset for a reader in this mode. Markers after the last record do not count. */
+    /** The end offset for a reader in this mode. Commit markers after the last record do not count. */
     static long end(PartitionPositions positions, ReadMode mode) {
         return mode.committed()
                 ? Math.min(positions.recordsEnd(), positions.lastStableOffset())

@@ -26,6 +26,8 @@ final class PartitionFetch {
     static final int DOES_NOT_FIT = -1;
 
     private static final int FIRST_VERSION_WITH_ZSTD = 10;
+    /** kafka-python 2.0 sends the version before this one, and would return a marker as a record. */
+    private static final int FIRST_VERSION_THAT_GETS_MARKERS = 5;
     /** Reads that find control batches only, after which the client is moved on and asks again. */
     private static final int MOST_EMPTY_READS = 32;
 
@@ -179,7 +181,7 @@ final class PartitionFetch {
             if (early != null) {
                 batches.add(early);
             }
-            collect(batches, end, maxBytes, memory);
+            collect(batches, end, maxBytes, version, memory);
             int bytes = batches.buffers().sizeInBytes();
             if (!isFirst && bytes > room) {
                 return DOES_NOT_FIT;
@@ -231,14 +233,14 @@ final class PartitionFetch {
                 : new EarlyRead.Range(id(), nextOffset, Math.max(1, wanted.maxBytes()), mode);
     }
 
-    private void collect(KafkaBatches batches, long end, int maxBytes, IntFunction<ByteBuffer> memory)
+    private void collect(KafkaBatches batches, long end, int maxBytes, short version, IntFunction<ByteBuffer> memory)
             throws LedPartitions.Refused {
         for (int reads = 0; batches.isEmpty() && batches.nextOffset() < end && reads < MOST_EMPTY_READS; reads++) {
             batches.add(read(batches.nextOffset(), maxBytes, memory));
         }
         if (batches.isEmpty() && batches.nextOffset() > wanted.fetchOffset()) {
             long next = Math.min(batches.nextOffset(), end);
-            if (mode.committed()) {
+            if (mode.committed() || (next == end && version >= FIRST_VERSION_THAT_GETS_MARKERS)) {
                 batches.skipByMarkerTo(next);
             } else {
                 batches.skipTo(next);
