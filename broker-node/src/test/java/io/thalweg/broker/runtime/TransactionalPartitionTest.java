@@ -168,10 +168,10 @@ final class TransactionalPartitionTest {
         assertThat(values(ReadMode.UNCOMMITTED)).containsExactly("kept", "new", "open");
         assertThat(values(ReadMode.COMMITTED)).containsExactly("kept", "new");
 
-        end(4, false);
+        long marker = end(4, false);
         partition.stop(partition.leaderId());
         assertThat(values(ReadMode.COMMITTED)).containsExactly("kept", "new");
-        assertThat(partition.positions().recordsEnd()).isEqualTo(8);
+        assertThat(partition.positions().recordsEnd()).isEqualTo(marker + 1);
 
         write(5, "other=replaced");
         end(5, true);
@@ -190,7 +190,7 @@ final class TransactionalPartitionTest {
 
         awaitUntil(() -> !values(ReadMode.COMMITTED).contains("old"));
         assertThat(values(ReadMode.COMMITTED)).containsExactly("new");
-        assertThat(partition.positions().recordsEnd()).isEqualTo(4);
+        assertThat(partition.positions().recordsEnd()).isEqualTo(5);
     }
 
     private void write(long producerId, String... entries) {
@@ -202,11 +202,13 @@ final class TransactionalPartitionTest {
                 .join();
     }
 
-    private void end(long producerId, boolean commit) {
+    /** Returns the offset of the marker. */
+    private long end(long producerId, boolean commit) {
         var marker = new TransactionMarker(producerId, NUMBER, commit);
-        Appends.outcome(listener -> partition.leader().endTransaction(ID, marker, listener))
+        return Appends.outcome(listener -> partition.leader().endTransaction(ID, marker, listener))
                 .orTimeout(1, TimeUnit.MINUTES)
-                .join();
+                .join()
+                .baseOffset();
     }
 
     /** What the leader serves. The followers must serve the same. */

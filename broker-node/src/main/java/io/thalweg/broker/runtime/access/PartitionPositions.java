@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param leased on the leader: whether nobody else led when these positions were looked at; with
  *     {@code epochCommitted}, "latest" is trustworthy
  * @param recordsEnd end of the last batch of a client below the high watermark, or the log start if that is higher:
- *     behind it are only control batches. It grows with the high watermark, and like that it may be behind what an
- *     earlier leader has said until {@code epochCommitted}
+ *     behind it are only control batches. It also includes the marker of the last aborted transaction. It grows with
+ *     the high watermark, and like that it may be behind what an earlier leader has said until {@code epochCommitted}
  * @param earliest where a consumer begins: the log start, or a trim that a new leader's high watermark has not reached
  * @param blocking the oldest transaction that begins below the high watermark and has no marker below it; null if none
  */

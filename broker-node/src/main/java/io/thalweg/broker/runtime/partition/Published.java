@@ -70,7 +70,7 @@ record Published(
                 positions.logEnd(),
                 leading() && positions.servesLatest(),
                 leading() && leased,
-                layout.recordsEnd(),
+                transactions.includingAborts(layout.recordsEnd(), positions.highWatermark()),
                 layout.earliest(),
                 transactions.blocking());
     }

@@ -34,7 +34,7 @@ record TransactionRows(LogStore store, LogId log) {
     /**
      * @param highWatermark the rows describe the log up to this offset
      * @param batchesEnd no transactional batch lies at or above this offset
-     * @param abortsEnd no aborted batch lies at or above this offset
+     * @param abortsEnd the offset of the last abort marker; no aborted batch lies at or above it
      */
     record Summary(long highWatermark, MarkerEntry.Totals totals, long batchesEnd, long abortsEnd) {}
 

@@ -131,7 +131,8 @@ public final class TransactionTracker {
         if (entry.ended() != null) {
             changed.putIfAbsent(key, true);
         }
-        abortsEnd = entry.aborted() == null ? abortsEnd : offset;
+        // Also without batches: a replica that lacks the beginning of the log must arrive at the same value.
+        abortsEnd = marker.committed() ? abortsEnd : offset;
         totals = entry.after();
         unwritten.add(entry);
     }

@@ -150,6 +150,22 @@ final class TransactionTrackerTest {
         }
     }
 
+    /** A replica that was created after the aborted records were deleted has only their marker. */
+    @Test
+    void shouldIncludeTheLastAbortMarkerInTheEndEvenWithoutItsRecords() {
+        batch(1, 1, "a");
+        marker(1, 1, true);
+        tracker.committed(end);
+        assertThat(tracker.view().includingAborts(1, end)).isEqualTo(1);
+
+        marker(2, 1, false);
+        marker(3, 1, true);
+        persist();
+
+        assertThat(tracker.view().includingAborts(1, end)).isEqualTo(3);
+        assertThat(restarted(end).includingAborts(1, end)).isEqualTo(3);
+    }
+
     @Test
     void shouldStoreNothingForALogWithoutTransactions() {
         LogChanges changes = new LogChanges();
