@@ -302,8 +302,7 @@
     - "WriteTxnMarkers v# | commit | *.errorCode: NONE -> INVALID_REQUEST"
 
 - reason: >
-    Thalweg filters aborted batches itself, and moves the client past them with a marker of no producer. Its end offset
-    does not count the markers after the last record.
+    Thalweg filters aborted batches itself, and moves the client past them with a marker of no producer.
   differences:
     - "Fetch v# | committed after an abort | responses[*].partitions[0].*"
 
