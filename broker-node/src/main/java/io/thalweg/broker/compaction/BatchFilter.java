@@ -24,7 +24,7 @@ final class BatchFilter {
     private final BatchSeed seed;
     private final Deduplication duplicates;
     private final long cleanedTo;
-    private final long recordsEnd;
+    private final long keptEnd;
     private final TombstoneAges ages;
     private final CleaningRules rules;
     private final BitSet survivors = new BitSet();
@@ -34,20 +34,20 @@ final class BatchFilter {
 
     /**
      * @param duplicates has processed all that was dirty below {@code cleanedTo}
-     * @param recordsEnd the end of the log's last batch, whose last record always stays: the end of the records must
-     *     not go back, and consumers must be able to reach it
+     * @param keptEnd the end of the log's last batch that is neither aborted nor open. Its last record always stays:
+     *     the end of the records must not go back, and a mirror notices removed records by those that follow them
      */
     BatchFilter(
             BatchSeed seed,
             Deduplication duplicates,
             long cleanedTo,
-            long recordsEnd,
+            long keptEnd,
             TombstoneAges ages,
             CleaningRules rules) {
         this.seed = seed;
         this.duplicates = duplicates;
         this.cleanedTo = cleanedTo;
-        this.recordsEnd = recordsEnd;
+        this.keptEnd = keptEnd;
         this.ages = ages;
         this.rules = rules;
     }
@@ -92,7 +92,7 @@ final class BatchFilter {
                 if (walk.recordBytes() > MOST_RECORD_BYTES) {
                     throw new MalformedBatchException("a record of " + walk.recordBytes() + " bytes");
                 }
-                boolean last = batch.nextOffset() == recordsEnd && index == batch.recordCount() - 1;
+                boolean last = batch.nextOffset() == keptEnd && index == batch.recordCount() - 1;
                 survivors.set(index, last || (walk.offset() >= logStart && survives(walk, firstPosition + index)));
             }
             return true;
@@ -137,7 +137,7 @@ final class BatchFilter {
             }
         }
         if (piece != null) {
-            kept.accept(batch.nextOffset() == recordsEnd ? piece.build(batch.lastOffset()) : piece.build());
+            kept.accept(batch.nextOffset() == keptEnd ? piece.build(batch.lastOffset()) : piece.build());
         }
     }
 

@@ -59,6 +59,8 @@ public final class Cleaning {
     private final Deduplication duplicates;
     private final LogLayout began;
     private final Directory before;
+    private final boolean hasTransactions;
+    private final long stableEnd;
     private long cleanedTo;
     private long cut;
 
@@ -74,6 +76,8 @@ public final class Cleaning {
         this.began = log.layout();
         this.scan = new LogScan(leader, log);
         this.before = scan.directory();
+        this.hasTransactions = log.transactions().hasBatchesFrom(began.cut());
+        this.stableEnd = log.stableEnd();
         this.duplicates = new Deduplication(scan, rules, log.cleanableEnd(), chance);
     }
 
@@ -121,9 +125,26 @@ public final class Cleaning {
         }
     }
 
+    /**
+     * The end of the batch whose last record must stay: the last one that readers of committed records receive. If a
+     * batch that is not cleaned follows, any offset above {@link #cleanedTo} serves.
+     */
+    private long keptEnd() {
+        if (!hasTransactions) {
+            return began.recordsEnd();
+        }
+        List<Part> parts = before.parts();
+        long lastPart = parts.isEmpty() ? 0 : parts.get(parts.size() - 1).firstOffset();
+        long[] end = {0};
+        scan.visit(Math.max(lastPart, duplicates.lastBatchOffset()), stableEnd, (batch, position) -> {
+            end[0] = batch.nextOffset();
+            return end[0] <= cleanedTo;
+        });
+        return end[0];
+    }
+
     private BatchFilter copy(Consumer<RecordBatch> kept) {
-        BatchFilter filter =
-                new BatchFilter(seed, duplicates, cleanedTo, began.recordsEnd(), before.tombstones(), rules);
+        BatchFilter filter = new BatchFilter(seed, duplicates, cleanedTo, keptEnd(), before.tombstones(), rules);
         scan.visit(0, cut, (batch, position) -> {
             filter.filter(TransactionalBatches.plain(batch), position, scan.logStart(), kept);
             return true;

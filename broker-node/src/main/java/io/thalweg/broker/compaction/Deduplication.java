@@ -85,6 +85,11 @@ final class Deduplication {
         return end;
     }
 
+    /** The base offset of the last batch that was deduplicated, or 0. Valid after {@link #run}. */
+    long lastBatchOffset() {
+        return passReached;
+    }
+
     /** Whether a newer record has the key of the record at this position. Valid after {@link #run}. */
     boolean isSuperseded(ByteBuffer key, long position) {
         return slice.contains(key) ? newest.get(key) > position : superseded.contains(position);

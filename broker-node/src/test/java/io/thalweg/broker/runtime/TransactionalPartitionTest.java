@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.thalweg.broker.log.testing.MemoryLogStore;
+import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
@@ -30,7 +31,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -43,6 +43,7 @@ import org.junit.jupiter.api.Test;
 final class TransactionalPartitionTest {
     private static final BatchSeed SEED = HostedName.seedOf(ID);
     private static final long NUMBER = 1;
+    private static final String TOMBSTONE = "(tombstone)";
 
     private final ReplicatedPartition partition =
             new ReplicatedPartition(Map.of("retention.ms", "-1"), id -> new MemoryLogStore());
@@ -193,8 +194,33 @@ final class TransactionalPartitionTest {
         assertThat(partition.positions().recordsEnd()).isEqualTo(5);
     }
 
+    /** A mirror that finds no record after a hole concludes that the hole held no tombstone. */
+    @Test
+    void shouldKeepAnExpiredTombstoneThatOnlyAbortedRecordsFollow() {
+        write(1, "k=old");
+        end(1, true);
+        BatchBuilder tombstone = new BatchBuilder(SEED).producer(2, 0, 0);
+        tombstone.add("k".getBytes(StandardCharsets.UTF_8), null, 1_000);
+        write(TransactionFixtures.transactional(tombstone.build(), NUMBER));
+        end(2, true);
+        write(3, "other=first");
+        end(3, false);
+        partition.alter(
+                Map.of("cleanup.policy", "compact", "delete.retention.ms", "0", "min.cleanable.dirty.ratio", "0.01"));
+        awaitUntil(() -> !values(ReadMode.COMMITTED).contains("old"));
+
+        write(4, "other=second");
+        end(4, false);
+
+        awaitUntil(() -> !values(ReadMode.UNCOMMITTED).contains("first"));
+        assertThat(values(ReadMode.COMMITTED)).containsExactly(TOMBSTONE);
+    }
+
     private void write(long producerId, String... entries) {
-        RecordBatch batch = TransactionFixtures.batch(SEED, producerId, NUMBER, 0, entries);
+        write(TransactionFixtures.batch(SEED, producerId, NUMBER, 0, entries));
+    }
+
+    private void write(RecordBatch batch) {
         AppendRequest request = new AppendRequest(ID, batch, Acks.ALL, OptionalLong.empty(), 10_000)
                 .in(new TransactionalWrite(Enlistment.Kind.ADD, 0, ""));
         Appends.outcome(listener -> partition.leader().append(request, listener))
@@ -251,9 +277,13 @@ final class TransactionalPartitionTest {
         }
         try (RecordWalk walk = RecordWalk.of(batch)) {
             while (walk.next()) {
-                values.add(StandardCharsets.UTF_8
-                        .decode(Objects.requireNonNull(walk.value()).duplicate())
-                        .toString());
+                ByteBuffer value = walk.value();
+                values.add(
+                        value == null
+                                ? TOMBSTONE
+                                : StandardCharsets.UTF_8
+                                        .decode(value.duplicate())
+                                        .toString());
             }
         }
     }
