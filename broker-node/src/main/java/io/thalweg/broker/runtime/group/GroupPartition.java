@@ -126,6 +126,10 @@ final class GroupPartition implements CommittedApplier {
         return mailbox;
     }
 
+    boolean isLeading() {
+        return leading;
+    }
+
     long now() {
         return clockMillis.getAsLong();
     }
@@ -464,6 +468,9 @@ final class GroupPartition implements CommittedApplier {
             @Override
             public void refused(Refusal refusal) {
                 if (pending.waits(entry)) {
+                    if (refusal instanceof Refusal.DiskFull full && pending.isOldest(entry)) {
+                        transactions.onNothingStored(full);
+                    }
                     stopServing(new GroupRefusal.ByPartition(partition, refusal));
                 }
             }

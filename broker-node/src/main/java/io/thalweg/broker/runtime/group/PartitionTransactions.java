@@ -75,6 +75,16 @@ final class PartitionTransactions {
         }
     }
 
+    /**
+     * The disk has refused the oldest open decision, and with it all later ones. Unless a transaction is unfinished, no
+     * open request has stored anything, so the refusal is definite.
+     */
+    void onNothingStored(Refusal.DiskFull full) {
+        if (term != null && !term.isBusy()) {
+            term.end(new GroupRefusal.ByPartition(partition.id(), full));
+        }
+    }
+
     void onTick() {
         TransactionTerm serving = term;
         if (serving != null) {
@@ -98,7 +108,7 @@ final class PartitionTransactions {
     <T> void run(GroupListener<T> listener, BiConsumer<TransactionTerm, Call<T>> request) {
         TransactionTerm serving = term;
         if (serving == null) {
-            listener.refused(new GroupRefusal.NotCoordinator(partition.id()));
+            listener.refused(waitsForSpace() ? diskFull() : new GroupRefusal.NotCoordinator(partition.id()));
         } else {
             Call<T> call = serving.open(listener);
             serving.run(() -> request.accept(serving, call));
@@ -127,11 +137,23 @@ final class PartitionTransactions {
         return needsReserve() && partitions.disk().nearlyFull();
     }
 
-    /** Runs an offset commit, unless the partition is draining. */
+    /** Whether this broker leads the partition, but cannot serve because its disk refuses the first append. */
+    private boolean waitsForSpace() {
+        return term == null
+                && partition.isLeading()
+                && !needsReserve()
+                && partitions.disk().nearlyFull();
+    }
+
+    private GroupRefusal diskFull() {
+        return new GroupRefusal.ByPartition(
+                partition.id(), new Refusal.DiskFull(partitions.disk().freeBytes()));
+    }
+
+    /** Runs an offset commit, unless the partition is draining or waits for disk space. */
     void unlessDraining(Runnable commit, Consumer<GroupRefusal> refused) {
-        if (term != null && isDraining()) {
-            var full = new Refusal.DiskFull(partitions.disk().freeBytes());
-            refused.accept(new GroupRefusal.ByPartition(partition.id(), full));
+        if ((term != null && isDraining()) || waitsForSpace()) {
+            refused.accept(diskFull());
         } else {
             commit.run();
         }

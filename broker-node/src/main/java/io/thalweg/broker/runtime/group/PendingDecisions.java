@@ -51,6 +51,11 @@ final class PendingDecisions {
         return entries.contains(entry);
     }
 
+    /** Whether all decisions before this one are committed. */
+    boolean isOldest(Entry entry) {
+        return entry.equals(entries.peek());
+    }
+
     void failAll(GroupRefusal refusal) {
         List<Entry> failing = new ArrayList<>(entries);
         entries.clear();

@@ -15,6 +15,7 @@ import io.thalweg.broker.group.transactional.OffsetsResult;
 import io.thalweg.broker.group.transactional.StableOffsets;
 import io.thalweg.broker.record.TransactionMarker;
 import io.thalweg.broker.replication.action.Rejection;
+import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.link.CommittedApplier;
 import io.thalweg.broker.transaction.EnlistResponse;
 import io.thalweg.broker.transaction.Enlistment;
@@ -181,6 +182,38 @@ final class TransactionRequestsTest {
         assertThat(stableOffsets()).isEqualTo(offsets(7));
         assertThat(markers).hasSize(1);
         assertThat(write(next)).asString().contains("nearly full");
+    }
+
+    @Test
+    void shouldNameTheFullDiskUntilAnIdleCoordinatorHasSpaceAgain() {
+        enable();
+        log.nearlyFull(true);
+
+        Heard<TransactionRef> first = init(NAMED);
+        tick(100);
+        Heard<TransactionRef> retried = init(NAMED);
+        Heard<Boolean> commit = call(heard -> groups.commit(GROUP, null, 0, offsets(3), heard));
+        log.nearlyFull(false);
+        tick(100);
+
+        var full = new GroupRefusal.ByPartition(COORDINATOR, new Refusal.DiskFull(0));
+        assertThat(Stream.of(first, retried, commit).map(heard -> heard.refusal))
+                .containsOnly(full);
+        assertThat(init(NAMED).result().producerEpoch()).isZero();
+    }
+
+    @Test
+    void shouldLeaveTheOutcomeOpenForARequestThatWasAppendedBeforeTheDiskFilled() {
+        enable();
+        var appended = new Heard<TransactionRef>();
+        transactions.init(new InitRequest(NAMED, 60_000, null, "", Connections.NONE), appended);
+        runMailbox();
+        log.nearlyFull(true);
+
+        groups.commit(GROUP, null, 0, offsets(3), new Heard<>());
+        runMailbox();
+
+        assertThat(appended.refusal).asString().contains("LeadershipLost");
     }
 
     @Test
