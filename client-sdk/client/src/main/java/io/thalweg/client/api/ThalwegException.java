@@ -21,12 +21,13 @@ public abstract sealed class ThalwegException extends RuntimeException
         permits RetriableException, RejectedException, DataException, FatalException {
     private final ErrorReason reason;
     private final HashMap<String, String> details;
-    private boolean withoutEffect;
+    private boolean outcomeUnknown;
 
     ThalwegException(ErrorReason reason, String message, Map<String, String> details, @Nullable Throwable cause) {
         super(message, cause);
         this.reason = reason;
         this.details = new HashMap<>(details);
+        this.outcomeUnknown = reason.outcomeUnknown();
     }
 
     /** Returns the machine-readable error code, which is stable across versions. */
@@ -54,15 +55,23 @@ public abstract sealed class ThalwegException extends RuntimeException
 
     /** Returns true if the request may have taken effect, and false if it definitely changed nothing. */
     public final boolean outcomeUnknown() {
-        return reason.outcomeUnknown() && !withoutEffect;
+        return outcomeUnknown;
     }
 
     /** Like {@link #of}, but {@link #outcomeUnknown()} is false regardless of the reason. */
     public static ThalwegException withoutEffect(
             ErrorReason reason, String message, Map<String, String> details, @Nullable Throwable cause) {
         ThalwegException certain = of(reason, message, details, cause);
-        certain.withoutEffect = true;
+        certain.outcomeUnknown = false;
         return certain;
+    }
+
+    /** Like {@link #of}, but {@link #outcomeUnknown()} is true regardless of the reason. */
+    public static ThalwegException withUnknownOutcome(
+            ErrorReason reason, String message, Map<String, String> details, @Nullable Throwable cause) {
+        ThalwegException uncertain = of(reason, message, details, cause);
+        uncertain.outcomeUnknown = true;
+        return uncertain;
     }
 
     /** Creates an exception of the class that corresponds to the reason. */

@@ -37,7 +37,7 @@ public final class ClientCore {
     private final Callbacks callbacks;
     private final ClusterWatch watch;
     private final AtomicLong knownIndex = new AtomicLong();
-    private final Map<Long, CompletableFuture<?>> calls = new ConcurrentHashMap<>();
+    private final Map<Long, RetriedCall<?>> calls = new ConcurrentHashMap<>();
     private final AtomicLong nextCall = new AtomicLong();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
@@ -187,15 +187,15 @@ public final class ClientCore {
             RetriedCall.Effect effect,
             long timeoutMillis,
             Function<BrokerAddress, CompletableFuture<T>> call) {
-        CompletableFuture<T> result =
+        RetriedCall<T> started =
                 RetriedCall.start(loop, clocks, timeoutMillis, new UnlessLockedOut(watch, route), effect, call);
         long number = nextCall.getAndIncrement();
-        calls.put(number, result);
+        calls.put(number, started);
         if (closed.isDone()) {
-            result.completeExceptionally(closedClient());
+            started.close();
         }
-        result.whenComplete((value, failure) -> calls.remove(number));
-        return result;
+        started.result().whenComplete((value, failure) -> calls.remove(number));
+        return started.result();
     }
 
     /** Completes when the client is closed; on its loop, so whoever waits must return at once. */
@@ -211,13 +211,9 @@ public final class ClientCore {
         loop.stop(() -> {
             network.close();
             closed.complete(null);
-            List.copyOf(calls.values()).forEach(call -> call.completeExceptionally(closedClient()));
+            List.copyOf(calls.values()).forEach(RetriedCall::close);
             callbacks.stop();
         });
-    }
-
-    private static ThalwegException closedClient() {
-        return ThalwegException.of(ErrorReason.CLOSED, "the client was closed");
     }
 
     private class AnyBroker implements RetriedCall.Route {

@@ -28,7 +28,9 @@ public final class RetriedCall<T> {
     private final CompletableFuture<T> result = new CompletableFuture<>();
     private @Nullable BrokerError last;
     /** Why an attempt may have taken effect although it failed, or null. */
-    private @Nullable BrokerError doubt;
+    private volatile @Nullable BrokerError doubt;
+    /** Whether an attempt was sent, and its failure has not been examined. */
+    private volatile boolean inFlight;
 
     /** What a request does. */
     public enum Effect {
@@ -82,8 +84,8 @@ public final class RetriedCall<T> {
         }
     }
 
-    /** Starts the call; the future completes on the loop or on a thread of the network. */
-    public static <T> CompletableFuture<T> start(
+    /** Starts the call. */
+    public static <T> RetriedCall<T> start(
             Loop loop,
             Clocks clocks,
             long timeoutMillis,
@@ -92,7 +94,24 @@ public final class RetriedCall<T> {
             Function<BrokerAddress, CompletableFuture<T>> attempt) {
         RetriedCall<T> call = new RetriedCall<>(loop, clocks, timeoutMillis, route, effect, attempt);
         call.soon(call::attempt);
-        return call.result;
+        return call;
+    }
+
+    /** Completes on the loop or on a thread of the network. */
+    public CompletableFuture<T> result() {
+        return result;
+    }
+
+    /** Fails the call with {@code CLOSED}, when the loop will run no further attempt. From any thread. */
+    void close() {
+        result.completeExceptionally(
+                effect == Effect.CHANGE && (inFlight || doubt != null)
+                        ? ThalwegException.withUnknownOutcome(
+                                ErrorReason.CLOSED,
+                                "the client was closed while it waited for a response; the request may have taken effect",
+                                Map.of(),
+                                null)
+                        : ThalwegException.of(ErrorReason.CLOSED, "the client was closed"));
     }
 
     /** Whatever goes wrong in a step ends the call: somebody waits for it. */
@@ -109,11 +128,14 @@ public final class RetriedCall<T> {
             }
         });
         if (!accepted) {
-            fail(closed());
+            close();
         }
     }
 
     private void attempt() {
+        if (result.isDone()) {
+            return;
+        }
         if (clocks.nowNanos() - deadlineNanos >= 0) {
             fail(expired());
             return;
@@ -129,6 +151,7 @@ public final class RetriedCall<T> {
             later(backoff.nextMillis(), this::attempt);
             return;
         }
+        inFlight = true;
         CompletableFuture<T> answer = ask(target);
         BrokerError before = last;
         if (before != null) {
@@ -164,6 +187,7 @@ public final class RetriedCall<T> {
         if (effect == Effect.CHANGE && error.reason().outcomeUnknown()) {
             doubt = error;
         }
+        inFlight = false;
         boolean atOnce = route.learn(error);
         if (route.isFinal(error)) {
             fail(error.toException());
@@ -185,10 +209,6 @@ public final class RetriedCall<T> {
                                         + ": " + cause.getMessage(),
                                 cause.details(),
                                 cause));
-    }
-
-    private static ThalwegException closed() {
-        return ThalwegException.of(ErrorReason.CLOSED, "the client is closed");
     }
 
     private ThalwegException expired() {

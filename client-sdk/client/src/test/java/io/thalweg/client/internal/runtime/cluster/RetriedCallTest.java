@@ -2,6 +2,7 @@ package io.thalweg.client.internal.runtime.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
 import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.ErrorReason;
@@ -15,11 +16,14 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whoever waits for a call gets an answer, whatever fails on the way. */
 @Timeout(30)
 final class RetriedCallTest {
     private static final BrokerAddress BROKER = new BrokerAddress("127.0.0.1", 1);
+    private static final Clocks SYSTEM = new Clocks(System::currentTimeMillis, System::nanoTime);
 
     private final Loop loop = new Loop("test");
 
@@ -31,12 +35,13 @@ final class RetriedCallTest {
     private ThalwegException failureOf(
             RetriedCall.Route route, Function<BrokerAddress, CompletableFuture<String>> attempt) {
         CompletableFuture<String> call = RetriedCall.start(
-                loop,
-                new Clocks(System::currentTimeMillis, System::nanoTime),
-                Clocks.millisOf(Duration.ofSeconds(Long.MAX_VALUE)),
-                route,
-                RetriedCall.Effect.NONE,
-                attempt);
+                        loop,
+                        SYSTEM,
+                        Clocks.millisOf(Duration.ofSeconds(Long.MAX_VALUE)),
+                        route,
+                        RetriedCall.Effect.NONE,
+                        attempt)
+                .result();
         return ThalwegException.from(catchThrowable(() -> call.get(10, TimeUnit.SECONDS)));
     }
 
@@ -87,19 +92,59 @@ final class RetriedCallTest {
                 .isEqualTo(ErrorReason.CLOSED);
     }
 
+    @Test
+    void shouldReportAnUnknownOutcomeIfTheLoopStopsWhileAChangeIsInFlight() {
+        var response = new CompletableFuture<String>();
+        CompletableFuture<String> call = RetriedCall.start(
+                        loop, SYSTEM, 60_000, () -> BROKER, RetriedCall.Effect.CHANGE, broker -> {
+                            loop.stop(() -> {});
+                            return response;
+                        })
+                .result();
+        await().until(() -> !loop.execute(() -> {}));
+
+        response.completeExceptionally(ThalwegException.of(ErrorReason.CONNECTION_LOST, "the channel was closed"));
+
+        ThalwegException failure = ThalwegException.from(catchThrowable(() -> call.get(10, TimeUnit.SECONDS)));
+        assertThat(failure.reason()).isEqualTo(ErrorReason.CLOSED);
+        assertThat(failure.outcomeUnknown()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CHANGE, true, true", "CHANGE, false, false", "NONE, true, false"})
+    void shouldReportAnUnknownOutcomeAtCloseOnlyForAChangeThatWasSent(
+            RetriedCall.Effect effect, boolean sent, boolean unknown) {
+        var attempts = new AtomicInteger();
+        RetriedCall<String> call =
+                RetriedCall.start(loop, SYSTEM, 60_000, () -> sent ? BROKER : null, effect, broker -> {
+                    attempts.incrementAndGet();
+                    return new CompletableFuture<>();
+                });
+        await().until(() -> !sent || attempts.get() > 0);
+
+        call.close();
+
+        ThalwegException failure = ThalwegException.from(catchThrowable(call.result()::join));
+        assertThat(failure.reason()).isEqualTo(ErrorReason.CLOSED);
+        assertThat(failure.outcomeUnknown()).isEqualTo(unknown);
+    }
+
     /** An attempt has a deadline of its own, which may be later. */
     @Test
     void shouldEndInTimeThoughTheLastAttemptHasNoAnswer() {
         AtomicInteger attempts = new AtomicInteger();
-        CompletableFuture<String> call = RetriedCall.start(
-                loop,
-                new Clocks(System::currentTimeMillis, () -> attempts.get() < 2 ? 0 : TimeUnit.SECONDS.toNanos(1)),
-                200,
-                () -> BROKER,
-                RetriedCall.Effect.CHANGE,
-                broker -> attempts.getAndIncrement() == 0
-                        ? CompletableFuture.failedFuture(ThalwegException.of(ErrorReason.OVERLOADED, "too busy"))
-                        : new CompletableFuture<>());
+        CompletableFuture<String> call = RetriedCall.<String>start(
+                        loop,
+                        new Clocks(
+                                System::currentTimeMillis, () -> attempts.get() < 2 ? 0 : TimeUnit.SECONDS.toNanos(1)),
+                        200,
+                        () -> BROKER,
+                        RetriedCall.Effect.CHANGE,
+                        broker -> attempts.getAndIncrement() == 0
+                                ? CompletableFuture.failedFuture(
+                                        ThalwegException.of(ErrorReason.OVERLOADED, "too busy"))
+                                : new CompletableFuture<>())
+                .result();
 
         ThalwegException failure = ThalwegException.from(catchThrowable(() -> call.get(10, TimeUnit.SECONDS)));
 
