@@ -9,10 +9,12 @@ import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.listener.DeadLetter;
 import io.thalweg.client.api.listener.Listener;
+import io.thalweg.client.api.listener.ListenerBuilder;
 import io.thalweg.client.api.listener.ListenerHealth.State;
 import io.thalweg.client.api.listener.Ordering;
 import io.thalweg.client.api.listener.RecordHandler;
 import io.thalweg.client.api.listener.Retry;
+import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.serde.Serdes;
 import java.io.IOException;
@@ -21,6 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -161,6 +164,34 @@ final class ListenerDeadLetterTest {
 
         assertThat(letter.reason()).isEqualTo(DeadLetter.OUTPUT);
         assertThat(letter.message()).startsWith("output record 2 for topic " + invalid.topic() + " was rejected");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"serializer, false", "serializer, true", "partitioner, false"})
+    void shouldStopWithoutADeadLetterIfOutputNeedsAMissingClass(String part, boolean exactlyOnce) {
+        rig.send(0, "a1");
+        Producer<String, String> broken = rig.client
+                .<String, String>producer(Serdes.string(), (topic, value) -> {
+                    if (part.equals("serializer")) {
+                        throw new NoClassDefFoundError("com/example/Mapper");
+                    }
+                    return new byte[1];
+                })
+                .partitioner((topic, key, partitions) -> {
+                    throw new NoClassDefFoundError("com/example/Mapper");
+                })
+                .build();
+        ListenerBuilder<String, String> builder = rig.listener().deadLetters("dead");
+
+        Listener listener = (exactlyOnce ? builder.exactlyOnce() : builder)
+                .start((record, out) -> out.send(broken, "invoices", "key", "value"));
+
+        until(() -> listener.stopped().isDone() || listener.health().deadLetters() > 0);
+        assertThat(listener.health().deadLetters()).isZero();
+        ThalwegException failure = ListenerRig.failureOf(listener);
+        assertThat(failure.reason()).isEqualTo(ErrorReason.HANDLER_FAILED);
+        assertThat(failure).hasRootCauseInstanceOf(NoClassDefFoundError.class);
+        assertThat(rig.committed(0)).isZero();
     }
 
     @Test

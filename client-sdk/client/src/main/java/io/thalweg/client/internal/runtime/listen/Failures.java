@@ -49,6 +49,12 @@ final class Failures {
                 || (thrown instanceof VirtualMachineError && !(thrown instanceof StackOverflowError));
     }
 
+    /** Whether a send failed because its serializer, partitioner or interceptor met such a fault. */
+    static boolean isSendFaultOfProcess(ThalwegException failure) {
+        Throwable cause = failure.getCause();
+        return isInvalidRecord(failure) && cause != null && isFaultOfProcess(cause) && !isOversizedAllocation(cause);
+    }
+
     /** Whether one allocation failed although half the heap is free, as after reading a damaged length field. */
     static boolean isOversizedAllocation(Throwable thrown) {
         Runtime runtime = Runtime.getRuntime();

@@ -265,7 +265,9 @@ final class RecordProcessor<K, V> {
     /** This may run on a callback thread, which must not send: all further sends go through the queue. */
     private void notSent(Task<Delivery> task, ThalwegException failure) {
         ProducerRecord<byte[], byte[]> letter = task.attachment().letter;
-        if (Failures.isTemporary(failure)) {
+        if (Failures.isSendFaultOfProcess(failure)) {
+            stop(task, ErrorReason.HANDLER_FAILED, "has output that could not be sent", failure);
+        } else if (Failures.isTemporary(failure)) {
             resend(task, failure);
         } else if (letter != null && deadLetters != null) {
             letterRejected(task, deadLetters, letter, failure);
