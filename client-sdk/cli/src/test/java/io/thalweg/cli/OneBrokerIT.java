@@ -39,6 +39,18 @@ final class OneBrokerIT extends ClusterCommands {
     }
 
     @Test
+    void shouldNameTheEncodingOfInvalidUtf16Input(@TempDir Path directory) throws Exception {
+        create("utf16");
+        byte[] loneLowSurrogate = {(byte) 0xff, (byte) 0xfe, 'a', 0, '\n', 0, 0, (byte) 0xdc, '\n', 0};
+        Path file = Files.write(directory.resolve("input"), loneLowSurrogate);
+
+        CommandRun produced = run("produce", "utf16", "--file", file.toString());
+
+        assertRefused(produced, 1, "NOT_TEXT");
+        assertThat(produced.err()).contains("UTF-16LE", "records were already sent");
+    }
+
+    @Test
     void shouldPrintNothingThatLiesBeforeTheWantedOffset() {
         // given
         create("short");

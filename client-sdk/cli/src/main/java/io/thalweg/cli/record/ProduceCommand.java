@@ -156,6 +156,14 @@ final class ProduceCommand implements Callable<Integer> {
         if (stop instanceof IOException unreadable) {
             throw unreadable(unreadable, delivery.delivered());
         }
+        if (stop instanceof CommandFailure failure) {
+            throw new CommandFailure(
+                    failure.exitCode(),
+                    failure.reason(),
+                    failure.getMessage() + "; " + Amount.count(delivery.delivered()) + " records were already sent",
+                    failure.remedy(),
+                    failure.details());
+        }
         if (stop != null) {
             throw ThalwegException.from(stop);
         }
