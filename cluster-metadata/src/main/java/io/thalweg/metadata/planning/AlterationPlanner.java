@@ -95,7 +95,7 @@ public final class AlterationPlanner {
                 added);
         Applied applied = CommandApply.apply(image, command, image.index() + 1);
         if (applied.reply() instanceof CommandReply.Rejected rejected) {
-            return new AlterationPlan.Refused(rejected);
+            return new AlterationPlan.Refused(TopicPlanner.ofChosenPlacement(rejected));
         }
         Topic after = applied.image().topic(topic.id());
         if (after == null) {

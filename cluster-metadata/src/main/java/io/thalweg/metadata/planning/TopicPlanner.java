@@ -149,8 +149,18 @@ public final class TopicPlanner {
     /** A placement that somebody chose is applied to the image at hand, which refuses as the state machine would. */
     private TopicPlan checked(Command.CreateTopic command) {
         return CommandApply.apply(image, command, image.index() + 1).reply() instanceof CommandReply.Rejected rejected
-                ? new TopicPlan.Refused(rejected)
+                ? new TopicPlan.Refused(ofChosenPlacement(rejected))
                 : new TopicPlan.Planned(command, warnings);
+    }
+
+    /**
+     * The state machine refuses a draining broker retriably, because a second plan would avoid it. A retry cannot help
+     * a request that names that broker.
+     */
+    static CommandReply.Rejected ofChosenPlacement(CommandReply.Rejected rejected) {
+        return rejected.reason() == RejectionReason.BROKER_NOT_READY
+                ? new CommandReply.Rejected(RejectionReason.BROKER_NOT_USABLE, rejected.message(), rejected.details())
+                : rejected;
     }
 
     private TopicConfig capped(TopicConfig config, int replicas) {

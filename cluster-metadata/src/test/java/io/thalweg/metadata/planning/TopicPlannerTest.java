@@ -11,6 +11,7 @@ import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicId;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -48,6 +49,24 @@ final class TopicPlannerTest {
         assertThat(planned(chosen).command().replicas()).isEqualTo(even);
         cluster.accept(planned(chosen).command());
         assertThat(refused(wrong).message()).contains("same number of replicas");
+    }
+
+    /** A client would retry {@code BROKER_NOT_READY} until its timeout. */
+    @Test
+    void shouldRefuseAChosenPlacementOnADrainingBrokerWithoutInvitingARetry() {
+        ClusterFixture cluster = ClusterFixture.withBrokers(3);
+        cluster.accept(planned(plan(cluster, "old", 1, 1)).command());
+        cluster.accept(new Command.DrainBroker(new BrokerId(3), true));
+        List<List<BrokerId>> draining = List.of(List.of(new BrokerId(3)));
+
+        TopicPlan creation = TopicPlanner.plan(
+                cluster.image(), new TopicRequest("new", 0, 0, Map.of(), draining), new TopicId(new UUID(9, 9)), 1);
+        AlterationPlan growth = AlterationPlanner.plan(
+                cluster.image(), new AlterationRequest("old", Map.of(), Set.of(), 2, draining), 1);
+
+        assertThat(List.of(refused(creation), ((AlterationPlan.Refused) growth).rejection()))
+                .extracting(CommandReply.Rejected::reason)
+                .containsOnly(RejectionReason.BROKER_NOT_USABLE);
     }
 
     @Test
