@@ -64,7 +64,7 @@ public final class BrokerSet implements AutoCloseable {
     /** As {@link #of(Path, Path, String, int)}, on a certain network, which must be possible here. */
     public static BrokerSet of(Path home, Path folder, String sessionTimeout, int size, NetworkKind kind) {
         BrokerSet brokers = new BrokerSet(home, folder, sessionTimeout, size, kind);
-        Runtime.getRuntime().addShutdownHook(new Thread(brokers::close, "chaos-end"));
+        Runtime.getRuntime().addShutdownHook(new Thread(brokers::closeAtExit, "chaos-end"));
         return brokers;
     }
 
@@ -199,6 +199,11 @@ public final class BrokerSet implements AutoCloseable {
     /** What the logs of all tell of defects. */
     public List<String> alarms() {
         return brokers.stream().flatMap(broker -> broker.alarms().stream()).toList();
+    }
+
+    private void closeAtExit() {
+        brokers.forEach(BrokerProcess::kill);
+        network.closeAtExit();
     }
 
     /** Kills all; their files stay. */

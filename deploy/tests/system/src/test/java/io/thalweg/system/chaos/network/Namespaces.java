@@ -1,5 +1,7 @@
 package io.thalweg.system.chaos.network;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +23,7 @@ final class Namespaces implements Network {
     private final int brokers;
     private final Ports ports;
     private Set<Flow> lost = Set.of();
+    private volatile boolean closed;
 
     Namespaces(int brokers) {
         long process = ProcessHandle.current().pid();
@@ -111,11 +114,36 @@ final class Namespaces implements Network {
 
     @Override
     public void close() {
+        closed = true;
+        deleteNamespaces();
+        Command.run("ip", "link", "del", bridge);
+    }
+
+    /**
+     * Without the bridge, the clients of this process would dial the brokers' addresses by the default route. So
+     * another process deletes it when its input ends, which is when this process has exited.
+     */
+    @Override
+    public void closeAtExit() {
+        if (closed) {
+            return;
+        }
+        deleteNamespaces();
+        try {
+            new ProcessBuilder("sh", "-c", "trap '' HUP INT TERM; read -r line; ip link del " + bridge)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void deleteNamespaces() {
         for (int broker = 1; broker <= brokers; broker++) {
             Command.run("ip", "netns", "del", place(broker));
             Command.run("ip", "link", "del", port(broker));
         }
-        Command.run("ip", "link", "del", bridge);
     }
 
     private static void ip(String words) {

@@ -23,6 +23,11 @@ public interface Network extends AutoCloseable {
      */
     void lose(Set<Flow> flows);
 
+    /** As {@link #close}, for a process that is ending while its clients may still connect. */
+    default void closeAtExit() {
+        close();
+    }
+
     @Override
     void close();
 }
