@@ -155,6 +155,24 @@ final class KafkaTransactionsIT {
         soon(() -> assertThat(read(partition, "read_committed")).containsExactly("first"));
     }
 
+    /** The first copy of a batch is held on its connection until its transaction is aborted and the next is open. */
+    @Test
+    void shouldNotLetALateBatchOfVersionOneJoinTheNextTransaction() throws Exception {
+        TopicPartition partition = createTopic("late-batch");
+        try (RawKafka abandoned = asAdmin();
+                RawKafka current = asAdmin()) {
+            TransactionRequests requests = init(abandoned, "late-batch");
+            write(current, requests, 0, "aborted");
+            assertThat(errors(current, requests.end(false), 3)).isEmpty();
+            write(current, requests, 1, "committed");
+
+            ApiWalk.ask(abandoned, requests.produce(0, "aborted"), 11);
+
+            assertThat(errors(current, requests.end(true), 3)).isEmpty();
+        }
+        soon(() -> assertThat(read(partition, "read_committed")).containsExactly("committed"));
+    }
+
     @Test
     void shouldLetToolsFindAndAbortATransaction() throws Exception {
         TopicPartition partition = createTopic("stuck");
