@@ -64,7 +64,8 @@ final class ChaosIT {
     private static List<String> fixed(NetworkKind network, boolean disks) {
         return List.of(
                 network == NetworkKind.LOOPBACK ? "PAUSE_METADATA_LEADER" : "CUT_METADATA_LEADER_FROM_BROKERS",
-                disks ? "POWER_CUT_ALL" : "KILL_ALL");
+                disks ? "POWER_CUT_ALL" : "KILL_ALL",
+                "PAUSE_LEADER");
     }
 
     private static List<String> wanted() {

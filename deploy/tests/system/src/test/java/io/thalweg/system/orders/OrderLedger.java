@@ -108,11 +108,20 @@ final class OrderLedger {
         return tally;
     }
 
-    private void readResults() {
-        Map<TopicPartition, ListedOffset> ends = client.admin()
+    /** Whether a transaction with invoices or dead letters is open. */
+    boolean hasOpenTransaction() {
+        return resultEnds().values().stream().anyMatch(end -> end.offset() < end.highWatermark());
+    }
+
+    private Map<TopicPartition, ListedOffset> resultEnds() {
+        return client.admin()
                 .listOffsets(resultPartitions.stream()
                         .collect(Collectors.toMap(partition -> partition, partition -> Position.latest())))
                 .join();
+    }
+
+    private void readResults() {
+        Map<TopicPartition, ListedOffset> ends = resultEnds();
         Patience.await("the end of the results", PATIENCE, () -> {
             results.poll(Duration.ofMillis(100)).forEach(this::note);
             return ends.entrySet().stream()

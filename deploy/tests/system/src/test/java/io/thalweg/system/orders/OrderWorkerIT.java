@@ -20,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
@@ -40,7 +41,13 @@ final class OrderWorkerIT {
     private static final Path HOME = Path.of("../../..").toAbsolutePath().normalize();
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final int RATE = Integer.getInteger("orders.rate", 300);
-    private static final int SECONDS = Integer.getInteger("orders.seconds", 3);
+    private static final int SECONDS = Integer.getInteger("orders.seconds", 1);
+    private static final int LONG_SECONDS = Integer.getInteger("orders.seconds", 3);
+    /** Longer than the session of the plain exactly-once worker, and shorter than that of the Spring Boot one. */
+    private static final Duration TRANSACTION_TIMEOUT = Duration.ofSeconds(6);
+
+    private static final int ZOMBIE_ROUNDS = 3;
+    private static final int MAX_FREEZES = 50;
     private static final int TICK_MILLIS = 100;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -55,7 +62,7 @@ final class OrderWorkerIT {
 
     @Test
     void shouldLoseAndReorderNothingInPlainJavaAndInSpringBoot() {
-        withCluster((workload, checks) -> {
+        withCluster(Map.of(), (workload, checks) -> {
             workload.faults("plain Java", plain(OrderWorker.class)).run(checks, false);
             workload.faults("Spring Boot", boot()).run(checks, false);
             workload.faults("exactly once", plain(ExactlyOnceOrderWorker.class)).killInstanceAndCoordinator(checks);
@@ -65,7 +72,7 @@ final class OrderWorkerIT {
     @Test
     @ReleaseOnly("takes three minutes; the other test also kills an exactly-once instance and its coordinator")
     void shouldWriteEachInvoiceOnceUnderEveryFault() {
-        withCluster((workload, checks) -> {
+        withCluster(Map.of(), (workload, checks) -> {
             workload.faults("exactly once", plain(ExactlyOnceOrderWorker.class)).run(checks, true);
             workload.faults("exactly once in Spring Boot", boot("--thalweg.listener.exactly-once=true"))
                     .run(checks, true);
@@ -76,13 +83,25 @@ final class OrderWorkerIT {
         });
     }
 
+    @Test
+    @ReleaseOnly("takes two minutes; TransactionRequestsTest and ChaosIT also fence zombies")
+    void shouldWriteEachInvoiceOnceWhenAnInstanceResumesAfterItsSessionAndItsTransactionTimeout() {
+        var settings = Map.of("THALWEG_TRANSACTION_MAX_TIMEOUT_MS", Long.toString(TRANSACTION_TIMEOUT.toMillis()));
+        withCluster(settings, (workload, checks) -> {
+            workload.faults("exactly once", plain(ExactlyOnceOrderWorker.class)).resumeZombies(checks);
+            workload.faults("exactly once in Spring Boot", boot("--thalweg.listener.exactly-once=true"))
+                    .resumeZombies(checks);
+        });
+    }
+
     /** Creates the faults for a kind of worker, whose arguments depend on the bootstrap addresses. */
     private interface Workload {
         Faults faults(String worker, Function<String, List<String>> arguments);
     }
 
-    private void withCluster(BiConsumer<Workload, SoftAssertions> test) {
+    private void withCluster(Map<String, String> brokerVariables, BiConsumer<Workload, SoftAssertions> test) {
         try (BrokerSet brokers = BrokerSet.of(HOME, folder, "6s", BrokerSet.SIZE, NetworkKind.LOOPBACK)) {
+            brokers.all().forEach(broker -> brokerVariables.forEach(broker::setVariable));
             heal(brokers);
             try (ThalwegClient client = ThalwegClient.builder()
                     .bootstrap(brokers.bootstrap())
@@ -135,6 +154,7 @@ final class OrderWorkerIT {
         }
 
         void run(SoftAssertions checks, boolean exactlyOnce) {
+            seconds = exactlyOnce ? LONG_SECONDS : SECONDS;
             List<Tally> harmless = List.of(
                     during(
                             "broker killed",
@@ -166,12 +186,58 @@ final class OrderWorkerIT {
             checks.assertThat(tally.doubled()).as(worker).isZero();
         }
 
+        void resumeZombies(SoftAssertions checks) {
+            for (int round = 0; round < ZOMBIE_ROUNDS; round++) {
+                Tally tally = during("zombie resumed", () -> {
+                    freezeInsideATransaction();
+                    long resumeNanos = System.nanoTime() + TRANSACTION_TIMEOUT.toNanos();
+                    awaitMembers(1);
+                    do {
+                        sendOrders();
+                    } while (System.nanoTime() - resumeNanos < 0);
+                    // The other instance repeats the aborted work, and readers reach the end, without the zombie.
+                    checks.assertThat(tally("instance frozen").doubled())
+                            .as(worker)
+                            .isZero();
+                    signal("-CONT");
+                    sendOrders();
+                    awaitMembers(2);
+                });
+                checks.assertThat(tally.doubled()).as(worker).isZero();
+                workers.add(workers.remove());
+            }
+            end(Process::destroy);
+            end(Process::destroy);
+        }
+
+        /** The other instance commits its share at once, so a transaction that stays open is the frozen one's. */
+        private void freezeInsideATransaction() {
+            for (int attempt = 0; attempt < MAX_FREEZES; attempt++) {
+                ledger.send(RATE);
+                Patience.until(Duration.ofSeconds(1), ledger::hasOpenTransaction);
+                signal("-STOP");
+                if (!Patience.until(Duration.ofSeconds(2), () -> !ledger.hasOpenTransaction())) {
+                    return;
+                }
+                signal("-CONT");
+            }
+            throw new AssertionError("no transaction stayed open in " + MAX_FREEZES + " freezes");
+        }
+
+        private void signal(String name) {
+            Command.require("kill", name, Long.toString(workers.element().pid()));
+        }
+
         private Tally during(String fault, Runnable action) {
             heal(brokers);
             startWorkers();
             sendOrders();
             action.run();
             sendOrders();
+            return tally(fault);
+        }
+
+        private Tally tally(String fault) {
             Tally tally = ledger.tally(fault);
             System.out.println(worker + ": " + tally);
             assertThat(tally)
@@ -198,11 +264,10 @@ final class OrderWorkerIT {
 
         /** It thaws when the other has worked on its partitions for a while. */
         private void freeze() {
-            String process = Long.toString(workers.element().pid());
-            Command.require("kill", "-STOP", process);
+            signal("-STOP");
             awaitMembers(1);
             sendOrders();
-            Command.require("kill", "-CONT", process);
+            signal("-CONT");
             awaitMembers(2);
         }
 
