@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # Checks on real processes that what works with a release also works with this build. See docs/compatibility.md.
 #
-#   compatibility.sh [--prepare] [RELEASE...]
+#   compatibility.sh [--build | --prepare] [RELEASE...]
 #
 # RELEASE is a version in compatibility/releases.txt, or a commit. Without one, all releases are checked.
-# Each release is built from git once, into .thalweg/released; --prepare does only that.
+# Each release is built from git once, into .thalweg/released; --build does only that. --prepare also makes its class archive.
 # The exit code is 0 only if every check passes. With CI=true, a check that cannot run is a failure.
 # shellcheck source-path=SCRIPTDIR
 set -euo pipefail
@@ -32,7 +32,7 @@ check_release() {
 }
 
 prepare=
-[ "${1:-}" != --prepare ] || { prepare=yes; shift; }
+case ${1:-} in --build | --prepare) prepare=$1 && shift ;; esac
 # shellcheck disable=SC2046  # Versions contain no spaces.
 [ $# -gt 0 ] || set -- $(released_versions)
 
@@ -52,6 +52,7 @@ trap 'exit 143' TERM
 for name in "$@"; do
   select_release "$name"
   build_release
+  [ "$prepare" = --build ] || archive_release_classes
 done
 [ -z "$prepare" ] || exit 0
 build_checkout

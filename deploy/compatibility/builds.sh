@@ -44,8 +44,11 @@ build_release() {
   done
   mv "$built" "$released"
   rm -rf "$sources"
-  # The checks start many JVMs. An older release gets its class archive from its first command.
-  if since 0.2.0; then quietly "$released/deploy/bin/thalweg" archive-classes; fi
+}
+
+# The checks start many JVMs. An older release gets its class archive from its first command.
+archive_release_classes() {
+  if since 0.2.0 && [ ! -f "$released/$lib/../classes.jsa" ]; then quietly "$released/deploy/bin/thalweg" archive-classes; fi
 }
 
 checkout_is_built() {

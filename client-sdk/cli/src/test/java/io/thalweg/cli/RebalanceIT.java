@@ -3,6 +3,7 @@ package io.thalweg.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.thalweg.harness.ReleaseOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,6 +57,7 @@ final class RebalanceIT {
     }
 
     @Test
+    @ReleaseOnly("a measurement; the other test checks that a rebalance loses nothing")
     void shouldSpreadManyPartitions() {
         List<String> written = write(0, 5 * PARTITIONS);
         long begin = System.nanoTime();

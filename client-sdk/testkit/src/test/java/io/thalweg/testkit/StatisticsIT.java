@@ -21,6 +21,7 @@ import io.thalweg.client.api.admin.statistics.LagQuery;
 import io.thalweg.client.api.admin.statistics.PartitionLag;
 import io.thalweg.client.api.admin.statistics.TopicLag;
 import io.thalweg.client.api.serde.Serdes;
+import io.thalweg.harness.ReleaseOnly;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -128,6 +129,7 @@ final class StatisticsIT {
     /** Prints how long a call takes. */
     @Test
     @Timeout(600)
+    @ReleaseOnly("a measurement; the other tests check the same figures in a small cluster")
     void shouldTellTheLagOfAThousandGroupsInTenThousandPartitions() {
         for (int topic = 0; topic < 100; topic++) {
             String name = "wide-" + topic;

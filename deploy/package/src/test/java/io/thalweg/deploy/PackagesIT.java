@@ -3,6 +3,7 @@ package io.thalweg.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.thalweg.harness.ReleaseOnly;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
@@ -71,6 +72,7 @@ final class PackagesIT {
     }
 
     @Test
+    @ReleaseOnly("starts three brokers to train the archive, as every build does")
     void shouldUseTheClassArchiveThatIsMadeWhereItIsInstalled() throws Exception {
         // Java 17 archives no classes of jars that have a space in their path.
         bash("cp -R 'some where' moved");
@@ -144,6 +146,7 @@ final class PackagesIT {
     }
 
     @Test
+    @ReleaseOnly("starts six JVMs without a class archive; the other tests check the content of the image")
     void shouldRunABrokerWithNothingButTheFilesOfTheImage() throws Exception {
         JsonNode config = inImage("config.json").get("config");
         String isolated = "unshare --net --pid --fork --mount-proc";

@@ -8,6 +8,7 @@ import io.thalweg.compatibility.rig.Cluster;
 import io.thalweg.compatibility.rig.Scratch;
 import io.thalweg.compatibility.rig.SharedCluster;
 import io.thalweg.compatibility.rig.Tool;
+import io.thalweg.harness.ReleaseOnly;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Kafka's command-line tools. Each call starts a virtual machine, so a test makes several that build on each other. */
 @ExtendWith(SharedCluster.class)
+@ReleaseOnly("starts a JVM for each call; KafkaAdminIT tests the same APIs")
 final class ToolsIT {
     private final Cluster cluster;
 
