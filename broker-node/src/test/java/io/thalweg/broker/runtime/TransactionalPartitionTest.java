@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.thalweg.broker.log.testing.MemoryLogStore;
 import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.BatchSeed;
+import io.thalweg.broker.record.PlainRecord;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
 import io.thalweg.broker.record.RecordWalk;
@@ -200,7 +201,7 @@ final class TransactionalPartitionTest {
         write(1, "k=old");
         end(1, true);
         BatchBuilder tombstone = new BatchBuilder(SEED).producer(2, 0, 0);
-        tombstone.add("k".getBytes(StandardCharsets.UTF_8), null, 1_000);
+        tombstone.add(PlainRecord.of("k".getBytes(StandardCharsets.UTF_8), null, 1_000));
         write(TransactionFixtures.transactional(tombstone.build(), NUMBER));
         end(2, true);
         write(3, "other=first");

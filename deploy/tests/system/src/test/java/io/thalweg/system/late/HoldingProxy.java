@@ -34,7 +34,7 @@ final class HoldingProxy implements AutoCloseable {
     private final int brokerPort;
     private volatile @Nullable Held held;
 
-    private record Held(Socket broker, byte[] frame) {}
+    private record Held(Socket broker, ByteBuffer frame) {}
 
     HoldingProxy(int brokerPort) throws IOException {
         this.brokerPort = brokerPort;
@@ -57,10 +57,12 @@ final class HoldingProxy implements AutoCloseable {
             throw new IllegalStateException("no request was held");
         }
         late.broker().setSoTimeout((int) TimeUnit.SECONDS.toMillis(PATIENCE_SECONDS));
-        write(late.broker(), late.frame());
+        byte[] frame = new byte[late.frame().remaining()];
+        late.frame().get(0, frame);
+        write(late.broker(), frame);
         int first = late.broker().getInputStream().read();
         System.out.println(first < 0 ? "the broker closed the connection" : "the broker responded");
-        return ByteBuffer.wrap(late.frame()).getShort(Short.BYTES);
+        return late.frame().getShort(Short.BYTES);
     }
 
     private void accept() {
@@ -85,7 +87,7 @@ final class HoldingProxy implements AutoCloseable {
                 ByteBuffer header = ByteBuffer.wrap(request);
                 ApiKeys api = ApiKeys.forId(header.getShort());
                 if (toHold.compareAndSet(api, null)) {
-                    held = new Held(broker, request);
+                    held = new Held(broker, ByteBuffer.wrap(request));
                     client.getInputStream().readAllBytes(); // Until the client's request timeout closes the socket.
                     return;
                 }
