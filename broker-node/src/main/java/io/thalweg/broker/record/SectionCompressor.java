@@ -1,6 +1,7 @@
 package io.thalweg.broker.record;
 
 import io.thalweg.codec.compression.Codec;
+import io.thalweg.codec.compression.SnappyBlocks;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,6 +1,7 @@
 package io.thalweg.broker.record;
 
 import io.thalweg.codec.compression.Codec;
+import io.thalweg.codec.compression.SnappyBlocks;
 import java.nio.ByteBuffer;
 import net.jpountz.xxhash.XXHash32;
 import net.jpountz.xxhash.XXHashFactory;

@@ -1,6 +1,8 @@
 package io.thalweg.broker.record;
 
 import io.thalweg.codec.compression.Codec;
+import io.thalweg.codec.compression.SectionTooLargeException;
+import io.thalweg.codec.compression.SnappyBlocks;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -123,8 +125,8 @@ final class SectionWindow implements AutoCloseable {
     }
 
     private static MalformedBatchException notOf(Codec codec, Exception cause) {
-        return cause instanceof MalformedBatchException malformed
-                ? malformed
+        return cause instanceof SectionTooLargeException
+                ? new MalformedBatchException(String.valueOf(cause.getMessage()), cause)
                 : new MalformedBatchException("record section is not valid " + codec, cause);
     }
 

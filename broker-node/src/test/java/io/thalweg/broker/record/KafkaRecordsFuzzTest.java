@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.record.KafkaLibrary.Placed;
 import io.thalweg.codec.compression.Codec;
+import io.thalweg.codec.compression.SnappyBlocks;
 import io.thalweg.fuzzing.Allocation;
 import io.thalweg.fuzzing.FuzzRules;
 import java.nio.ByteBuffer;

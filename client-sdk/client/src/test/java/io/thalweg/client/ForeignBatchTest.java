@@ -13,6 +13,7 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.client.fake.FakeCluster;
+import io.thalweg.client.internal.batching.KafkaSections;
 import io.thalweg.client.internal.batching.LinkedFrames;
 import io.thalweg.proto.v1.ClusterServiceGrpc;
 import io.thalweg.proto.v1.MetadataRequest;
@@ -47,6 +48,7 @@ final class ForeignBatchTest {
     private static final int NONE = 0;
     private static final int GZIP = 1;
     private static final int LZ4 = 3;
+    private static final int KAFKA_RECORDS = 1 << 8;
 
     private FakeCluster cluster;
     private ThalwegClient client;
@@ -70,13 +72,17 @@ final class ForeignBatchTest {
     }
 
     private void produce(int codec, int count, byte[] section) {
+        produce(codec, count, count, section);
+    }
+
+    private void produce(int attributes, int count, int offsets, byte[] section) {
         ByteString topicId = ClusterServiceGrpc.newBlockingStub(channel)
                 .getMetadata(MetadataRequest.newBuilder().addTopics("foreign").build())
                 .getTopics(0)
                 .getTopicId();
         ByteBuffer batch = ByteBuffer.allocate(HEADER + section.length);
-        batch.put(0, (byte) 1).putShort(1, (short) codec).putInt(4, batch.capacity());
-        batch.putInt(36, count).putInt(40, count - 1);
+        batch.put(0, (byte) 1).putShort(1, (short) attributes).putInt(4, batch.capacity());
+        batch.putInt(36, count).putInt(40, offsets - 1);
         batch.putLong(60, -1).putInt(68, -1).putLong(72, -1);
         batch.put(HEADER, section);
         CRC32C crc = new CRC32C();
@@ -189,6 +195,20 @@ final class ForeignBatchTest {
             assertStuck(consumer, 2);
             consumer.seek(P0, 3);
             assertThat(read(consumer, 1)).containsExactly("four");
+        }
+    }
+
+    @Test
+    void shouldMovePastTheEmptyOffsetsOfASparseKafkaBatch() {
+        byte[] sparse = KafkaSections.concat(KafkaSections.record(2, 0, "two"), KafkaSections.record(5, 0, "five"));
+        produce(KAFKA_RECORDS, 2, 8, sparse);
+        try (Consumer<String, String> consumer = consumer()) {
+            assertThat(consumer.poll(Duration.ofSeconds(10)))
+                    .map(record -> record.offset() + " " + record.value())
+                    .containsExactly("2 two", "5 five");
+            assertThat(consumer.position(P0)).isEqualTo(8);
+            consumer.seek(P0, 3);
+            assertThat(read(consumer, 1)).containsExactly("five");
         }
     }
 

@@ -10,7 +10,6 @@ import io.thalweg.broker.rpc.StatusMapper;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.authorization.TopicCheck;
 import io.thalweg.broker.runtime.access.CommittedBatches;
-import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.security.quota.Direction;
 import io.thalweg.broker.security.quota.Throttle;
@@ -28,7 +27,6 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -276,12 +274,7 @@ final class FetchStream implements StreamObserver<FetchCommand> {
                 tellEnd(number, tooMany());
                 return;
             }
-            OptionalLong epoch =
-                    open.hasPositionEpoch() ? OptionalLong.of(open.getPositionEpoch()) : OptionalLong.empty();
-            ReadMode mode = NativeBatches.mode(open.getReadUncommitted());
-            mode = open.getFromFollower() ? mode.orFollower() : mode;
-            FetchSubscription subscription =
-                    new FetchSubscription(number, partition, open.getOffset(), epoch, mode, open.getRack());
+            FetchSubscription subscription = new FetchSubscription(open, partition);
             subscriptions.put(number, subscription);
             if (subscription.needsReview() && reviews == null) {
                 reviews = parts.timer()
@@ -343,7 +336,7 @@ final class FetchStream implements StreamObserver<FetchCommand> {
 
     private CommittedBatches readable(
             FetchSubscription subscription, CommittedBatches stored, int maxBytes, ReadMemory memory) {
-        if (!NativeBatches.needConversion(stored)) {
+        if (subscription.asStored() || !NativeBatches.needConversion(stored)) {
             return stored;
         }
         CommittedBatches converted = NativeBatches.convert(

@@ -3,6 +3,7 @@ package io.thalweg.broker.rpc.fetch;
 import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.runtime.access.Subscription;
 import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.proto.v1.OpenPartition;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -13,19 +14,21 @@ final class FetchSubscription {
     private final PartitionId partition;
     private final ReadMode mode;
     private final String rack;
+    private final boolean asStored;
     private long offset;
     private OptionalLong positionEpoch;
     private boolean told;
     private @Nullable Subscription wakeUps;
 
-    FetchSubscription(
-            int number, PartitionId partition, long offset, OptionalLong positionEpoch, ReadMode mode, String rack) {
-        this.rack = rack;
-        this.mode = mode;
-        this.number = number;
+    FetchSubscription(OpenPartition open, PartitionId partition) {
+        ReadMode isolation = NativeBatches.mode(open.getReadUncommitted());
+        this.mode = open.getFromFollower() ? isolation.orFollower() : isolation;
+        this.rack = open.getRack();
+        this.number = open.getSubscription();
         this.partition = partition;
-        this.offset = offset;
-        this.positionEpoch = positionEpoch;
+        this.offset = open.getOffset();
+        this.positionEpoch = open.hasPositionEpoch() ? OptionalLong.of(open.getPositionEpoch()) : OptionalLong.empty();
+        this.asStored = open.getAsStored();
     }
 
     int number() {
@@ -48,6 +51,11 @@ final class FetchSubscription {
     /** Whether it may have to move to another replica for a reason that causes no wake-up. */
     boolean needsReview() {
         return !rack.isEmpty() || mode.allowsFollower();
+    }
+
+    /** Whether the client decodes Kafka records. */
+    boolean asStored() {
+        return asStored;
     }
 
     long offset() {

@@ -43,6 +43,7 @@ import io.thalweg.proto.v1.FetchEvent;
 import io.thalweg.proto.v1.FetchRequest;
 import io.thalweg.proto.v1.FetchResponse;
 import io.thalweg.proto.v1.OpenPartition;
+import io.thalweg.stream.Payload;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
@@ -286,6 +287,27 @@ final class FetchStreamTest {
                 .flatMap(KafkaLibrary::walked)
                 .isEqualTo(KafkaLibrary.walked(stored));
         assertThat(pool.account()).isEqualTo("2 given, 0 held");
+    }
+
+    @Test
+    void shouldSendKafkaRecordsAsStoredToAClientThatDecodesThem() {
+        // given
+        RecordBatch stored =
+                KafkaLibrary.stored(KafkaLibrary.sent(Codec.LZ4, KafkaLibrary.records(5, 100)), new BatchSeed(7, 7, 0), 0);
+        onDisk = stored;
+        FetchCommand.Builder open = open(1, TOPIC).toBuilder();
+        open.getOpenBuilder().setAsStored(true);
+
+        // when
+        stream.onNext(open.build());
+        stream.onNext(credit(Long.MAX_VALUE));
+        work();
+
+        // then
+        assertThat(client.heard).hasSize(1);
+        try (Payload sent = Objects.requireNonNull(client.heard.get(0).batches())) {
+            assertThat(sent.bytes()).isEqualTo(stored.bytes());
+        }
     }
 
     @Test

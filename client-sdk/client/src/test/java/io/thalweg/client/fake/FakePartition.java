@@ -174,7 +174,7 @@ public final class FakePartition {
         header.putLong(8, logEnd).putLong(16, leaderEpoch).putLong(24, 1_700_000_000_000L + logEnd);
         long base = logEnd;
         batches.add(batch);
-        logEnd += read.recordCount();
+        logEnd = read.nextOffset();
         return base;
     }
 

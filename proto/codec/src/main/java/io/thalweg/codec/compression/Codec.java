@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.GZIPOutputStream;
 import net.jpountz.lz4.LZ4FrameInputStream;
@@ -120,8 +121,16 @@ public enum Codec {
                 yield Arrays.copyOfRange(data, offset, offset + length);
             }
             case SNAPPY -> decompressSnappy(data, offset, length, maxBytes);
-            case GZIP, LZ4, ZSTD -> decompressStream(new ByteArrayInputStream(data, offset, length), maxBytes);
+            case GZIP, LZ4, ZSTD -> readAll(decompressor(new ByteArrayInputStream(data, offset, length)), maxBytes);
         };
+    }
+
+    /** As {@link #decompress}, for Kafka records, whose Snappy data may be in {@link SnappyBlocks}. */
+    public byte[] decompressKafkaRecords(byte[] data, int offset, int length, int maxBytes) throws IOException {
+        ByteBuffer section = ByteBuffer.wrap(data, offset, length);
+        return this == SNAPPY && SnappyBlocks.isFramed(section, offset)
+                ? readAll(new SnappyBlocks(section, maxBytes), maxBytes)
+                : decompress(data, offset, length, maxBytes);
     }
 
     private static byte[] decompressSnappy(byte[] data, int offset, int length, int maxBytes) throws IOException {
@@ -135,8 +144,8 @@ public enum Codec {
         return written == size ? section : Arrays.copyOf(section, written);
     }
 
-    private byte[] decompressStream(InputStream compressed, int maxBytes) throws IOException {
-        try (InputStream in = decompressor(compressed)) {
+    private static byte[] readAll(InputStream in, int maxBytes) throws IOException {
+        try (in) {
             byte[] section = in.readNBytes(maxBytes);
             if (section.length == maxBytes && in.read() >= 0) {
                 throw new SectionTooLargeException(maxBytes);

@@ -4,6 +4,7 @@ package io.thalweg.client.internal.batching;
 final class BatchHeader {
     static final int MAGIC = 0;
     static final int ATTRIBUTES = 1;
+    static final int FLAGS = 3;
     static final int TOTAL_LENGTH = 4;
     static final int BASE_OFFSET = 8;
     static final int LEADER_EPOCH = 16;
@@ -25,7 +26,9 @@ final class BatchHeader {
     static final int CONTROL_BIT = 0x20;
     static final int KAFKA_RECORDS_BIT = 1 << 8;
     /** Every other bit announces something that this version cannot read. */
-    static final int KNOWN_ATTRIBUTES = CODEC_MASK | CONTROL_BIT;
+    static final int KNOWN_ATTRIBUTES = CODEC_MASK | CONTROL_BIT | KAFKA_RECORDS_BIT;
+
+    static final int LOG_APPEND_TIME_FLAG = 1;
 
     static final int MAX_RECORDS = 1 << 20;
 

@@ -6,6 +6,7 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.codec.compression.Codec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -38,12 +39,12 @@ public final class FetchedBatch {
     public static FetchedBatch at(byte[] data, int start, int end, TopicPartition partition) {
         int available = end - start;
         if (available < BatchHeader.LENGTH) {
-            throw corrupt(partition, -1, "only " + available + " bytes are left", null);
+            throw corrupt(partition, -1, "only " + available + " bytes are left");
         }
         ByteBuffer buffer = ByteBuffer.wrap(data);
         int length = buffer.getInt(start + BatchHeader.TOTAL_LENGTH);
         if (length < BatchHeader.LENGTH || length > available) {
-            throw corrupt(partition, -1, "its length is " + length + ", but " + available + " bytes are left", null);
+            throw corrupt(partition, -1, "its length is " + length + ", but " + available + " bytes are left");
         }
         return new FetchedBatch(data, start, length);
     }
@@ -58,7 +59,7 @@ public final class FetchedBatch {
 
     /** Offset of the record after the last one. */
     public long nextOffset() {
-        return baseOffset() + header.getInt(start + BatchHeader.LAST_OFFSET_DELTA) + 1;
+        return baseOffset() + lastOffsetDelta() + 1;
     }
 
     public long leaderEpoch() {
@@ -71,6 +72,26 @@ public final class FetchedBatch {
 
     public int recordCount() {
         return header.getInt(start + BatchHeader.RECORD_COUNT);
+    }
+
+    int lastOffsetDelta() {
+        return header.getInt(start + BatchHeader.LAST_OFFSET_DELTA);
+    }
+
+    long baseCreateTime() {
+        return header.getLong(start + BatchHeader.BASE_CREATE_TIME);
+    }
+
+    long maxCreateTime() {
+        return header.getLong(start + BatchHeader.MAX_CREATE_TIME);
+    }
+
+    boolean hasLogAppendTime() {
+        return (data[start + BatchHeader.FLAGS] & BatchHeader.LOG_APPEND_TIME_FLAG) != 0;
+    }
+
+    private boolean hasKafkaRecords() {
+        return (attributes() & BatchHeader.KAFKA_RECORDS_BIT) != 0;
     }
 
     public long producerId() {
@@ -100,33 +121,27 @@ public final class FetchedBatch {
      * @throws ThalwegException with {@code CORRUPT_BATCH}
      */
     public void verify(BatchSeed seed, TopicPartition partition) {
-        verify(seed, partition, BatchHeader.KNOWN_ATTRIBUTES);
-        verified = true;
-    }
-
-    /** The same for a batch that is copied unopened. It may have Kafka records, and then fewer records than offsets. */
-    public void verifyAsStored(BatchSeed seed, TopicPartition partition) {
-        verify(seed, partition, BatchHeader.KNOWN_ATTRIBUTES | BatchHeader.KAFKA_RECORDS_BIT);
-    }
-
-    private void verify(BatchSeed seed, TopicPartition partition, int knownAttributes) {
+        if (verified) {
+            return;
+        }
         if (data[start] != BatchHeader.MAGIC_1) {
-            throw corrupt(partition, baseOffset(), "its magic is " + data[start], null);
+            throw corrupt(partition, baseOffset(), "its magic is " + data[start]);
         }
         if (seed.checksum(data, start, length) != header.getInt(start + BatchHeader.CRC)) {
-            throw corrupt(partition, baseOffset(), "its checksum does not match", null);
+            throw corrupt(partition, baseOffset(), "its checksum does not match");
         }
-        int unknown = attributes() & ~knownAttributes;
+        int unknown = attributes() & ~BatchHeader.KNOWN_ATTRIBUTES;
         if (unknown != 0) {
-            throw corrupt(partition, baseOffset(), "its attributes have unknown bits: " + unknown, null);
+            throw unreadable(partition, baseOffset(), "its attributes have unknown bits: " + unknown, null);
         }
         int count = recordCount();
-        int delta = header.getInt(start + BatchHeader.LAST_OFFSET_DELTA);
-        boolean fits = (attributes() & BatchHeader.KAFKA_RECORDS_BIT) == 0 ? delta == count - 1 : delta >= count - 1;
+        int delta = lastOffsetDelta();
+        boolean fits = hasKafkaRecords() ? delta >= count - 1 : delta == count - 1;
         if (count < 1 || count > BatchHeader.MAX_RECORDS || !fits) {
             String what = "its header says " + count + " records with a last offset delta of " + delta;
-            throw corrupt(partition, baseOffset(), what, null);
+            throw corrupt(partition, baseOffset(), what);
         }
+        verified = true;
     }
 
     /**
@@ -140,11 +155,8 @@ public final class FetchedBatch {
 
     /** As the other, for a reader with little memory: it also fails if they unpack to more than that. */
     public RecordCursor records(BatchSeed seed, TopicPartition partition, int mostBytes) {
-        if (!verified) {
-            verify(seed, partition);
-        }
+        verify(seed, partition);
         int section = start + BatchHeader.LENGTH;
-        long baseTime = header.getLong(start + BatchHeader.BASE_CREATE_TIME);
         try {
             int codecId = attributes() & BatchHeader.CODEC_MASK;
             Codec codec = Codec.ofId(codecId);
@@ -152,30 +164,46 @@ public final class FetchedBatch {
                 throw new IOException("unknown codec " + codecId);
             }
             if (codec == Codec.NONE) {
-                return new RecordCursor(data, section, start + length, baseTime, recordCount());
+                return cursor(data, section, start + length);
             }
-            byte[] unpacked = codec.decompress(data, section, length - BatchHeader.LENGTH, mostBytes);
-            return new RecordCursor(unpacked, 0, unpacked.length, baseTime, recordCount());
+            byte[] unpacked = hasKafkaRecords()
+                    ? codec.decompressKafkaRecords(data, section, length - BatchHeader.LENGTH, mostBytes)
+                    : codec.decompress(data, section, length - BatchHeader.LENGTH, mostBytes);
+            return cursor(unpacked, 0, unpacked.length);
         } catch (IOException | RuntimeException e) {
-            throw corrupt(partition, baseOffset(), "it cannot be decompressed: " + e.getMessage(), e);
+            throw unreadable(partition, baseOffset(), "it cannot be decompressed: " + e.getMessage(), e);
         }
+    }
+
+    private RecordCursor cursor(byte[] section, int from, int to) {
+        return hasKafkaRecords()
+                ? new KafkaCursor(section, from, to, this)
+                : new ProtobufCursor(section, from, to, this);
     }
 
     /** What to throw when the record at that offset cannot be read. */
     public ThalwegException malformed(TopicPartition partition, long offset, IOException cause) {
-        String what = "its record at offset " + offset + " cannot be read: " + cause.getMessage()
-                + "; to skip the rest of the batch, seek to offset " + nextOffset();
-        return corrupt(partition, offset, what, cause);
+        String what = "its record at offset " + offset + " cannot be read: " + cause.getMessage();
+        return unreadable(partition, offset, what, cause);
     }
 
-    static ThalwegException corrupt(TopicPartition partition, long offset, String what, @Nullable Throwable cause) {
-        return ThalwegException.of(
-                ErrorReason.CORRUPT_BATCH,
-                "corrupt batch at offset " + offset + " of " + partition + ": " + what,
-                Map.of(
-                        "topic", partition.topic(),
-                        "partition", Integer.toString(partition.partition()),
-                        "offset", Long.toString(offset)),
-                cause);
+    /** For a batch whose checksum matches: reading it again cannot help, and its end offset can be trusted. */
+    private ThalwegException unreadable(TopicPartition partition, long offset, String what, @Nullable Throwable cause) {
+        String remedy = "; to skip the rest of the batch, seek to offset " + nextOffset();
+        return corrupt(partition, offset, what + remedy, Map.of("nextOffset", Long.toString(nextOffset())), cause);
+    }
+
+    private static ThalwegException corrupt(TopicPartition partition, long offset, String what) {
+        return corrupt(partition, offset, what, Map.of(), null);
+    }
+
+    private static ThalwegException corrupt(
+            TopicPartition partition, long offset, String what, Map<String, String> more, @Nullable Throwable cause) {
+        Map<String, String> details = new HashMap<>(more);
+        details.put("topic", partition.topic());
+        details.put("partition", Integer.toString(partition.partition()));
+        details.put("offset", Long.toString(offset));
+        String message = "corrupt batch at offset " + offset + " of " + partition + ": " + what;
+        return ThalwegException.of(ErrorReason.CORRUPT_BATCH, message, details, cause);
     }
 }

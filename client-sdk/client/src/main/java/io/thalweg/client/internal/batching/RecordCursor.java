@@ -4,7 +4,6 @@ import io.thalweg.client.api.Header;
 import io.thalweg.client.api.Headers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,34 +13,35 @@ import org.jspecify.annotations.Nullable;
  * Walks over the records of one unpacked section, one at a time; what it returns about a record is valid until the next
  * call of {@link #next()}. It finds as many records as the header of the batch announces, or fails. Not thread-safe.
  */
-public final class RecordCursor {
-    private static final int ABSENT = -1;
+public abstract sealed class RecordCursor permits ProtobufCursor, KafkaCursor {
+    static final int ABSENT = -1;
 
-    private final byte[] data;
+    final byte[] data;
+    final int end;
+    int position;
+
+    // The current record, which readRecord sets:
+    int offsetDelta = -1;
+    int keyStart = ABSENT;
+    int keyLength;
+    int valueStart = ABSENT;
+    int valueLength;
+    long createTime;
+
     private final ByteBuffer window;
-    private final int end;
-    private final long baseTime;
     private final int count;
-    private int position;
     private int found;
-
-    private int keyStart = ABSENT;
-    private int keyLength;
-    private int valueStart = ABSENT;
-    private int valueLength;
-    private long createTime;
     private @Nullable List<Header> headers;
     private int headerCount;
     private int headerBytes;
     private int mostHeaders = Integer.MAX_VALUE;
     private int mostHeaderBytes = Integer.MAX_VALUE;
 
-    RecordCursor(byte[] data, int start, int end, long baseTime, int count) {
+    RecordCursor(byte[] data, int start, int end, int count) {
         this.data = data;
         this.window = ByteBuffer.wrap(data);
         this.position = start;
         this.end = end;
-        this.baseTime = baseTime;
         this.count = count;
     }
 
@@ -55,113 +55,34 @@ public final class RecordCursor {
         if (found == count) {
             return false;
         }
-        while (position < end) {
-            int tag = tag(end);
-            if (tag != Wire.FIELD_1_BYTES) {
-                skip(tag, end);
-                continue;
-            }
-            int length = length(end);
-            readRecord(position + length);
-            found++;
-            return true;
-        }
-        throw new IOException("the header says " + count + " records, but there are only " + found);
-    }
-
-    private void readRecord(int recordEnd) throws IOException {
-        keyStart = ABSENT;
-        valueStart = ABSENT;
         headers = null;
         headerCount = 0;
         headerBytes = 0;
-        createTime = baseTime;
-        while (position < recordEnd) {
-            int tag = tag(recordEnd);
-            switch (tag) {
-                case Wire.FIELD_1_BYTES -> {
-                    keyLength = length(recordEnd);
-                    keyStart = position;
-                    position += keyLength;
-                }
-                case Wire.FIELD_2_BYTES -> {
-                    valueLength = length(recordEnd);
-                    valueStart = position;
-                    position += valueLength;
-                }
-                case Wire.FIELD_3_BYTES -> {
-                    int length = length(recordEnd);
-                    addHeader(position + length);
-                }
-                case Wire.FIELD_4_VARINT -> createTime = baseTime + Wire.unZigZag(varint(recordEnd));
-                default -> skip(tag, recordEnd);
-            }
+        if (!readRecord()) {
+            throw new IOException("the header says " + count + " records, but there are only " + found);
         }
+        found++;
+        return true;
     }
 
-    private void addHeader(int headerEnd) throws IOException {
+    /** Reads the record at the position into the fields; false if the section has ended. */
+    abstract boolean readRecord() throws IOException;
+
+    /** Counts a header of that encoded size, and returns whether it is within the bounds of {@link #keepHeaders}. */
+    final boolean countHeader(int bytes) {
         headerCount++;
-        headerBytes += headerEnd - position;
-        if (headerCount > mostHeaders || headerBytes > mostHeaderBytes) {
-            position = headerEnd;
-            return;
-        }
-        String name = "";
-        int start = position;
-        int size = 0;
-        while (position < headerEnd) {
-            int tag = tag(headerEnd);
-            if (tag == Wire.FIELD_1_BYTES) {
-                int length = length(headerEnd);
-                name = new String(data, position, length, StandardCharsets.UTF_8);
-                position += length;
-            } else if (tag == Wire.FIELD_2_BYTES) {
-                size = length(headerEnd);
-                start = position;
-                position += size;
-            } else {
-                skip(tag, headerEnd);
-            }
-        }
+        headerBytes += bytes;
+        return headerCount <= mostHeaders && headerBytes <= mostHeaderBytes;
+    }
+
+    final void keepHeader(String name, int start, int length) {
         if (headers == null) {
             headers = new ArrayList<>();
         }
-        headers.add(new Header(name, data, start, size));
+        headers.add(new Header(name, data, start, length));
     }
 
-    private void skip(int tag, int limit) throws IOException {
-        switch (tag & 7) {
-            case Wire.TYPE_VARINT -> varint(limit);
-            case Wire.TYPE_FIXED64 -> position += 8;
-            case Wire.TYPE_BYTES -> {
-                int length = length(limit);
-                position += length;
-            }
-            case Wire.TYPE_FIXED32 -> position += 4;
-            default -> throw new IOException("unknown protobuf wire type in tag " + tag);
-        }
-        if (position > limit) {
-            throw new IOException("a field extends past the end of its message");
-        }
-    }
-
-    private int tag(int limit) throws IOException {
-        long tag = varint(limit);
-        if (tag <= 7 || tag > 0xffffffffL) {
-            throw new IOException("no protobuf field has the tag " + tag);
-        }
-        return (int) tag;
-    }
-
-    private int length(int limit) throws IOException {
-        long length = varint(limit);
-        if (length < 0 || length > limit - position) {
-            throw new IOException("a field of " + length + " bytes extends past the end of its message");
-        }
-        return (int) length;
-    }
-
-    private long varint(int limit) throws IOException {
+    final long varint(int limit) throws IOException {
         long value = 0;
         for (int shift = 0; shift < 64; shift += 7) {
             if (position >= limit) {
@@ -174,6 +95,11 @@ public final class RecordCursor {
             }
         }
         throw new IOException("a varint is longer than ten bytes");
+    }
+
+    /** The offset of the record minus the base offset of its batch. */
+    public int offsetDelta() {
+        return offsetDelta;
     }
 
     /** The bytes of the key in a buffer that this cursor reuses, or null if it has none. */

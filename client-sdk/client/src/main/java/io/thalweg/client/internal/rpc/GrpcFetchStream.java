@@ -76,6 +76,7 @@ final class GrpcFetchStream implements FetchStream {
                 .setOffset(command.offset())
                 .setRack(command.rack())
                 .setFromFollower(command.fromFollower())
+                .setAsStored(true)
                 .setReadUncommitted(command.isolation() == Isolation.READ_UNCOMMITTED);
         if (command.positionEpoch() >= 0) {
             open.setPositionEpoch(command.positionEpoch());

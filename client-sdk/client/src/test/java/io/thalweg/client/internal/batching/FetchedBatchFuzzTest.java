@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
+import io.thalweg.codec.compression.Codec;
+import io.thalweg.codec.compression.SnappyBlocks;
 import io.thalweg.fuzzing.Allocation;
 import io.thalweg.fuzzing.FuzzRules;
 import io.thalweg.fuzzing.HexFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
@@ -27,7 +30,10 @@ final class FetchedBatchFuzzTest implements FuzzRules {
 
     @Override
     public List<byte[]> seeds() throws Exception {
-        return HexFiles.read(Path.of("../../docs/design/batch-format"));
+        List<byte[]> seeds = new ArrayList<>(HexFiles.read(Path.of("../../docs/design/batch-format")));
+        byte[] section = KafkaSections.concat(KafkaSections.record(0, 0, "one"), KafkaSections.record(3, 7, "two"));
+        seeds.add(KafkaSections.batch(Codec.SNAPPY, 2, 4, SnappyBlocks.compress(section)));
+        return seeds;
     }
 
     @Override
@@ -49,7 +55,10 @@ final class FetchedBatchFuzzTest implements FuzzRules {
         long bytes = 0;
         RecordCursor cursor = batch.records(SEED, PARTITION);
         try {
-            while (cursor.next()) {
+            for (int last = -1; cursor.next(); last = cursor.offsetDelta()) {
+                if (cursor.offsetDelta() <= last || cursor.offsetDelta() > batch.lastOffsetDelta()) {
+                    throw new AssertionError("offset delta " + cursor.offsetDelta() + " after " + last);
+                }
                 ByteBuffer key = cursor.key();
                 bytes += key == null ? 0 : key.remaining();
                 ByteBuffer value = cursor.value();

@@ -55,20 +55,23 @@ final class GoldenBatchTest {
         assertThat(written(new ProducerStamp(4711, 3, 90))).isEqualTo(golden("idempotent"));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"kafka-records", "kafka-sparse"})
-    void shouldCopyKafkaRecordsButNeverTakeThemForItsOwn(String name) throws Exception {
-        byte[] data = golden(name);
+    @Test
+    void shouldTakeTheOffsetsOfASparseBatchFromItsRecords() throws Exception {
+        byte[] data = golden("kafka-sparse");
         FetchedBatch batch = FetchedBatch.at(data, 0, data.length, PARTITION);
-
-        batch.verifyAsStored(SEED, PARTITION);
+        RecordCursor records = batch.records(SEED, PARTITION);
 
         assertThat(batch.nextOffset()).isEqualTo(1003);
-        assertThatThrownBy(() -> batch.records(SEED, PARTITION)).hasMessageContaining("unknown bits");
+        assertThat(records.next()).isTrue();
+        assertThat(records.offsetDelta()).isZero();
+        assertThat(records.next()).isTrue();
+        assertThat(records.offsetDelta()).isEqualTo(2);
+        assertThat(records.createTime()).isEqualTo(BASE_TIME - 5);
+        assertThat(records.next()).isFalse();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"none", "gzip", "snappy", "lz4", "zstd", "idempotent", "stamped"})
+    @ValueSource(strings = {"none", "gzip", "snappy", "lz4", "zstd", "idempotent", "stamped", "kafka-records"})
     void shouldReadTheThreeRecords(String name) throws Exception {
         byte[] data = golden(name);
         RecordCursor records = FetchedBatch.at(data, 0, data.length, PARTITION).records(SEED, PARTITION);

@@ -104,7 +104,7 @@ public final class ClusterCopying implements Copying {
         int at = 0;
         while (at < batches.length) {
             FetchedBatch batch = FetchedBatch.at(batches, at, batches.length, log.partition());
-            batch.verifyAsStored(seed, log.partition());
+            batch.verify(seed, log.partition());
             found.add(new StoredBatch(
                     batch.baseOffset(),
                     batch.nextOffset(),

@@ -114,10 +114,11 @@ final class ChunkReader<K, V> {
             throw known;
         }
         try {
-            recordOffset++;
-            return open.next();
+            boolean found = open.next();
+            recordOffset = openedBatch().baseOffset() + open.offsetDelta();
+            return found;
         } catch (IOException e) {
-            ThalwegException failure = openedBatch().malformed(entry.partition(), recordOffset, e);
+            ThalwegException failure = openedBatch().malformed(entry.partition(), recordOffset + 1, e);
             malformed = failure;
             throw failure;
         }

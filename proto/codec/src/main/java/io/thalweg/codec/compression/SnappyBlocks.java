@@ -1,7 +1,7 @@
-package io.thalweg.broker.record;
+package io.thalweg.codec.compression;
 
-import io.thalweg.codec.compression.Codec;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -10,9 +10,9 @@ import java.util.Arrays;
  * Snappy as most of Kafka's clients write it, in the framing of snappy-java: a header, then raw blocks, each behind its
  * length. The library's own stream allocates whatever a length claims.
  */
-final class SnappyBlocks extends InputStream {
+public final class SnappyBlocks extends InputStream {
     /** The magic, a version, and the oldest version that can read it. */
-    static final int HEADER_BYTES = 16;
+    public static final int HEADER_BYTES = 16;
 
     private static final long MAGIC = 0x82534E4150505900L;
     private static final int BLOCK_BYTES = 32 << 10;
@@ -22,17 +22,18 @@ final class SnappyBlocks extends InputStream {
     private ByteBuffer block = ByteBuffer.allocate(0);
 
     /** @param maxBytes bound on one block after decompression */
-    SnappyBlocks(ByteBuffer section, int maxBytes) {
+    public SnappyBlocks(ByteBuffer section, int maxBytes) {
         this.section = section.slice();
         this.maxBytes = maxBytes;
     }
 
     /** Whether the header begins there. No raw block begins like it. */
-    static boolean isFramed(ByteBuffer bytes, int at) {
+    public static boolean isFramed(ByteBuffer bytes, int at) {
         return bytes.limit() - at >= HEADER_BYTES && bytes.getLong(at) == MAGIC;
     }
 
-    static byte[] compress(byte[] section) {
+    /** Compresses a section into a header and blocks. */
+    public static byte[] compress(byte[] section) {
         ByteArrayOutputStream framed = new ByteArrayOutputStream(HEADER_BYTES + section.length / 2);
         framed.writeBytes(ByteBuffer.allocate(HEADER_BYTES)
                 .putLong(MAGIC)
@@ -50,12 +51,15 @@ final class SnappyBlocks extends InputStream {
     }
 
     @Override
-    public int read() {
+    public int read() throws IOException {
         return hasMore() ? block.get() & 0xff : -1;
     }
 
     @Override
-    public int read(byte[] into, int at, int most) {
+    public int read(byte[] into, int at, int most) throws IOException {
+        if (most == 0) {
+            return 0;
+        }
         if (!hasMore()) {
             return -1;
         }
@@ -64,7 +68,7 @@ final class SnappyBlocks extends InputStream {
         return count;
     }
 
-    private boolean hasMore() {
+    private boolean hasMore() throws IOException {
         while (!block.hasRemaining() && section.hasRemaining()) {
             if (isFramed(section, section.position())) {
                 section.position(section.position() + HEADER_BYTES);
@@ -72,10 +76,11 @@ final class SnappyBlocks extends InputStream {
             }
             int length = section.remaining() < Integer.BYTES ? -1 : section.getInt();
             if (length < 1 || length > section.remaining()) {
-                throw new MalformedBatchException("a snappy block is truncated");
+                throw new IOException("a snappy block is truncated");
             }
-            block = Sections.decompress(Codec.SNAPPY, section.slice(section.position(), length), maxBytes);
-            section.position(section.position() + length);
+            byte[] compressed = new byte[length];
+            section.get(compressed);
+            block = ByteBuffer.wrap(Codec.SNAPPY.decompress(compressed, 0, length, maxBytes));
         }
         return block.hasRemaining();
     }
