@@ -89,10 +89,15 @@ final class Connection extends ChannelDuplexHandler {
      * @param arena memory for large messages; null to receive them on the heap
      */
     Connection(Owner owner, boolean dialled, @Nullable FrameArena arena) {
+        this(owner, dialled, arena, null);
+    }
+
+    /** @param arrays for large messages on the heap; null to allocate each */
+    Connection(Owner owner, boolean dialled, @Nullable FrameArena arena, @Nullable FrameArrays arrays) {
         this.hasArena = arena != null;
         this.owner = owner;
         this.dialled = dialled;
-        this.reader = new FrameReader(dialled, arena);
+        this.reader = new FrameReader(dialled, arena, arrays);
     }
 
     Outgoing outgoing() {

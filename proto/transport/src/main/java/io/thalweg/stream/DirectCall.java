@@ -80,7 +80,8 @@ final class DirectCall<Q, A> extends DeferredCall<Q, A> {
 
     /** One connection that is dialled for the call. It becomes the delegate when the server answers the greeting. */
     private final class Attempt extends ClientCall<Q, A> implements Connection.Owner {
-        private final Connection connection = new Connection(this, true, options.getOption(FrameArena.OPTION));
+        private final Connection connection =
+                new Connection(this, true, options.getOption(FrameArena.OPTION), options.getOption(FrameArrays.OPTION));
         private final Listener<A> listener;
         private final Metadata headers;
 

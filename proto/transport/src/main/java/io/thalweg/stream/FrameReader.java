@@ -25,6 +25,7 @@ final class FrameReader {
 
     private final int reservedUnseen;
     private final @Nullable FrameArena arena;
+    private final @Nullable FrameArrays arrays;
     private int mostBytes = MOST_BYTES;
     private int head;
     private int headBytes;
@@ -36,6 +37,11 @@ final class FrameReader {
 
     /** @param dialled whether this end chose the other one, and so believes the lengths that it announces */
     FrameReader(boolean dialled, @Nullable FrameArena arena) {
+        this(dialled, arena, null);
+    }
+
+    FrameReader(boolean dialled, @Nullable FrameArena arena, @Nullable FrameArrays arrays) {
+        this.arrays = arrays;
         this.arena = arena;
         this.reservedUnseen = dialled ? MOST_BYTES : RESERVED_FOR_ANYBODY;
     }
@@ -131,13 +137,17 @@ final class FrameReader {
         return body == null ? 0 : body.length;
     }
 
+    private byte[] allocate(int bytes) {
+        return arrays == null ? new byte[bytes] : arrays.take(bytes);
+    }
+
     private @Nullable HeldMessage take(ByteBuf bytes, int length) {
-        byte[] all = body == null ? new byte[reserved(length, bytes.readableBytes())] : body;
+        byte[] all = body == null ? allocate(reserved(length, bytes.readableBytes())) : body;
         while (bodyBytes < length && bytes.isReadable()) {
             if (bodyBytes == all.length) {
                 all = Arrays.copyOf(all, reserved(length, bodyBytes));
             }
-            int more = Math.min(bytes.readableBytes(), all.length - bodyBytes);
+            int more = Math.min(bytes.readableBytes(), Math.min(length, all.length) - bodyBytes);
             bytes.readBytes(all, bodyBytes, more);
             bodyBytes += more;
         }
@@ -147,6 +157,6 @@ final class FrameReader {
         }
         body = null;
         bodyBytes = 0;
-        return new HeldMessage(all);
+        return new HeldMessage(all, length);
     }
 }

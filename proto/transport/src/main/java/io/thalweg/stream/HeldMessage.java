@@ -11,8 +11,8 @@ import java.nio.ByteBuffer;
  * copies.
  */
 public final class HeldMessage extends ByteArrayInputStream implements KnownLength {
-    HeldMessage(byte[] content) {
-        super(content);
+    HeldMessage(byte[] content, int length) {
+        super(content, 0, length);
     }
 
     /** What is left of a message, in an array of its own. What gRPC has received is copied into one. */

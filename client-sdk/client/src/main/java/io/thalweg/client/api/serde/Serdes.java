@@ -2,6 +2,7 @@ package io.thalweg.client.api.serde;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.UUID;
 
 /** Built-in serdes, which need no additional library. All are stateless and thread-safe. */
@@ -65,6 +66,13 @@ public final class Serdes {
     }
 
     private static byte[] readBytes(ByteBuffer data) {
+        if (data.hasArray()) {
+            // Unlike a bulk get, this does not clear the new array first.
+            int start = data.arrayOffset() + data.position();
+            int end = start + data.remaining();
+            data.position(data.limit());
+            return Arrays.copyOfRange(data.array(), start, end);
+        }
         byte[] bytes = new byte[data.remaining()];
         data.get(bytes);
         return bytes;

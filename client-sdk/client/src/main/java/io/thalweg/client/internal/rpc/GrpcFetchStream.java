@@ -17,6 +17,7 @@ import io.thalweg.proto.v1.FetchCredit;
 import io.thalweg.proto.v1.FetchEvent;
 import io.thalweg.proto.v1.FetchResponse;
 import io.thalweg.proto.v1.OpenPartition;
+import io.thalweg.stream.FrameArrays;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -31,15 +32,17 @@ final class GrpcFetchStream implements FetchStream {
     }
 
     static FetchStream open(Channel broker, FetchStream.Listener listener) {
+        FrameArrays arrays = new FrameArrays();
+        CallOptions options = CallOptions.DEFAULT.withOption(FrameArrays.OPTION, arrays);
         OutStream<FetchCommand, FetchEvent> stream =
-                new OutStream<>(event -> deliver(event, listener), () -> {}, listener::onClosed);
-        ClientCalls.asyncBidiStreamingCall(broker.newCall(FetchEvents.method(), CallOptions.DEFAULT), stream);
+                new OutStream<>(event -> deliver(event, arrays, listener), () -> {}, listener::onClosed);
+        ClientCalls.asyncBidiStreamingCall(broker.newCall(FetchEvents.method(), options), stream);
         return new GrpcFetchStream(stream);
     }
 
-    private static void deliver(FetchEvent event, FetchStream.Listener listener) {
+    private static void deliver(FetchEvent event, FrameArrays arrays, FetchStream.Listener listener) {
         switch (event.getEventCase()) {
-            case DATA -> listener.onData(toData(event.getSubscription(), event.getData()));
+            case DATA -> listener.onData(toData(event.getSubscription(), event.getData(), arrays));
             case ENDED -> {
                 BrokerError error = StatusMapper.toError(event.getEnded());
                 listener.onEnded(event.getSubscription(), error);
@@ -51,7 +54,7 @@ final class GrpcFetchStream implements FetchStream {
         }
     }
 
-    private static FetchedData toData(int subscription, FetchResponse response) {
+    private static FetchedData toData(int subscription, FetchResponse response, FrameArrays arrays) {
         ByteString batches = response.getBatches();
         Window window = new Window();
         try {
@@ -60,11 +63,10 @@ final class GrpcFetchStream implements FetchStream {
             throw new UncheckedIOException(e);
         }
         byte[] bytes = window.bytes;
-        if (bytes == null || window.length != batches.size()) {
-            bytes = batches.toByteArray();
-            return new FetchedData(subscription, response.getHighWatermark(), bytes, 0, bytes.length);
-        }
-        return new FetchedData(subscription, response.getHighWatermark(), bytes, window.offset, window.length);
+        ByteBuffer content = bytes == null || window.length != batches.size()
+                ? ByteBuffer.wrap(batches.toByteArray())
+                : ByteBuffer.wrap(bytes, window.offset, window.length);
+        return new FetchedData(subscription, response.getHighWatermark(), content, arrays::recycle);
     }
 
     @Override

@@ -129,6 +129,7 @@ final class FetchSession {
 
     /** Data of this entry are done with. */
     void consumed(FetchEntry.Data entry) {
+        entry.data().release();
         buffered.addAndGet(-entry.data().length());
         core.loop().execute(() -> entry.fetcher().consumed(entry.data().length()));
     }

@@ -1,5 +1,9 @@
 package io.thalweg.client.internal.runtime.port;
 
+import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
 /** Whole batches that a broker pushed: {@code length} bytes of an array that belongs to the receiver now. */
 public final class FetchedData {
     private final int subscription;
@@ -7,13 +11,16 @@ public final class FetchedData {
     private final byte[] bytes;
     private final int offset;
     private final int length;
+    private @Nullable Consumer<byte[]> pool;
 
-    public FetchedData(int subscription, long highWatermark, byte[] bytes, int offset, int length) {
+    /** @param pool takes the array back */
+    public FetchedData(int subscription, long highWatermark, ByteBuffer batches, Consumer<byte[]> pool) {
         this.subscription = subscription;
         this.highWatermark = highWatermark;
-        this.bytes = bytes;
-        this.offset = offset;
-        this.length = length;
+        this.bytes = batches.array();
+        this.offset = batches.arrayOffset() + batches.position();
+        this.length = batches.remaining();
+        this.pool = pool;
     }
 
     public int subscription() {
@@ -38,5 +45,14 @@ public final class FetchedData {
 
     public int length() {
         return length;
+    }
+
+    /** Lets another message use the array, which must not be read afterwards. Further calls do nothing. */
+    public void release() {
+        Consumer<byte[]> owner = pool;
+        pool = null;
+        if (owner != null) {
+            owner.accept(bytes);
+        }
     }
 }
