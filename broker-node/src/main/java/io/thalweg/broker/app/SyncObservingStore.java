@@ -1,5 +1,6 @@
 package io.thalweg.broker.app;
 
+import io.thalweg.broker.log.BatchFiles;
 import io.thalweg.broker.log.BatchOutline;
 import io.thalweg.broker.log.DoubtedClock;
 import io.thalweg.broker.log.LogChanges;
@@ -70,6 +71,11 @@ final class SyncObservingStore implements LogStore {
     public LogSlice readForClients(
             LogId log, long fromOffset, long endOffsetExclusive, int maxBytes, IntFunction<ByteBuffer> memory) {
         return store.readForClients(log, fromOffset, endOffsetExclusive, maxBytes, memory);
+    }
+
+    @Override
+    public @Nullable BatchFiles openFiles(LogId log, long fromOffset, long endOffsetExclusive, int maxBytes) {
+        return store.openFiles(log, fromOffset, endOffsetExclusive, maxBytes);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.thalweg.broker.compaction;
 
+import io.thalweg.broker.log.BatchFiles;
 import io.thalweg.broker.log.BatchOutline;
 import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.log.LogStore;
@@ -12,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A log as clients see it: the batches of the clean section, then those from its cut on, without the withheld ones.
@@ -72,6 +74,13 @@ public record LogicalLog(LogStore store, LogId id, LogLayout layout, Transaction
         }
         List<Part> parts = directory().partsFrom(offset);
         return parts.isEmpty() ? LogSlice.empty(offset) : slice(batchesOf(parts.get(0)), offset, maxBytes);
+    }
+
+    /** As {@link LogStore#openFiles}; null below the cut, where the batches are in the clean section. */
+    public @Nullable BatchFiles openFiles(long offset, long end, int maxBytes) {
+        CleanSection cleanSection = layout.cleanSection();
+        boolean cleaned = cleanSection != null && offset < Math.max(cleanSection.recordsEnd(), layout.cut());
+        return cleaned ? null : store.openFiles(id, offset, end, maxBytes);
     }
 
     /** As {@link LogStore#offsetForTime}, from the log start to the high watermark. */

@@ -80,6 +80,15 @@ public interface LogStore extends AutoCloseable {
             LogId log, long fromOffset, long endOffsetExclusive, int maxBytes, IntFunction<ByteBuffer> memory);
 
     /**
+     * As {@link #readForClients}, but leaves the batches in their files. The caller closes the result.
+     *
+     * @return null if they must be read instead: they are small, very recent, withheld, or fail a check
+     */
+    default @Nullable BatchFiles openFiles(LogId log, long fromOffset, long endOffsetExclusive, int maxBytes) {
+        return null;
+    }
+
+    /**
      * Visits batches without reading them, from the one that contains an offset, or from the log start if that is
      * later, and none that reaches above the end.
      *

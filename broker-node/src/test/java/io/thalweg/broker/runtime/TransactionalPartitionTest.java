@@ -98,6 +98,19 @@ final class TransactionalPartitionTest {
     }
 
     @Test
+    void shouldNotSendAnAbortedBatchStraightFromItsFile() {
+        write(1, "k=aborted");
+        end(1, false);
+
+        // The next leader has no tail.
+        partition.stop(partition.leaderId());
+
+        assertThat(values(ReadMode.UNCOMMITTED)).containsExactly("aborted");
+        assertThat(partition.leader().openFiles(ID, 0, OptionalLong.empty(), 1 << 20, ReadMode.COMMITTED))
+                .isNull();
+    }
+
+    @Test
     void shouldEndATransactionThatItsCoordinatorHasForgotten() {
         write(1, "k=lost");
         write(2, "k=behind");

@@ -212,6 +212,20 @@ final class ConsumerTest {
     }
 
     @Test
+    void shouldFetchDamagedBatchesAgainThatTheBrokerHasNotVerified() {
+        send(0, 0, 10);
+        try (Consumer<String, String> consumer = consumer().build()) {
+            consumer.assign(List.of(P0));
+            assertThat(offsets(consumer, 10)).isEqualTo(range(0, 10));
+
+            cluster.partition("orders", 0).damageFile();
+            send(0, 10, 100);
+
+            assertThat(offsets(consumer, 90)).isEqualTo(range(10, 100));
+        }
+    }
+
+    @Test
     void shouldStartAnewWhereThePolicySaysWhenTheOffsetIsGone() {
         send(0, 0, 100);
         cluster.partition("orders", 0).trimTo(50);

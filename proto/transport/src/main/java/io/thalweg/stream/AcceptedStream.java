@@ -83,7 +83,8 @@ final class AcceptedStream implements Connection.Owner {
         ServerStreamTracer traced = port.tracer(opening.getMethod(), headers);
         tracer = traced;
         connection.opened();
-        context = traced.filterContext(Context.ROOT);
+        boolean plaintext = channel.pipeline().get(SslHandler.class) == null;
+        context = traced.filterContext(Context.ROOT.withValue(FilePayload.SUPPORTED, plaintext));
         context.run(() -> call = AcceptedCall.start(method, headers, connection, attributes()));
     }
 

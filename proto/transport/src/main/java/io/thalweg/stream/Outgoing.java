@@ -32,6 +32,7 @@ final class Outgoing {
     private final Queue<Object> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicLong waitingBytes = new AtomicLong();
     private final AtomicBoolean scheduled = new AtomicBoolean();
+    private final UnsentFiles files = new UnsentFiles(this::schedule);
     private volatile long readyBelow = 32 << 10;
     private volatile @Nullable ChannelHandlerContext connection;
     private volatile boolean over;
@@ -52,6 +53,9 @@ final class Outgoing {
     /** Sends a message, which knows its length. */
     void send(InputStream message) {
         waitingBytes.addAndGet(length(message));
+        if (message instanceof FileMessage fromFiles) {
+            files.add(fromFiles.payload());
+        }
         add(message);
     }
 
@@ -145,7 +149,7 @@ final class Outgoing {
         }
         int frames = 0;
         long bytes = 0;
-        while (!last && open.channel().isWritable()) {
+        while (!last && open.channel().isWritable() && files.hasRoom()) {
             Object next = waiting.poll();
             if (next == null) {
                 break;
@@ -157,6 +161,7 @@ final class Outgoing {
         if (frames > 0) {
             flush(open, bytes / frames);
         }
+        files.watch(open);
         boolean isFull = waitingBytes.get() >= readyBelow;
         boolean hasRoomAgain = wasFull && !isFull;
         wasFull = isFull;
@@ -176,7 +181,11 @@ final class Outgoing {
     private void write(ChannelHandlerContext open, Object next) {
         if (next instanceof InputStream message) {
             int length = length(message);
-            open.write(Frame.of(message, open.alloc()), open.voidPromise());
+            if (message instanceof FileMessage fromFiles) {
+                files.write(open, fromFiles);
+            } else {
+                open.write(Frame.of(message, open.alloc()), open.voidPromise());
+            }
             wasFull |= waitingBytes.getAndAdd(-length) >= readyBelow;
         } else if (next instanceof StreamControl control && control.hasEnd()) {
             last = true;

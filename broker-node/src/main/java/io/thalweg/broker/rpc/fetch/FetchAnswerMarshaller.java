@@ -5,6 +5,8 @@ import com.google.protobuf.WireFormat;
 import io.grpc.MethodDescriptor;
 import io.thalweg.proto.v1.FetchEvent;
 import io.thalweg.proto.v1.FetchResponse;
+import io.thalweg.stream.FileMessage;
+import io.thalweg.stream.FilePayload;
 import io.thalweg.stream.Payload;
 import io.thalweg.stream.PayloadMessage;
 import java.io.IOException;
@@ -23,6 +25,10 @@ final class FetchAnswerMarshaller implements MethodDescriptor.Marshaller<FetchAn
 
     @Override
     public InputStream stream(FetchAnswer answer) {
+        FilePayload files = answer.files();
+        if (files != null) {
+            return new FileMessage(head(answer.event(), (int) files.count()), files);
+        }
         Payload batches = answer.batches();
         return batches == null
                 ? generated.stream(answer.event())

@@ -10,6 +10,7 @@ import io.thalweg.broker.rpc.StatusMapper;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.authorization.TopicCheck;
 import io.thalweg.broker.runtime.access.CommittedBatches;
+import io.thalweg.broker.runtime.access.CommittedFiles;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.security.quota.Direction;
 import io.thalweg.broker.security.quota.Throttle;
@@ -21,6 +22,7 @@ import io.thalweg.proto.v1.FetchCommand;
 import io.thalweg.proto.v1.FetchEvent;
 import io.thalweg.proto.v1.OpenPartition;
 import io.thalweg.proto.v1.Redirect;
+import io.thalweg.stream.FilePayload;
 import io.thalweg.stream.Payload;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -69,6 +71,7 @@ final class FetchStream implements StreamObserver<FetchCommand> {
     private final OpenCount allSubscriptions;
     private final Caller caller;
     private final Throttle throttle;
+    private final boolean sendsFiles = FilePayload.SUPPORTED.get();
     private final Queue<FetchCommand> commands = new ConcurrentLinkedQueue<>();
     private final Set<Integer> woken = ConcurrentHashMap.newKeySet();
     private final SerialTask task;
@@ -274,7 +277,8 @@ final class FetchStream implements StreamObserver<FetchCommand> {
                 tellEnd(number, tooMany());
                 return;
             }
-            FetchSubscription subscription = new FetchSubscription(open, partition);
+            boolean fromFiles = sendsFiles && open.getAsStored() && open.getAllowUnverified();
+            var subscription = new FetchSubscription(open, partition, fromFiles ? new FileReads(parts) : null);
             subscriptions.put(number, subscription);
             if (subscription.needsReview() && reviews == null) {
                 reviews = parts.timer()
@@ -319,6 +323,17 @@ final class FetchStream implements StreamObserver<FetchCommand> {
 
     private void push(FetchSubscription subscription) {
         int bytes = credit.upTo(throttle.portion(MESSAGE_BYTES));
+        FileReads fileReads = subscription.fileReads();
+        CommittedFiles files = fileReads == null ? null : fileReads.open(subscription, bytes);
+        if (fileReads != null && files != null) {
+            account(
+                    subscription,
+                    files.positions(),
+                    files.batches().records(),
+                    files.batches().bytes());
+            client.onNext(fileReads.response(subscription.number(), files));
+            return;
+        }
         try (ReadMemory memory = new ReadMemory(parts.memory())) {
             parts.partitions()
                     .read(
@@ -360,10 +375,7 @@ final class FetchStream implements StreamObserver<FetchCommand> {
         if (bytes == 0 && subscription.told()) {
             return;
         }
-        credit.spend(bytes);
-        throttle.charge(bytes);
-        subscription.advance(bytes == 0 ? subscription.offset() : data.nextOffset());
-        parts.listener().onFetched(subscription.partition().topic(), data.records(), bytes);
+        account(subscription, data, data.records(), bytes);
         Payload fromDisk = bytes == 0 ? null : memory.take();
         client.onNext(new FetchAnswer(
                 FetchEvent.newBuilder()
@@ -371,6 +383,14 @@ final class FetchStream implements StreamObserver<FetchCommand> {
                         .setData(fromDisk == null ? FetchAnswers.of(data) : FetchAnswers.withoutBatches(data))
                         .build(),
                 fromDisk));
+    }
+
+    /** Charges for a response, moves the subscription past it, and gives it another turn if there is more. */
+    private void account(FetchSubscription subscription, CommittedBatches data, int records, int bytes) {
+        credit.spend(bytes);
+        throttle.charge(bytes);
+        subscription.advance(bytes == 0 ? subscription.offset() : data.nextOffset());
+        parts.listener().onFetched(subscription.partition().topic(), records, bytes);
         if (subscription.offset()
                 < (subscription.mode().committed() ? data.lastStableOffset() : data.highWatermark())) {
             turns.add(subscription);

@@ -15,12 +15,14 @@ final class FetchSubscription {
     private final ReadMode mode;
     private final String rack;
     private final boolean asStored;
+    private final @Nullable FileReads fileReads;
     private long offset;
     private OptionalLong positionEpoch;
     private boolean told;
     private @Nullable Subscription wakeUps;
 
-    FetchSubscription(OpenPartition open, PartitionId partition) {
+    FetchSubscription(OpenPartition open, PartitionId partition, @Nullable FileReads fileReads) {
+        this.fileReads = fileReads;
         ReadMode isolation = NativeBatches.mode(open.getReadUncommitted());
         this.mode = open.getFromFollower() ? isolation.orFollower() : isolation;
         this.rack = open.getRack();
@@ -56,6 +58,12 @@ final class FetchSubscription {
     /** Whether the client decodes Kafka records. */
     boolean asStored() {
         return asStored;
+    }
+
+    /** Null unless both the client and its connection take batches straight from files. */
+    @Nullable
+    FileReads fileReads() {
+        return fileReads;
     }
 
     long offset() {

@@ -71,6 +71,16 @@ public interface PartitionAccess {
     }
 
     /**
+     * As {@link #read}, but leaves the batches in their files, and their checksums to the receiver. Blocks likewise.
+     *
+     * @return null wherever that is impossible or slower, and instead of a refusal; then call {@link #read}
+     */
+    default @Nullable CommittedFiles openFiles(
+            PartitionId partition, long offset, OptionalLong positionEpoch, int maxBytes, ReadMode mode) {
+        return null;
+    }
+
+    /**
      * Appends a transaction's marker to a partition that this broker leads, even on a nearly full disk, and whether or
      * not the transaction is open there. The listener is called as for {@link #append} with {@link Acks#ALL}.
      */

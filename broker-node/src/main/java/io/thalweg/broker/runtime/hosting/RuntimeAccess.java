@@ -7,6 +7,7 @@ import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.runtime.access.AppendListener;
 import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.broker.runtime.access.CommittedBatches;
+import io.thalweg.broker.runtime.access.CommittedFiles;
 import io.thalweg.broker.runtime.access.EpochEnd;
 import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionAccess;
@@ -124,6 +125,21 @@ public final class RuntimeAccess implements PartitionAccess {
         } catch (LogDamage damage) {
             Refusal faulted = damaged(found, damage);
             return new Outcome.Refused<>(asFollower ? notHosted(partition) : faulted);
+        }
+    }
+
+    @Override
+    public @Nullable CommittedFiles openFiles(
+            PartitionId partition, long offset, OptionalLong positionEpoch, int maxBytes, ReadMode mode) {
+        HostedPartition found = hosted.get(partition);
+        if (found == null || (mode.allowsFollower() && !found.reader().isLeading() && !admitsAsFollower(found))) {
+            return null;
+        }
+        try {
+            return found.reader().openFiles(offset, positionEpoch, maxBytes, mode);
+        } catch (LogDamage damage) {
+            // The read that follows confirms and reports it.
+            return null;
         }
     }
 

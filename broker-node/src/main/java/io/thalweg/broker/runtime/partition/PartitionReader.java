@@ -2,11 +2,13 @@ package io.thalweg.broker.runtime.partition;
 
 import io.thalweg.broker.compaction.LogLayout;
 import io.thalweg.broker.compaction.LogicalLog;
+import io.thalweg.broker.log.BatchFiles;
 import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.record.CompactionRecords;
 import io.thalweg.broker.record.CopiedBatches;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.runtime.access.CommittedBatches;
+import io.thalweg.broker.runtime.access.CommittedFiles;
 import io.thalweg.broker.runtime.access.EpochEnd;
 import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionPositions;
@@ -130,8 +132,7 @@ public final class PartitionReader {
         environment.listener().read(recent != null, stored.bytes());
         CommittedBatches visible = visible(before, request, stored);
         Published after = source.get();
-        boolean sameRole = asFollower ? after.serving().match() == before.serving().match() : after.leading();
-        if (!sameRole || !sameEpoch(before, after)) {
+        if (!stillServes(before, after, asFollower)) {
             return new Outcome.Refused<>(new Refusal.ByReplica(after.notLeader()));
         }
         boolean empty = stored.batches().isEmpty();
@@ -145,6 +146,41 @@ public final class PartitionReader {
         return again instanceof Outcome.Found<CommittedBatches> data
                 ? new Outcome.Found<>(into(memory, data.value()))
                 : again;
+    }
+
+    private static boolean stillServes(Published before, Published after, boolean asFollower) {
+        boolean sameRole =
+                asFollower ? after.serving().match() == before.serving().match() : after.leading();
+        return sameRole && sameEpoch(before, after);
+    }
+
+    /** As {@code PartitionAccess.openFiles}. Batches of transactions may have to be rewritten, so they are left out. */
+    public @Nullable CommittedFiles openFiles(long offset, OptionalLong positionEpoch, int maxBytes, ReadMode mode) {
+        Published before = source.get();
+        boolean asFollower = mode.allowsFollower() && servesAsFollower(before, offset);
+        long end = mode.committed()
+                ? logOf(before).stableEnd()
+                : before.positions().highWatermark();
+        if (!(before.leading() || asFollower)
+                || offset >= end
+                || refusal(before, offset, positionEpoch) != null
+                || before.transactions().hasBatchesFrom(offset)
+                || tail.read(offset, end, 1) != null) {
+            return null;
+        }
+        BatchFiles files = logOf(before).openFiles(offset, end, maxBytes);
+        if (files == null) {
+            return null;
+        }
+        if (!stillServes(before, source.get(), asFollower)) {
+            files.close();
+            return null;
+        }
+        environment.listener().read(false, files.bytes());
+        if (asFollower) {
+            environment.listener().servedAsFollower(files.bytes());
+        }
+        return new CommittedFiles(files, data(before, List.of(), files.nextOffset()));
     }
 
     /** The batches as the reader may see them, in new memory; null if it may see them as stored. */

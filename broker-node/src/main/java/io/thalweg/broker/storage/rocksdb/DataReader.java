@@ -1,6 +1,7 @@
 package io.thalweg.broker.storage.rocksdb;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.thalweg.broker.log.BatchFiles;
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogHead;
 import io.thalweg.broker.record.EpochOffset;
@@ -20,12 +21,14 @@ import org.rocksdb.RocksIterator;
 final class DataReader implements AutoCloseable {
     private final Database database;
     private final TableFiles tables;
+    private final BatchOpener opener;
     private final ReadOptions options = new ReadOptions().setFillCache(false).setVerifyChecksums(false);
 
     /** @param maxBlocks see {@link TableFiles} */
     DataReader(Database database, int maxBlocks) {
         this.database = database;
         this.tables = new TableFiles(database.rocks(), maxBlocks);
+        this.opener = new BatchOpener(database, tables);
     }
 
     static byte[] key(long position) {
@@ -131,6 +134,12 @@ final class DataReader implements AutoCloseable {
         }
     }
 
+    /** {@link BatchOpener#open}. */
+    @Nullable
+    BatchFiles openFiles(LogHead head, List<IndexEntry> entries) {
+        return opener.open(head, entries);
+    }
+
     /** Closes the open tables, so that deleted ones free their space. */
     void closeFiles() {
         tables.close();
@@ -172,7 +181,7 @@ final class DataReader implements AutoCloseable {
     }
 
     /** Returns the last entry that begins at or below the offset, or null. */
-    private static @Nullable EpochOffset epochAt(List<EpochOffset> epochs, long offset) {
+    static @Nullable EpochOffset epochAt(List<EpochOffset> epochs, long offset) {
         int low = 0;
         int high = epochs.size();
         while (low < high) {
@@ -189,6 +198,7 @@ final class DataReader implements AutoCloseable {
     @Override
     public void close() {
         tables.close();
+        opener.close();
         options.close();
     }
 }

@@ -1,5 +1,6 @@
 package io.thalweg.broker.storage.rocksdb;
 
+import io.thalweg.broker.log.BatchFiles;
 import io.thalweg.broker.log.BatchOutline;
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogHead;
@@ -88,6 +89,15 @@ final class LogReader {
                 plan = again;
             }
         }
+    }
+
+    @Nullable
+    BatchFiles openFiles(LogId log, long fromOffset, long endOffsetExclusive, int maxBytes) {
+        Plan plan = plan(log, fromOffset, endOffsetExclusive, maxBytes, true);
+        LogHead head = plan.head();
+        return head == null || plan.batches().isEmpty() || plan.batches().get(0).withheld()
+                ? null
+                : data.openFiles(head, plan.batches());
     }
 
     /**

@@ -2,6 +2,7 @@ package io.thalweg.broker.storage.rocksdb;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.thalweg.broker.log.BatchFiles;
 import io.thalweg.broker.log.BatchOutline;
 import io.thalweg.broker.log.DoubtedClock;
 import io.thalweg.broker.log.LogChanges;
@@ -160,6 +161,12 @@ public final class RocksDbLogStore implements LogStore {
     public LogSlice readForClients(
             LogId log, long fromOffset, long endOffsetExclusive, int maxBytes, IntFunction<ByteBuffer> memory) {
         return whileOpen(() -> reader.read(log, fromOffset, endOffsetExclusive, maxBytes, memory, true));
+    }
+
+    @Override
+    public @Nullable BatchFiles openFiles(LogId log, long fromOffset, long endOffsetExclusive, int maxBytes) {
+        return whileOpen(() -> Optional.ofNullable(reader.openFiles(log, fromOffset, endOffsetExclusive, maxBytes)))
+                .orElse(null);
     }
 
     @Override

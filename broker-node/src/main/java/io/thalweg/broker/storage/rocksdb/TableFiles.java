@@ -2,6 +2,7 @@ package io.thalweg.broker.storage.rocksdb;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.thalweg.broker.storage.journal.Journal;
+import io.thalweg.broker.storage.table.BatchBlock;
 import io.thalweg.broker.storage.table.BatchBlocks;
 import io.thalweg.broker.storage.table.TableIndex;
 import java.io.IOException;
@@ -40,6 +41,9 @@ final class TableFiles implements AutoCloseable {
 
     /** @param blocks null for a run table, and for a table that only RocksDB reads */
     private record OpenTable(FileChannel channel, @Nullable BatchBlocks blocks) {}
+
+    /** Where a batch starts. */
+    record Place(Path file, long offset) {}
 
     /** Part of a table cannot be read, as with a bad sector. That is damage, not a fault of the store. */
     static final class Unreadable extends IOException {
@@ -93,6 +97,23 @@ final class TableFiles implements AutoCloseable {
         } catch (IOException e) {
             throw new Unreadable(table.path(), e);
         }
+    }
+
+    /** Returns null for a batch that must be read through RocksDB. */
+    @Nullable
+    Place placeOf(long position) throws IOException {
+        DataTable table = find(position);
+        if (table == null) {
+            return null;
+        }
+        if (table.hasRuns()) {
+            return new Place(table.path(), position - table.first());
+        }
+        BatchBlocks blocks = open(table).blocks();
+        return blocks == null || !blocks.has(position)
+                ? null
+                : new Place(
+                        table.path(), blocks.place(position) + (long) BatchBlock.valueAt(blocks.valueBytes(position)));
     }
 
     private @Nullable DataTable find(long position) {

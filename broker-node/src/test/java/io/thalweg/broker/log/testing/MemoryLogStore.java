@@ -1,5 +1,6 @@
 package io.thalweg.broker.log.testing;
 
+import io.thalweg.broker.log.BatchFiles;
 import io.thalweg.broker.log.BatchOutline;
 import io.thalweg.broker.log.DoubtedClock;
 import io.thalweg.broker.log.LogChanges;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * lost, a suffix of them, by {@link #crash}. Faults can be injected. Thread-safe by one lock.
  */
 public final class MemoryLogStore implements LogStore {
+    private final AtomicInteger openFiles = new AtomicInteger();
     private final MemoryLogs durable = new MemoryLogs();
     private final ArrayDeque<LogChanges> unsynced = new ArrayDeque<>();
     private MemoryLogs written = new MemoryLogs();
@@ -209,6 +212,21 @@ public final class MemoryLogStore implements LogStore {
         chosen.forEach(batch -> buffer.put(batch.bytes()));
         return new LogSlice(
                 chosen.get(0).baseOffset(), chosen.get(chosen.size() - 1).nextOffset(), buffer.flip());
+    }
+
+    @Override
+    public @Nullable BatchFiles openFiles(LogId log, long fromOffset, long endOffsetExclusive, int maxBytes) {
+        LogSlice slice = readForClients(log, fromOffset, endOffsetExclusive, maxBytes, ByteBuffer::allocate);
+        if (slice.isEmpty()) {
+            return null;
+        }
+        openFiles.incrementAndGet();
+        return new SliceFiles(slice, openFiles::decrementAndGet);
+    }
+
+    /** How many results of {@link #openFiles} are not closed. */
+    public int unclosedFiles() {
+        return openFiles.get();
     }
 
     @Override

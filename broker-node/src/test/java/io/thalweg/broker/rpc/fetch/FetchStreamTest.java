@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.rpc.Code;
+import io.grpc.Context;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.KafkaLibrary;
 import io.thalweg.broker.record.RecordBatch;
@@ -43,6 +44,7 @@ import io.thalweg.proto.v1.FetchEvent;
 import io.thalweg.proto.v1.FetchRequest;
 import io.thalweg.proto.v1.FetchResponse;
 import io.thalweg.proto.v1.OpenPartition;
+import io.thalweg.stream.FilePayload;
 import io.thalweg.stream.Payload;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -59,6 +61,8 @@ import java.util.function.IntFunction;
 import org.assertj.core.util.Lists;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A consumer's stream, worked on when the test says so. */
 final class FetchStreamTest {
@@ -78,6 +82,7 @@ final class FetchStreamTest {
     private boolean fromDisk;
     private @Nullable RecordBatch onDisk;
     private int subscribed;
+    private int fileAttempts;
     private @Nullable BrokerId inRack;
     private @Nullable Refusal refusal;
 
@@ -292,8 +297,8 @@ final class FetchStreamTest {
     @Test
     void shouldSendKafkaRecordsAsStoredToAClientThatDecodesThem() {
         // given
-        RecordBatch stored =
-                KafkaLibrary.stored(KafkaLibrary.sent(Codec.LZ4, KafkaLibrary.records(5, 100)), new BatchSeed(7, 7, 0), 0);
+        RecordBatch stored = KafkaLibrary.stored(
+                KafkaLibrary.sent(Codec.LZ4, KafkaLibrary.records(5, 100)), new BatchSeed(7, 7, 0), 0);
         onDisk = stored;
         FetchCommand.Builder open = open(1, TOPIC).toBuilder();
         open.getOpenBuilder().setAsStored(true);
@@ -308,6 +313,27 @@ final class FetchStreamTest {
         try (Payload sent = Objects.requireNonNull(client.heard.get(0).batches())) {
             assertThat(sent.bytes()).isEqualTo(stored.bytes());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,true,true,4", "false,true,true,0", "true,false,true,0", "true,true,false,0"})
+    void shouldTryFilesOnlyIfConnectionAndClientTakeThemAndLessOftenAfterEachFailure(
+            boolean plaintextDirect, boolean asStored, boolean allowUnverified, int attempts) throws Exception {
+        // given
+        FetchStream other = Context.ROOT
+                .withValue(FilePayload.SUPPORTED, plaintextDirect)
+                .call(() -> new FetchStream(
+                        new ScriptedClient<>(), parts, new PartitionNames(access.view), all, access.caller("alice")));
+        FetchCommand.Builder open = open(1, TOPIC).toBuilder();
+        open.getOpenBuilder().setAsStored(asStored).setAllowUnverified(allowUnverified);
+
+        // when
+        other.onNext(open.build());
+        other.onNext(credit(10 * MESSAGE));
+        work();
+
+        // then: before the reads 1, 2, 4 and 7
+        assertThat(fileAttempts).isEqualTo(attempts);
     }
 
     @Test
@@ -406,6 +432,10 @@ final class FetchStreamTest {
                 yield (Subscription) () -> subscribed--;
             }
             case "readReplica" -> "a".equals(arguments[1]) ? inRack : null;
+            case "openFiles" -> {
+                fileAttempts++;
+                yield null;
+            }
             case "read" -> {
                 if (refusal != null) {
                     yield new Outcome.Refused<>(refusal);

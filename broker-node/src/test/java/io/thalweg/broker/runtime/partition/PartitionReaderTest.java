@@ -22,6 +22,7 @@ import io.thalweg.broker.replication.view.ReplicaPositions;
 import io.thalweg.broker.rpc.peer.PeerSettings;
 import io.thalweg.broker.rpc.peer.PeerStreams;
 import io.thalweg.broker.runtime.access.CommittedBatches;
+import io.thalweg.broker.runtime.access.CommittedFiles;
 import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.ReadMode;
@@ -269,6 +270,34 @@ final class PartitionReaderTest {
 
         assertThat(reader.mayRedirect(OTHER, 1)).isFalse();
         assertThat(reader.mayRedirect(OTHER, 2)).isTrue();
+    }
+
+    @Test
+    void shouldOpenFilesOnlyForWhatAReadWouldReturn() {
+        ReadMode fromAny = ReadMode.COMMITTED.orFollower();
+
+        assertThat(filesUpTo(ReadMode.COMMITTED, leader(5, 0, 2), leader(5, 0, 4)))
+                .isEqualTo(2);
+        assertThat(filesUpTo(fromAny, follower(1), follower(1))).isEqualTo(4);
+        assertThat(filesUpTo(ReadMode.COMMITTED, follower(1), follower(1))).isZero();
+        assertThat(filesUpTo(ReadMode.COMMITTED, leader(5, 1, 4), leader(5, 1, 4)))
+                .isZero();
+        assertThat(filesUpTo(ReadMode.COMMITTED, leader(5, 0, 4), leader(8, 0, 4)))
+                .isZero();
+        assertThat(filesUpTo(fromAny, follower(1), follower(2))).isZero();
+        assertThat(store.unclosedFiles()).isZero();
+    }
+
+    /** Opens files at offset 0, and returns where they end; 0 if there are none. */
+    private long filesUpTo(ReadMode mode, Published before, Published after) {
+        looks.clear();
+        looks.addAll(List.of(before, after));
+        CommittedFiles files = reader.openFiles(0, OptionalLong.empty(), 1 << 20, mode);
+        if (files == null) {
+            return 0;
+        }
+        files.batches().close();
+        return files.positions().nextOffset();
     }
 
     private static Published follower(long match) {

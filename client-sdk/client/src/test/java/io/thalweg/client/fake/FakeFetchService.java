@@ -132,10 +132,15 @@ final class FakeFetchService extends FetchServiceGrpc.FetchServiceImplBase {
                 }
                 position.offset = partition.nextOffsetOf(data);
                 credit -= data.length;
+                boolean unverified = position.allowUnverified && partition.hasDamagedFile();
+                if (unverified) {
+                    data[data.length - 1] ^= 1;
+                }
                 out.onNext(FetchEvent.newBuilder()
                         .setSubscription(subscription)
                         .setData(FetchResponse.newBuilder()
                                 .setHighWatermark(partition.logEnd())
+                                .setUnverified(unverified)
                                 .setBatches(FakeBroker.wrap(data)))
                         .build());
                 return true;
@@ -168,8 +173,10 @@ final class FakeFetchService extends FetchServiceGrpc.FetchServiceImplBase {
         private final FakePartition partition;
         private final OpenPartition open;
         private long offset;
+        private final boolean allowUnverified;
 
         Position(FakeTopic topic, FakePartition partition, OpenPartition open) {
+            this.allowUnverified = open.getAllowUnverified();
             this.topic = topic;
             this.partition = partition;
             this.open = open;

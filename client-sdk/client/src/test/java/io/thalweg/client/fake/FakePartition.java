@@ -38,6 +38,7 @@ public final class FakePartition {
     private long logEnd;
     private long logStart;
     private int leader;
+    private boolean damagedFile;
     private long leaderEpoch = 1;
 
     private static final class ProducerState {
@@ -195,6 +196,15 @@ public final class FakePartition {
             state.offsets.remove(state.offsets.keySet().iterator().next());
         }
         return null;
+    }
+
+    /** From here on, only a read that the broker verifies gets intact batches. */
+    public synchronized void damageFile() {
+        damagedFile = true;
+    }
+
+    synchronized boolean hasDamagedFile() {
+        return damagedFile;
     }
 
     /** Damages a byte of the last batch's records. */

@@ -124,11 +124,32 @@ public final class FetchedBatch {
         if (verified) {
             return;
         }
+        if (data[start] == BatchHeader.MAGIC_1 && !checksumsMatch(data, start, start + length, seed)) {
+            throw corrupt(partition, baseOffset(), "its checksum does not match");
+        }
+        verifyHeader(partition);
+    }
+
+    /** Whether the range consists of whole batches with correct checksums. */
+    public static boolean checksumsMatch(byte[] data, int start, int end, BatchSeed seed) {
+        ByteBuffer buffer = ByteBuffer.wrap(data);
+        int at = start;
+        while (end - at >= BatchHeader.LENGTH) {
+            int length = buffer.getInt(at + BatchHeader.TOTAL_LENGTH);
+            if (length < BatchHeader.LENGTH
+                    || length > end - at
+                    || seed.checksum(data, at, length) != buffer.getInt(at + BatchHeader.CRC)) {
+                return false;
+            }
+            at += length;
+        }
+        return at == end;
+    }
+
+    /** As {@link #verify}, for a batch whose checksum is known to be correct. */
+    public void verifyHeader(TopicPartition partition) {
         if (data[start] != BatchHeader.MAGIC_1) {
             throw corrupt(partition, baseOffset(), "its magic is " + data[start]);
-        }
-        if (seed.checksum(data, start, length) != header.getInt(start + BatchHeader.CRC)) {
-            throw corrupt(partition, baseOffset(), "its checksum does not match");
         }
         int unknown = attributes() & ~BatchHeader.KNOWN_ATTRIBUTES;
         if (unknown != 0) {

@@ -66,7 +66,8 @@ final class GrpcFetchStream implements FetchStream {
         ByteBuffer content = bytes == null || window.length != batches.size()
                 ? ByteBuffer.wrap(batches.toByteArray())
                 : ByteBuffer.wrap(bytes, window.offset, window.length);
-        return new FetchedData(subscription, response.getHighWatermark(), content, arrays::recycle);
+        return new FetchedData(
+                subscription, response.getHighWatermark(), response.getUnverified(), content, arrays::recycle);
     }
 
     @Override
@@ -79,6 +80,7 @@ final class GrpcFetchStream implements FetchStream {
                 .setRack(command.rack())
                 .setFromFollower(command.fromFollower())
                 .setAsStored(true)
+                .setAllowUnverified(command.allowUnverified())
                 .setReadUncommitted(command.isolation() == Isolation.READ_UNCOMMITTED);
         if (command.positionEpoch() >= 0) {
             open.setPositionEpoch(command.positionEpoch());

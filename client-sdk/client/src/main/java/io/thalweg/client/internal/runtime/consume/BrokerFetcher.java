@@ -70,7 +70,8 @@ final class BrokerFetcher {
                 at.positionEpoch(),
                 at.isolation(),
                 replica.requestedRack(),
-                replica.isOnFollower()));
+                replica.isOnFollower(),
+                at.allowUnverified()));
         topUp();
         return subscription;
     }

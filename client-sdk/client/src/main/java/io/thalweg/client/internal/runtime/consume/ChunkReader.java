@@ -96,7 +96,12 @@ final class ChunkReader<K, V> {
         TopicPartition partition = entry.partition();
         FetchedBatch next =
                 FetchedBatch.at(entry.data().bytes(), at, entry.data().end(), partition);
-        next.verify(entry.seed(), partition);
+        if (entry.data().unverified()) {
+            // PartitionFetch has verified the checksum.
+            next.verifyHeader(partition);
+        } else {
+            next.verify(entry.seed(), partition);
+        }
         batch = next;
         if (next.isControl() || next.nextOffset() <= cursor.position()) {
             closeBatch();

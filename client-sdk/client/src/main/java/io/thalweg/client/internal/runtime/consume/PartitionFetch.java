@@ -57,6 +57,7 @@ final class PartitionFetch {
     private boolean toldOfTls;
     private boolean pausing;
     private boolean stopped;
+    private boolean allowUnverified = true;
 
     PartitionFetch(FetchSession session, TopicPartition partition, int generation, StartAt start) {
         this.session = session;
@@ -240,7 +241,8 @@ final class PartitionFetch {
         BrokerFetcher to = session.fetcher(address);
         fetcher = to;
         wantedNanos = session.nowNanos();
-        OpenOffset at = new OpenOffset(id, partition.partition(), nextOffset, positionEpoch, session.isolation());
+        OpenOffset at = new OpenOffset(
+                id, partition.partition(), nextOffset, positionEpoch, session.isolation(), allowUnverified);
         subscription = to.open(this, at, replica);
     }
 
@@ -308,6 +310,11 @@ final class PartitionFetch {
             from.consumed(data.length());
             return;
         }
+        if (data.unverified() && !FetchedBatch.checksumsMatch(data.bytes(), data.offset(), data.end(), with)) {
+            from.consumed(data.length());
+            fetchVerified(from);
+            return;
+        }
         backoff.reset();
         try {
             int at = data.offset();
@@ -323,6 +330,19 @@ final class PartitionFetch {
             from.consumed(data.length());
             fail(e);
         }
+    }
+
+    /** Asks for the same batches again, so that the broker finds the damage and hands over to an intact replica. */
+    private void fetchVerified(BrokerFetcher from) {
+        LOG.warn(
+                "{} sent a damaged batch of {} at or after offset {}; fetching it again",
+                from.broker(),
+                partition,
+                nextOffset);
+        meters.retried();
+        allowUnverified = false;
+        leaveFetcher();
+        open();
     }
 
     private void measure(BrokerFetcher from, FetchedData data) {

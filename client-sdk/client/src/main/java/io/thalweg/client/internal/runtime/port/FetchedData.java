@@ -11,15 +11,18 @@ public final class FetchedData {
     private final byte[] bytes;
     private final int offset;
     private final int length;
+    private final boolean unverified;
     private @Nullable Consumer<byte[]> pool;
 
     /** @param pool takes the array back */
-    public FetchedData(int subscription, long highWatermark, ByteBuffer batches, Consumer<byte[]> pool) {
+    public FetchedData(
+            int subscription, long highWatermark, boolean unverified, ByteBuffer batches, Consumer<byte[]> pool) {
         this.subscription = subscription;
         this.highWatermark = highWatermark;
         this.bytes = batches.array();
         this.offset = batches.arrayOffset() + batches.position();
         this.length = batches.remaining();
+        this.unverified = unverified;
         this.pool = pool;
     }
 
@@ -29,6 +32,11 @@ public final class FetchedData {
 
     public long highWatermark() {
         return highWatermark;
+    }
+
+    /** Whether the broker has left the checksums to the client, which then verifies them on arrival. */
+    public boolean unverified() {
+        return unverified;
     }
 
     public byte[] bytes() {

@@ -14,6 +14,7 @@ import java.util.UUID;
  * @param isolation which records of transactions are wanted
  * @param rack the consumer's rack, if the leader may redirect it; otherwise empty
  * @param fromFollower whether the leader has redirected the consumer to this broker
+ * @param allowUnverified whether the broker may leave the checksums to the client
  */
 public record OpenCommand(
         int subscription,
@@ -23,4 +24,5 @@ public record OpenCommand(
         long positionEpoch,
         Isolation isolation,
         String rack,
-        boolean fromFollower) {}
+        boolean fromFollower,
+        boolean allowUnverified) {}

@@ -1,0 +1,74 @@
+package io.thalweg.broker.rpc.fetch;
+
+import io.thalweg.broker.log.BatchFiles;
+import io.thalweg.broker.runtime.access.CommittedFiles;
+import io.thalweg.proto.v1.FetchEvent;
+import io.thalweg.stream.FileBytes;
+import io.thalweg.stream.FilePayload;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.WritableByteChannel;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The reads of one subscription that leave the batches in their files. An attempt that fails has cost an index lookup,
+ * so each further failure in a row skips one more read. Used by the stream's working thread only.
+ */
+final class FileReads {
+    static final int MAX_SKIPPED = 16;
+
+    private final FetchParts parts;
+    private int nextSkip;
+    private int toSkip;
+
+    FileReads(FetchParts parts) {
+        this.parts = parts;
+    }
+
+    /** Returns the next batches, or null if they must be read into memory. */
+    @Nullable
+    CommittedFiles open(FetchSubscription from, int maxBytes) {
+        if (toSkip > 0) {
+            toSkip--;
+            return null;
+        }
+        CommittedFiles files = parts.partitions()
+                .openFiles(from.partition(), from.offset(), from.positionEpoch(), maxBytes, from.mode());
+        toSkip = files == null ? nextSkip : 0;
+        nextSkip = files == null ? Math.min(MAX_SKIPPED, nextSkip + 1) : 0;
+        return files;
+    }
+
+    /** The response owns the files. */
+    FetchAnswer response(int subscription, CommittedFiles files) {
+        FetchEvent event = FetchEvent.newBuilder()
+                .setSubscription(subscription)
+                .setData(FetchAnswers.withoutBatches(files.positions()).toBuilder()
+                        .setUnverified(true))
+                .build();
+        return new FetchAnswer(
+                event, null, new FilePayload(new Bytes(files.batches()), parts.readers(), parts.memory()));
+    }
+
+    private record Bytes(BatchFiles batches) implements FileBytes {
+        @Override
+        public int length() {
+            return batches.bytes();
+        }
+
+        @Override
+        public int transferTo(int position, WritableByteChannel socket) throws IOException {
+            return batches.transferTo(position, socket);
+        }
+
+        @Override
+        public void read(int position, ByteBuffer target) throws IOException {
+            batches.read(position, target);
+        }
+
+        @Override
+        public void close() {
+            batches.close();
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package io.thalweg.broker.storage.rocksdb;
+
+import io.thalweg.broker.log.BatchFiles;
+import io.thalweg.broker.log.LogHead;
+import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.record.StoredHeader;
+import io.thalweg.broker.storage.journal.Journal;
+import io.thalweg.broker.storage.table.BatchBlocks;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Prepares batches in tables to be sent with {@code sendfile}. It has the kernel read them into the page cache, so that
+ * an event loop can send them without waiting, and compares their headers with the index. Thread-safe.
+ *
+ * <p>It gives up at any failure. The caller then reads the batches in the normal way, which tells damage from a
+ * concurrent change. The journal's files are left out, because a read of a file that is being written can wait for the
+ * writer.
+ */
+final class BatchOpener implements AutoCloseable {
+    /** A range takes two system calls. Below this mean size, they cost more than a copy. */
+    static final int MIN_RANGE_BYTES = 32 << 10;
+
+    /** The same for the one that reads the header of each batch in a run. */
+    static final int MIN_BATCH_BYTES = 8 << 10;
+
+    static final int MAX_OPEN_FILES = 64;
+
+    private static final Logger LOG = LoggerFactory.getLogger(BatchOpener.class);
+
+    /** Elsewhere, a transfer to the null device need not read the file. */
+    private static final boolean LINUX = "Linux".equals(System.getProperty("os.name"));
+
+    private final Database database;
+    private final TableFiles tables;
+    private final Semaphore descriptors = new Semaphore(MAX_OPEN_FILES);
+    private volatile @Nullable FileChannel nullDevice;
+
+    /** Batches that adjoin in a file. */
+    private record Range(TableFiles.Place place, int bytes, List<IndexEntry> batches) {}
+
+    BatchOpener(Database database, TableFiles tables) {
+        this.database = database;
+        this.tables = tables;
+    }
+
+    /** Opens the batches, or the first of them; null if they must be read in the normal way. */
+    @Nullable
+    BatchFiles open(LogHead head, List<IndexEntry> batches) {
+        FileRanges files = new FileRanges(descriptors);
+        boolean opened = false;
+        try {
+            for (Range range : LINUX ? locate(batches) : List.<Range>of()) {
+                add(head, range, files);
+            }
+            opened = files.bytes() > 0;
+        } catch (IOException e) {
+            LOG.debug("Batches are copied instead of sent from their file", e);
+        } finally {
+            if (!opened) {
+                files.close();
+            }
+        }
+        return opened ? files : null;
+    }
+
+    /** The ranges up to the first batch that is not in a known place; none if they are too small. */
+    private List<Range> locate(List<IndexEntry> batches) throws IOException {
+        List<Range> ranges = new ArrayList<>();
+        long total = 0;
+        int from = 0;
+        while (from < batches.size()) {
+            int bytes = batches.get(from).length();
+            int to = from + 1;
+            for (; to < batches.size() && batches.get(to).adjoins(batches.get(to - 1)); to++) {
+                bytes += batches.get(to).length();
+            }
+            boolean large =
+                    total + bytes >= Math.max(MIN_RANGE_BYTES * (ranges.size() + 1L), MIN_BATCH_BYTES * (long) to);
+            TableFiles.Place place = large ? placeOf(batches.get(from)) : null;
+            if (place == null) {
+                break;
+            }
+            ranges.add(new Range(place, bytes, batches.subList(from, to)));
+            total += bytes;
+            from = to;
+        }
+        return ranges;
+    }
+
+    private TableFiles.@Nullable Place placeOf(IndexEntry batch) throws IOException {
+        boolean inJournal = database.readFromJournal(batch.position(), ByteBuffer.allocate(0)) != Journal.TAKEN;
+        return inJournal ? null : tables.placeOf(batch.position());
+    }
+
+    private void add(LogHead head, Range range, FileRanges files) throws IOException {
+        FileChannel file = files.open(range.place().file());
+        long place = range.place().offset();
+        cache(file, place, place + range.bytes());
+        files.add(file, place, range.bytes());
+        ByteBuffer bytes = ByteBuffer.allocate(RecordBatch.HEADER_BYTES);
+        for (IndexEntry entry : range.batches()) {
+            BatchBlocks.readAt(file, place, RecordBatch.HEADER_BYTES, bytes.clear());
+            StoredHeader header = StoredHeader.of(bytes);
+            if (!matches(head, entry, header)) {
+                throw new IOException(header + " does not match " + entry);
+            }
+            files.count(Math.max(0, header.records()), entry.nextOffset());
+            place += entry.length();
+        }
+    }
+
+    private static boolean matches(LogHead head, IndexEntry entry, StoredHeader header) {
+        var epoch = DataReader.epochAt(head.epochs(), entry.baseOffset());
+        return header.length() == entry.length()
+                && header.baseOffset() == entry.baseOffset()
+                && header.nextOffset() == entry.nextOffset()
+                && header.records() <= entry.nextOffset() - entry.baseOffset()
+                && header.appendTimeMillis() == entry.appendTimeMillis()
+                && (epoch == null || header.leaderEpoch() == epoch.epoch());
+    }
+
+    /** A transfer to the null device reads missing pages and reports a bad sector, but copies nothing. */
+    private void cache(FileChannel file, long from, long to) throws IOException {
+        FileChannel sink = nullDevice;
+        if (sink == null || !sink.isOpen()) {
+            sink = openNullDevice();
+        }
+        long at = from;
+        while (at < to) {
+            long read = file.transferTo(at, to - at, sink);
+            if (read == 0) {
+                throw new EOFException("the file ends inside a batch");
+            }
+            at += read;
+        }
+    }
+
+    /** An interrupted reader closes the channel for all. */
+    private synchronized FileChannel openNullDevice() throws IOException {
+        FileChannel sink = nullDevice;
+        if (sink == null || !sink.isOpen()) {
+            sink = FileChannel.open(Path.of("/dev/null"), StandardOpenOption.WRITE);
+            nullDevice = sink;
+        }
+        return sink;
+    }
+
+    @Override
+    public synchronized void close() {
+        FileChannel sink = nullDevice;
+        try {
+            if (sink != null) {
+                sink.close();
+            }
+        } catch (IOException e) {
+            LOG.warn("Cannot close the null device", e);
+        }
+    }
+}
