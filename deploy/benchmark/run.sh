@@ -1,16 +1,17 @@
 #!/usr/bin/env bash
-# Compares Thalweg with Apache Kafka on this machine: throughput, latency, CPU time, memory, failover and restart. Runs the
-# same load against three brokers of each system in turn, and prints tables. --report also updates a page and its data.
-#   run.sh --quick                                     a rough comparison; takes minutes
-#   run.sh --report docs/performance.md                the full benchmark; takes hours and needs an idle machine
-#   run.sh --scenarios latency,large-1kb-* --tries 5   selected scenarios; --list prints their names
+# Compares Thalweg with Apache Kafka and NATS JetStream on this machine: throughput, latency, CPU time, memory and failover.
+# Starts three brokers of each system, warms them up once, lets the systems take turns, and prints tables.
+#   run.sh --published --report docs/performance.md    the figures of that page; takes half an hour on an idle machine
+#   run.sh --quick --scenarios produce,latency         a rough comparison; takes minutes
+#   run.sh --scenarios latency,large-1kb-* --tries 5   selected scenarios; --list prints their names, and all take hours
 #   run.sh --systems thalweg,nats --scenarios produce  against NATS JetStream; needs nats-server on the PATH
 #   run.sh --systems thalweg,secured --scenarios produce-1kb-12p,large-1kb-12p      the cost of TLS and ACLs
 #   run.sh --systems kafka-port,kafka --scenarios produce-1kb-12p      Kafka's client against both systems
-#   run.sh --scenarios transactions                    exactly-once loops; also with --systems kafka-port,kafka
 #   run.sh --java /path/to/jdk-17,/path/to/jdk-25      compares JDKs
+#   run.sh compare ../old '. NAME=VALUE'               compares two builds or settings of Thalweg in alternating pairs
 #   run.sh regression                                  compares this build with the latest release; takes ten minutes
 #   run.sh --micro [PATTERN] [JMH OPTIONS]             microbenchmarks
+# To resume a stopped run, repeat it with --results FILE. To only report its figures, also add --no-run.
 # Builds first, unless BENCHMARK_BUILD=no. Maven downloads Kafka's jars. --help lists all options.
 set -euo pipefail
 
@@ -44,12 +45,12 @@ if [[ " $* " = *" regression "* && " $* " != *" --release"* && " $* " != *" --he
   set -- "$@" --release "$home/.thalweg/released/$(git -C "$home" rev-parse "$commit")"
 fi
 
-if [[ " $* " != *" regression "* && " $* " != *"nats"* && " $* " != *"secured"* ]] && [ ! -e "$modules/benchmarks/kafka/target/kafka/kafka_2.13-$kafka.jar" ]; then
+if [[ " $* " != *" regression "* ]] && [ ! -e "$modules/benchmarks/kafka/target/kafka/kafka_2.13-$kafka.jar" ]; then
   echo "getting Kafka $kafka"
   rm -rf "$modules/benchmarks/kafka/target/kafka"
   "${maven[@]}" -f "$modules/benchmarks/kafka/server" org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies \
     -Dkafka.version="$kafka" -DincludeScope=runtime -DoutputDirectory="$modules/benchmarks/kafka/target/kafka"
 fi
 
-exec "$java" -Xmx256m -cp "$modules/benchmarks/core/target/classes:$modules/benchmarks/core/target/lib/*" \
+exec "$java" -Xmx256m -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 -cp "$modules/benchmarks/core/target/classes:$modules/benchmarks/core/target/lib/*" \
   io.thalweg.benchmark.app.BenchmarkCommand --home "$home" --kafka "$kafka" "$@"

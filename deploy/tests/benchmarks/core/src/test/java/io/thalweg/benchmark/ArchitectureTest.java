@@ -15,7 +15,7 @@ final class ArchitectureTest implements ArchitectureRules {
                 .row("thalweg", "driver", "load", "io.thalweg.client", "io.thalweg.client.api..")
                 .row("cluster", "driver", "load")
                 .row("plan", "driver", "load", "cluster")
-                .row("report", "driver", "load", "plan")
+                .row("report", "load", "plan")
                 .row("regression", "driver", "load", "plan", "report")
                 .row("app", ALL);
     }

@@ -26,7 +26,6 @@ import picocli.CommandLine.Option;
 final class AvailabilityCommand implements Callable<Integer> {
     private static final int PARTITIONS = 12;
     private static final int RATE = 1_000;
-    private static final Duration WARM_UP = Duration.ofMinutes(1);
 
     @Option(names = "--tries", paramLabel = "N", defaultValue = "10", description = "per fault (default: 10)")
     private int tries;
@@ -41,6 +40,13 @@ final class AvailabilityCommand implements Callable<Integer> {
             converter = DurationConverter.class,
             description = "session timeout of the brokers (default: 6s, theirs)")
     private Duration session = Duration.ofSeconds(6);
+
+    @Option(
+            names = "--warmup",
+            paramLabel = "N",
+            defaultValue = "60",
+            description = "seconds of load before the first fault (default: 60)")
+    private int warmUpSeconds = 60;
 
     @Option(
             names = "--log-gb",
@@ -70,7 +76,7 @@ final class AvailabilityCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Report all = new Report(session);
-        ReportPage page = new ReportPage();
+        ReportPage page = new ReportPage(warmUpSeconds);
         for (int size : faults.stream().mapToInt(Fault::brokers).distinct().toArray()) {
             List<Fault> these =
                     faults.stream().filter(fault -> fault.brokers() == size).toList();
@@ -103,9 +109,9 @@ final class AvailabilityCommand implements Callable<Integer> {
         }
     }
 
-    private static void calm(FaultRun run, int size, ReportPage page) throws InterruptedException {
+    private void calm(FaultRun run, int size, ReportPage page) throws InterruptedException {
         double cold = run.calm();
-        run.warmUp(WARM_UP);
+        run.warmUp(Duration.ofSeconds(warmUpSeconds));
         page.calm(size, cold, run.calm());
     }
 
@@ -118,7 +124,7 @@ final class AvailabilityCommand implements Callable<Integer> {
             calm(run, size, page);
             for (Fault fault : these) {
                 if (!fault.isPossible(scene)) {
-                    page.remark("Not measured, this network cannot be cut: " + fault.title() + ".");
+                    page.remark("Not measured, because this network cannot be cut: " + fault.title() + ".");
                     continue;
                 }
                 for (int number = 0; number < tries; number++) {
@@ -128,7 +134,7 @@ final class AvailabilityCommand implements Callable<Integer> {
                 }
             }
             if (load.failures() > 0) {
-                page.remark(load.failures() + " records were given up with " + size + " brokers.");
+                page.remark(load.failures() + " records failed with " + size + " brokers.");
             }
         }
     }

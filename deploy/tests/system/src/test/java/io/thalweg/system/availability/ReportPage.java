@@ -39,13 +39,17 @@ final class ReportPage {
 
             Without a fault, the longest pauses within ten seconds were:
 
-            | Brokers | Just after startup | A minute later |
+            | Brokers | Just after startup | After %d s of warm-up |
             |---:|---:|---:|
             """;
 
     private final List<String> remarks = new ArrayList<>();
-    private final StringBuilder calm = new StringBuilder(CALM);
+    private final StringBuilder calm;
     private String restart = "";
+
+    ReportPage(int warmUpSeconds) {
+        calm = new StringBuilder(CALM.formatted(warmUpSeconds));
+    }
 
     /** Something that the reader of the table must know. */
     void remark(String remark) {

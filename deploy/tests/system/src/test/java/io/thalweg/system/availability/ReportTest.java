@@ -27,7 +27,7 @@ final class ReportTest {
     void shouldWriteAPageWhoseLinesFit() {
         Report report = new Report(Duration.ofSeconds(6));
         report.add(new Trial(Fault.KILL_LEADER, List.of(1.0), List.of(7.0)));
-        ReportPage page = new ReportPage();
+        ReportPage page = new ReportPage(20);
         page.calm(3, 199, 25);
         page.remark("word ".repeat(50).strip());
         page.restart("word ".repeat(50).strip());
@@ -35,7 +35,10 @@ final class ReportTest {
         String text = page.text(report, "On loopback.", "Measured today.");
 
         assertThat(text)
-                .contains("| kill -9 of a partition leader | 1 | 1 | 1 | 500 | 7 | 7 |\n", "| 3 | 199 ms | 25 ms |\n");
+                .contains(
+                        "| kill -9 of a partition leader | 1 | 1 | 1 | 500 | 7 | 7 |\n",
+                        "After 20 s",
+                        "| 3 | 199 ms | 25 ms |\n");
         assertThat(text.lines()).allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(100));
     }
 }

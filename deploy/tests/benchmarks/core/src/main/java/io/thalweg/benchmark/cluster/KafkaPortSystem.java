@@ -2,30 +2,24 @@ package io.thalweg.benchmark.cluster;
 
 import io.thalweg.benchmark.driver.Durability;
 import io.thalweg.benchmark.load.Workload;
-import java.io.IOException;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 
-/** Thalweg's brokers under Kafka's load generator. It takes the place of {@link ThalwegSystem} in a comparison. */
+/** Kafka's client against Thalweg. It shares the brokers with one system, and the load generator with the other. */
 public final class KafkaPortSystem implements SystemUnderTest {
-
-    private final ThalwegSystem brokers = new ThalwegSystem();
+    private final ThalwegSystem thalweg;
     private final KafkaSystem client;
+    private final double warmUpFactor;
 
-    /** @param client whose client library and load generator are used */
-    public KafkaPortSystem(KafkaSystem client) {
+    /** @param shared whether both other systems take part in the run, and so do most of the warm-up */
+    public KafkaPortSystem(ThalwegSystem thalweg, KafkaSystem client, boolean shared) {
+        this.thalweg = thalweg;
         this.client = client;
+        this.warmUpFactor = shared ? 0.5 : client.warmUpFactor();
     }
 
     @Override
     public String title() {
-        return brokers.title();
-    }
-
-    @Override
-    public String product() {
-        return "Thalweg through its Kafka port";
+        return thalweg.title() + " with Kafka's client";
     }
 
     @Override
@@ -35,41 +29,33 @@ public final class KafkaPortSystem implements SystemUnderTest {
 
     @Override
     public Durability ownDurability() {
-        return brokers.ownDurability();
+        return thalweg.ownDurability();
     }
 
-    /** Kafka's driver asks for the page cache by saying nothing, which means fsync here. */
-    @Override
-    public Set<Durability> durabilities() {
-        return Set.of(ownDurability());
-    }
-
-    /** Kafka's driver finds the controller by an API that the port does not have. */
+    /**
+     * Kafka's driver selects the page cache by leaving the default, which is fsync here. It finds the controller with
+     * an API that the port does not have.
+     */
     @Override
     public boolean can(Workload workload) {
         return client.can(workload)
-                && workload.kind() != Workload.Kind.KILL_LEADER
-                && workload.kind() != Workload.Kind.KILL_CONTROLLER;
+                && workload.topic().durability() == ownDurability()
+                && !workload.kind().killsBroker();
     }
 
     @Override
-    public int portsPerBroker() {
-        return brokers.portsPerBroker() + 1;
+    public double warmUpFactor() {
+        return warmUpFactor;
     }
 
     @Override
-    public void prepare(Site site, Ports ports) throws IOException {
-        int last = brokers.portsPerBroker();
-        brokers.configure(
-                site,
-                ports,
-                id -> Map.of(
-                        "listener.kafka.bind", ports.address(id, 0), "listener.client.bind", ports.address(id, last)));
+    public BrokerSetup brokers() {
+        return thalweg;
     }
 
     @Override
-    public List<String> broker(Site site, int id) {
-        return brokers.broker(site, id);
+    public int clientPort() {
+        return ThalwegSystem.KAFKA;
     }
 
     @Override

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  * and its defaults but for {@code log.retention.check.interval.ms}, as long as Thalweg's, and
  * {@code log.segment.delete.delay.ms}, which is a minute and would fill the disk with the topics of earlier runs.
  */
-public final class KafkaSystem implements SystemUnderTest {
+public final class KafkaSystem implements SystemUnderTest, BrokerSetup {
     private static final int CLIENT = 0;
     private static final int CONTROLLER = 1;
     private static final List<String> START_SCRIPT_OPTIONS = List.of(
@@ -43,16 +43,11 @@ public final class KafkaSystem implements SystemUnderTest {
     }
 
     @Override
-    public String product() {
-        return "Apache Kafka " + version;
-    }
-
-    @Override
     public List<String> notes() {
         return List.of(
-                "Kafka acknowledges from the page cache, unless `flush.messages=1` is set.",
-                "Kafka has the JVM options of its start script. So that the disk can hold the next run, Kafka removes the"
-                        + " files of a deleted topic after a second, and checks retention every 30 s, as Thalweg does.");
+                "Apache Kafka " + version + " acknowledges from the page cache, unless `flush.messages=1` is set."
+                        + " It has the JVM options of its start script. To save disk space, it removes the files of a deleted"
+                        + " topic after one second, and checks retention every 30 s, as Thalweg does.");
     }
 
     @Override
@@ -63,6 +58,17 @@ public final class KafkaSystem implements SystemUnderTest {
     @Override
     public boolean can(Workload workload) {
         return !workload.kind().needsListener();
+    }
+
+    /** Kafka has more code to compile than Thalweg, and reaches its full speed later. */
+    @Override
+    public double warmUpFactor() {
+        return 1.5;
+    }
+
+    @Override
+    public BrokerSetup brokers() {
+        return this;
     }
 
     @Override
@@ -77,7 +83,7 @@ public final class KafkaSystem implements SystemUnderTest {
         for (int id = 1; id <= Site.BROKERS; id++) {
             Path config = config(site, id);
             PropertiesFile.write(config, settings(site, ports, id));
-            List<String> command = new ArrayList<>(List.of(site.java(), "-Xmx256m"));
+            List<String> command = new ArrayList<>(List.of(site.java(), "-Xmx256m", "-XX:TieredStopAtLevel=1"));
             command.addAll(classPath(site));
             command.addAll(
                     List.of("kafka.tools.StorageTool", "format", "--cluster-id=" + cluster, "-c", config.toString()));
@@ -130,7 +136,7 @@ public final class KafkaSystem implements SystemUnderTest {
     public List<String> broker(Site site, int id) {
         List<String> command = new ArrayList<>();
         command.add(site.java());
-        command.addAll(site.heapOptions());
+        command.addAll(site.heapOptions(List.of("-Xms1g", "-Xmx1g")));
         command.addAll(site.compilerOptions());
         command.addAll(START_SCRIPT_OPTIONS);
         command.addAll(classPath(site));

@@ -3,55 +3,43 @@ package io.thalweg.benchmark.cluster;
 import io.thalweg.benchmark.driver.Codec;
 import io.thalweg.benchmark.driver.Durability;
 import io.thalweg.benchmark.load.Workload;
-import io.thalweg.benchmark.load.Workload.Kind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * NATS with JetStream: three of the program {@code nats-server} on the path, with its defaults. It is no JVM, so
- * neither heap nor compiler are set. Its syncs are its default's, one in two minutes; the version of Debian's package
- * (2.9) knows no other.
- */
-public final class NatsSystem implements SystemUnderTest {
+/** NATS JetStream with its defaults. The program {@code nats-server} must be on the PATH. */
+public final class NatsSystem implements SystemUnderTest, BrokerSetup {
     private static final int CLIENT = 0;
     private static final int ROUTE = 1;
     private static final int MANY_PARTITIONS = 100;
-    private static final Set<Kind> NEED_THE_CONTROLLER = Set.of(Kind.KILL_LEADER, Kind.KILL_CONTROLLER, Kind.RESTART);
+    private static final int VOLUME_DIVISOR = 4;
 
     @Override
     public String title() {
         return "NATS";
     }
 
-    @Override
-    public String product() {
-        return "NATS JetStream " + version();
-    }
-
     private static String version() {
         try {
-            Process asked = new ProcessBuilder("nats-server", "--version").start();
-            String said = new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return said.replace("nats-server: v", "").strip();
+            Process process = new ProcessBuilder("nats-server", "--version").start();
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return output.replace("nats-server: v", "").strip();
         } catch (IOException e) {
-            return "";
+            throw new IllegalArgumentException(
+                    "nats-server is not on the PATH; install it from Debian or conda-forge", e);
         }
     }
 
     @Override
     public List<String> notes() {
         return List.of(
-                "NATS is no JVM: heap, collector and compiler are said of Thalweg's brokers and of both load generators.",
-                "NATS has no partitions, batches or idempotent producers here: a partition is a stream of its own with one subject and"
-                        + " three replicas, a record is a message, and 4 000 of a producer, not 32 MB, wait for their"
-                        + " acknowledgement, which a majority of the replicas must have given.",
-                "NATS does not wait for the disk before it counts a record as stored; it has the default `sync_interval`.");
+                "NATS JetStream " + version() + " acknowledges from the page cache of a majority of the replicas."
+                        + " Each partition is a stream. The producer sends single messages without idempotence, and has up to"
+                        + " 4,000 in flight. Its read tests use a quarter of the data.");
     }
 
     @Override
@@ -59,23 +47,33 @@ public final class NatsSystem implements SystemUnderTest {
         return Durability.PAGE_CACHE;
     }
 
-    @Override
-    public Set<Durability> durabilities() {
-        return Set.of(Durability.PAGE_CACHE);
-    }
-
-    /**
-     * It compresses nothing, keeps who leads its metadata to itself, and a stream for each of 1 000 partitions is too
-     * much.
-     */
+    /** The driver has no compression, retention or transactions, and cannot find the metadata leader. */
     @Override
     public boolean can(Workload workload) {
         return workload.producer().codec() == Codec.NONE
+                && workload.topic().durability() == ownDurability()
                 && workload.topic().partitions() < MANY_PARTITIONS
                 && workload.records().idlePartitions() == 0
                 && workload.topic().retentionBytes() == 0
                 && !workload.kind().isLoop()
-                && !NEED_THE_CONTROLLER.contains(workload.kind());
+                && !workload.kind().killsBroker();
+    }
+
+    /** Without batches, filling a topic would take several times as long as with the other systems. */
+    @Override
+    public Workload adapt(Workload workload) {
+        return workload.withTotalBytes(workload.records().totalBytes() / VOLUME_DIVISOR);
+    }
+
+    /** Only the load generator is a JVM. */
+    @Override
+    public double warmUpFactor() {
+        return 0.25;
+    }
+
+    @Override
+    public BrokerSetup brokers() {
+        return this;
     }
 
     @Override

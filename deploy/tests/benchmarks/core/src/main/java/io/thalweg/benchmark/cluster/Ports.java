@@ -58,10 +58,10 @@ public final class Ports {
         return ports.get((broker - 1) * perBroker + port);
     }
 
-    /** The clients' addresses of all brokers. */
-    String bootstrap() {
+    /** Returns the addresses of one port of all brokers. */
+    String bootstrap(int port) {
         return IntStream.rangeClosed(1, Site.BROKERS)
-                .mapToObj(id -> address(id, 0))
+                .mapToObj(id -> address(id, port))
                 .collect(Collectors.joining(","));
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Thalweg with TLS and enforced rules. As the rival of {@link ThalwegSystem} it shows what security costs. */
-public final class SecuredSystem implements SystemUnderTest {
+public final class SecuredSystem implements SystemUnderTest, BrokerSetup {
     private final ThalwegSystem plain = new ThalwegSystem();
 
     @Override
@@ -20,13 +20,8 @@ public final class SecuredSystem implements SystemUnderTest {
     }
 
     @Override
-    public String product() {
-        return "Thalweg with TLS and rules";
-    }
-
-    @Override
     public List<String> notes() {
-        return List.of("The secured load generator has a client certificate and rules, and uses the TLS of the JDK.");
+        return List.of("The secured load generator has a client certificate and ACLs.");
     }
 
     @Override
@@ -38,6 +33,11 @@ public final class SecuredSystem implements SystemUnderTest {
     @Override
     public boolean can(Workload workload) {
         return !workload.kind().isLoop();
+    }
+
+    @Override
+    public BrokerSetup brokers() {
+        return this;
     }
 
     @Override
@@ -86,7 +86,7 @@ public final class SecuredSystem implements SystemUnderTest {
     public List<String> load(Site site) {
         return List.of(
                 "-cp",
-                ThalwegSystem.loadClassPath(site),
+                Variant.DEFAULT.loadClassPath(site),
                 "io.thalweg.benchmark.thalweg.SecuredLoad",
                 keys(site).toString());
     }

@@ -2,44 +2,46 @@ package io.thalweg.benchmark.cluster;
 
 import io.thalweg.benchmark.driver.Durability;
 import io.thalweg.benchmark.load.Workload;
-import java.io.IOException;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
-/** How the processes of a system are started. Brokers have the ids 1, 2, 3. */
+/** A kind of broker together with a client library. Brokers have the ids 1, 2 and 3. */
 public interface SystemUnderTest {
-    /** Its name in tables. */
+    /** Returns its name in tables, which is unique within a run. */
     String title();
 
-    /** Its name and version in full. */
-    String product();
-
-    /** What readers of its figures must know of how it runs, in sentences. */
+    /**
+     * Returns what readers of its figures must know about how it runs, in sentences.
+     *
+     * @throws IllegalArgumentException if the system is not installed
+     */
     List<String> notes();
 
-    /** The durability of a topic for which nothing is said. */
+    /** Returns the durability of a topic with default settings. */
     Durability ownDurability();
 
-    /** What topics may be told. */
-    default Set<Durability> durabilities() {
-        return EnumSet.allOf(Durability.class);
-    }
-
-    /** Whether it can do such a job at all. */
+    /** Whether it can run this workload at all. */
     default boolean can(Workload workload) {
         return true;
     }
 
-    /** Ports per broker; the first one is the clients'. */
-    int portsPerBroker();
+    /** Returns the workload that it really runs. A change must be mentioned in its {@link #notes}. */
+    default Workload adapt(Workload workload) {
+        return workload;
+    }
 
-    /** Writes the configuration of a cluster and whatever it needs before its first start. */
-    void prepare(Site site, Ports ports) throws IOException, InterruptedException;
+    /** Returns the length of its warm-up, relative to that of Thalweg. */
+    default double warmUpFactor() {
+        return 1;
+    }
 
-    /** Command of a broker; its process must be the broker's. */
-    List<String> broker(Site site, int id);
+    /** Returns its brokers. Systems that return the same object share one cluster. */
+    BrokerSetup brokers();
 
-    /** Class path and main class of its load generator. */
+    /** Returns the index of the broker port to which its client connects. */
+    default int clientPort() {
+        return 0;
+    }
+
+    /** Returns the class path and main class of its load generator. Systems with equal values share one process. */
     List<String> load(Site site);
 }

@@ -2,7 +2,6 @@ package io.thalweg.benchmark.cluster;
 
 import io.thalweg.benchmark.driver.Durability;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,40 +10,37 @@ import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
-/** Thalweg as the build leaves it, by its launcher, with its defaults. */
-public final class ThalwegSystem implements SystemUnderTest {
+/** Thalweg with its own client. The brokers are started by the launcher, and also have a Kafka port. */
+public final class ThalwegSystem implements SystemUnderTest, BrokerSetup {
     private static final int CLIENT = 0;
     private static final int PEER = 1;
     private static final int RAFT = 2;
     private static final int HTTP = 3;
 
-    private final @Nullable Path release;
+    static final int KAFKA = 4;
 
-    /** The brokers of this checkout. */
+    private final String title;
+    private final Variant variant;
+
+    /** This checkout with its defaults. */
     public ThalwegSystem() {
-        this.release = null;
+        this("Thalweg", Variant.DEFAULT);
     }
 
-    /** The brokers of another build, which has {@code deploy/bin/thalweg}. The clients are those of this checkout. */
-    public ThalwegSystem(Path release) {
-        this.release = release.toAbsolutePath();
+    public ThalwegSystem(String title, Variant variant) {
+        this.title = title;
+        this.variant = variant;
     }
 
     @Override
     public String title() {
-        return release == null ? "Thalweg" : "Thalweg release";
-    }
-
-    @Override
-    public String product() {
-        return title();
+        return title;
     }
 
     @Override
     public List<String> notes() {
-        return List.of();
+        return List.of("Thalweg syncs a record to disk before it acknowledges it.");
     }
 
     @Override
@@ -53,13 +49,18 @@ public final class ThalwegSystem implements SystemUnderTest {
     }
 
     @Override
+    public BrokerSetup brokers() {
+        return this;
+    }
+
+    @Override
     public int portsPerBroker() {
-        return HTTP + 1;
+        return KAFKA + 1;
     }
 
     @Override
     public void prepare(Site site, Ports ports) throws IOException {
-        configure(site, ports, id -> Map.of());
+        configure(site, ports, id -> Map.of("listener.kafka.bind", ports.address(id, KAFKA)));
     }
 
     /** Writes the configuration of each broker, with further settings by its id, which win. */
@@ -79,20 +80,21 @@ public final class ThalwegSystem implements SystemUnderTest {
             settings.put("listener.raft.bind", ports.address(id, RAFT));
             settings.put("http.bind", ports.address(id, HTTP));
             settings.putAll(further.apply(id));
+            settings.putAll(variant.settings());
             PropertiesFile.write(site.broker(id).resolve("broker.properties"), settings);
         }
     }
 
     @Override
     public List<String> broker(Site site, int id) {
+        List<String> options = new ArrayList<>(site.heapOptions(List.of()));
+        options.addAll(variant.jvmOptions());
         List<String> command = new ArrayList<>();
         command.add("env");
         command.add("THALWEG_JAVA_HOME=" + site.javaHome());
-        command.add("THALWEG_JAVA_OPTS=" + String.join(" ", site.heapOptions()));
+        command.add("THALWEG_JAVA_OPTS=" + String.join(" ", options));
         command.add("THALWEG_COMPILER=" + (site.isQuick() ? "quick" : "full"));
-        command.add((release == null ? site.home() : release)
-                .resolve("deploy/bin/thalweg")
-                .toString());
+        command.add(variant.launcher(site).toString());
         command.add("server");
         command.add("--config");
         command.add(site.broker(id).resolve("broker.properties").toString());
@@ -101,11 +103,6 @@ public final class ThalwegSystem implements SystemUnderTest {
 
     @Override
     public List<String> load(Site site) {
-        return List.of("-cp", loadClassPath(site), "io.thalweg.benchmark.thalweg.ThalwegLoad");
-    }
-
-    static String loadClassPath(Site site) {
-        Path target = site.modules().resolve("benchmarks/core/target");
-        return target.resolve("classes") + ":" + target.resolve("lib") + "/*";
+        return List.of("-cp", variant.loadClassPath(site), "io.thalweg.benchmark.thalweg.ThalwegLoad");
     }
 }

@@ -20,8 +20,8 @@ public interface Driver extends AutoCloseable {
 
     LoadProducer producer(ProducerSpec spec);
 
-    /** Reads all partitions of a topic, without a group, from the end of each at this moment. */
-    LoadConsumer consumer(String topic);
+    /** Reads these partitions without a group, starting at their current ends. */
+    LoadConsumer consumer(String topic, List<Integer> partitions);
 
     /** Starts a loop, in a system that can run it. */
     default LoadLoop loop(LoopSpec spec) {

@@ -1,8 +1,9 @@
 package io.thalweg.benchmark.driver;
 
 import java.time.Duration;
+import java.util.OptionalLong;
 
-/** A consumer of a whole topic. Used by one thread. */
+/** A consumer of fixed partitions. Used by one thread. */
 public interface LoadConsumer extends AutoCloseable {
     /** Most records of one poll, for all systems. */
     int POLL_RECORDS = 10_000;
@@ -17,6 +18,11 @@ public interface LoadConsumer extends AutoCloseable {
 
     /** Waits for records, at most this long, and returns how many there were. */
     int poll(Duration timeout, Reader reader);
+
+    /** Returns the bytes that the consumer has sent and received, if its library counts them. */
+    default OptionalLong networkBytes() {
+        return OptionalLong.empty();
+    }
 
     @Override
     void close();

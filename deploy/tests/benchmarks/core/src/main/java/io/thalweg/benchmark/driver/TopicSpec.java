@@ -1,5 +1,8 @@
 package io.thalweg.benchmark.driver;
 
+import java.util.List;
+import java.util.stream.IntStream;
+
 /**
  * A topic to create.
  *
@@ -14,6 +17,15 @@ public record TopicSpec(String name, int partitions, int replicas, Durability du
     /** As the field has it: one less than the replicas, but one at least. */
     public int minInSync() {
         return Math.max(1, replicas - 1);
+    }
+
+    public List<Integer> allPartitions() {
+        return IntStream.range(0, partitions).boxed().toList();
+    }
+
+    /** Returns a second topic like this one, but without a retention limit. */
+    public TopicSpec keptForever() {
+        return new TopicSpec(name + "-kept", partitions, replicas, durability, 0);
     }
 
     /** The same topic under another name and with so many partitions. */

@@ -15,10 +15,10 @@ import java.util.concurrent.atomic.AtomicLong;
  * topic while another one is written to at a fixed rate.
  */
 final class DayRun {
-    private static final long STEP_BYTES = 1_000_000_000;
+    private static final int PARTS = 20;
     private static final int BESIDE_PER_SECOND = 1_000;
-    private static final int BESIDE_SECONDS_BEFORE = 3;
-    private static final int BESIDE_SECONDS_AFTER = 10;
+    private static final int BESIDE_SECONDS_BEFORE = 2;
+    private static final int BESIDE_SECONDS_AFTER = 5;
 
     private final Driver driver;
     private final Workload workload;
@@ -38,29 +38,28 @@ final class DayRun {
     Map<Metric, Double> run() throws InterruptedException {
         List<Double> rates = write();
         Map<Metric, Double> results = new EnumMap<>(Metric.class);
-        results.put(Metric.FIRST_GIGABYTE, rates.get(0));
-        results.put(Metric.LAST_GIGABYTE, rates.get(rates.size() - 1));
-        results.put(Metric.SLOWEST_GIGABYTE, Collections.min(rates));
+        results.put(Metric.FIRST_PART, rates.get(0));
+        results.put(Metric.LAST_PART, rates.get(rates.size() - 1));
+        results.put(Metric.SLOWEST_PART, Collections.min(rates));
         results.put(Metric.BROKER_MEGABYTES, processes.brokerMegabytes());
         results.put(Metric.DELETION_ACK_MAX, delete());
         return results;
     }
 
-    /** Records per second of each gigabyte, after the warm-up. */
+    /** Returns the records per second of each part of the data, after the lead-in. */
     private List<Double> write() {
-        long step = STEP_BYTES / workload.records().bytes();
-        long steps = workload.records().totalBytes() / STEP_BYTES;
+        long step = workload.records().totalBytes() / PARTS / workload.records().bytes();
         List<Double> rates = new ArrayList<>();
         try (LoadProducer producer = driver.producer(workload.producer())) {
             long warm =
-                    System.nanoTime() + TimeUnit.SECONDS.toNanos(workload.span().warmupSeconds());
+                    System.nanoTime() + TimeUnit.SECONDS.toNanos(workload.span().leadInSeconds());
             long record = 0;
             while (System.nanoTime() < warm) {
                 send(producer, record++);
             }
             long begun = System.nanoTime();
             long seen = acknowledged.get();
-            while (rates.size() < steps) {
+            while (rates.size() < PARTS) {
                 failure.check();
                 send(producer, record++);
                 if (acknowledged.get() - seen >= step) {
@@ -87,18 +86,21 @@ final class DayRun {
 
     /** Deletes the topic; returns the longest wait of a record of another one, in milliseconds. */
     private double delete() throws InterruptedException {
-        String beside = "beside";
+        String beside = workload.topic().name() + "-beside";
         driver.createTopic(workload.topic().other(beside, workload.topic().partitions()));
         Meter meter = new Meter();
         Thread sender = new Thread(() -> pace(beside, meter), "load-producer");
         sender.start();
-        TimeUnit.SECONDS.sleep(BESIDE_SECONDS_BEFORE);
-        meter.restart();
-        driver.deleteTopic(workload.topic().name());
-        TimeUnit.SECONDS.sleep(BESIDE_SECONDS_AFTER);
-        over = true;
-        sender.join();
-        driver.deleteTopic(beside);
+        try {
+            TimeUnit.SECONDS.sleep(BESIDE_SECONDS_BEFORE);
+            meter.restart();
+            driver.deleteTopic(workload.topic().name());
+            TimeUnit.SECONDS.sleep(BESIDE_SECONDS_AFTER);
+        } finally {
+            over = true;
+            sender.join();
+            driver.deleteTopic(beside);
+        }
         failure.check();
         if (meter.records() < (long) BESIDE_PER_SECOND * BESIDE_SECONDS_AFTER / 2) {
             throw new IllegalStateException("only " + meter.records() + " records were written beside the deletion");

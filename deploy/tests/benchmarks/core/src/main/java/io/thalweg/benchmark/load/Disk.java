@@ -4,13 +4,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.ToLongFunction;
 
-/**
- * What was written to the disk under a folder, counted where the kernel hands it over. Everything of this disk counts,
- * so the machine has to be quiet.
- */
-final class Disk {
+/** The counters of the block device under a directory. They include all its users, so the machine must be idle. */
+public final class Disk {
+    private static final Path DROP_CACHES = Path.of("/proc/sys/vm/drop_caches");
+    private static final int SECTORS_READ = 2;
     private static final int SECTOR_BYTES = 512;
     private static final int SECTORS_WRITTEN = 6;
 
@@ -36,21 +37,57 @@ final class Disk {
         return major + ":" + minor;
     }
 
-    /** Bytes written up to now, with what the page cache held back; empty if the folder is on no disk of its own. */
+    /** Syncs, and returns the bytes written so far. Empty if the directory is not on a block device. */
     OptionalLong written() throws InterruptedException {
-        if (!Files.exists(statistics)) {
-            return OptionalLong.empty();
+        sync();
+        return counter(Disk::bytesWritten);
+    }
+
+    /** Returns the bytes read so far. Empty if the directory is not on a block device. */
+    OptionalLong read() {
+        return counter(Disk::bytesRead);
+    }
+
+    /** Adds {@link Metric#DISK_READ_BYTES} for the time since an earlier {@link #read}. */
+    void addReadsPerByte(Map<Metric, Double> results, OptionalLong before, long consumedBytes) {
+        OptionalLong after = read();
+        if (before.isPresent() && after.isPresent()) {
+            results.put(Metric.DISK_READ_BYTES, (double) (after.getAsLong() - before.getAsLong()) / consumedBytes);
         }
+    }
+
+    private OptionalLong counter(ToLongFunction<String> field) {
+        String stat = ProcessSet.read(statistics);
+        return stat.isEmpty() ? OptionalLong.empty() : OptionalLong.of(field.applyAsLong(stat));
+    }
+
+    /** Writes all dirty pages of the machine. */
+    public static void sync() throws InterruptedException {
         try {
-            new ProcessBuilder("sync").inheritIO().start().waitFor();
-            return OptionalLong.of(bytesWritten(Files.readString(statistics)));
+            new ProcessBuilder("sync").start().waitFor();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** By a disk's {@code stat}. */
+    static void dropPageCache() throws InterruptedException {
+        sync();
+        try {
+            Files.writeString(DROP_CACHES, "1");
+        } catch (IOException e) {
+            throw new UncheckedIOException("only root can drop the page cache", e);
+        }
+    }
+
     static long bytesWritten(String stat) {
-        return Long.parseLong(stat.strip().split(" +", -1)[SECTORS_WRITTEN]) * SECTOR_BYTES;
+        return bytes(stat, SECTORS_WRITTEN);
+    }
+
+    static long bytesRead(String stat) {
+        return bytes(stat, SECTORS_READ);
+    }
+
+    private static long bytes(String stat, int field) {
+        return Long.parseLong(stat.strip().split(" +", -1)[field]) * SECTOR_BYTES;
     }
 }

@@ -5,11 +5,9 @@ import io.thalweg.benchmark.driver.LoadProducer;
 import io.thalweg.benchmark.load.Workload.Kind;
 import java.util.Arrays;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.IntStream;
 
 /**
  * Writes at a fixed rate to all partitions in turn, has a broker killed, and measures how long each partition takes no
@@ -25,29 +23,28 @@ final class GapRun {
 
     private final Driver driver;
     private final Workload workload;
+    private final Faults faults;
     private final GapMeter meter;
     private final AtomicLong failures = new AtomicLong();
     private volatile boolean over;
 
-    GapRun(Driver driver, Workload workload) {
+    GapRun(Driver driver, Workload workload, Faults faults) {
+        this.faults = faults;
         this.driver = driver;
         this.workload = workload;
         this.meter = new GapMeter(workload.topic().partitions(), System.nanoTime());
     }
 
     Map<Metric, Double> run() throws InterruptedException {
+        int victim = victim();
         LoadProducer producer = driver.producer(workload.producer());
         Thread sender = new Thread(() -> send(producer), "load-producer");
         sender.start();
-        TimeUnit.SECONDS.sleep(workload.span().warmupSeconds());
-        int victim = victim();
+        TimeUnit.SECONDS.sleep(workload.span().leadInSeconds());
         meter.restart();
         long killed = System.nanoTime();
-        System.out.println(LoadProcess.KILL + " " + victim);
-        System.out.flush();
-        List<Integer> partitions =
-                IntStream.range(0, workload.topic().partitions()).boxed().toList();
-        boolean whole = meter.await(partitions, killed + AFTERWARDS, killed + PATIENCE);
+        faults.inject(LoadProcess.KILL, victim);
+        boolean whole = meter.await(workload.topic().allPartitions(), killed + AFTERWARDS, killed + PATIENCE);
         double[] gaps = meter.longestMillis(System.nanoTime());
         Arrays.sort(gaps);
         over = true;

@@ -15,14 +15,13 @@ final class IdleRun {
     }
 
     Map<Metric, Double> run() throws InterruptedException {
-        TimeUnit.SECONDS.sleep(workload.span().warmupSeconds());
-        ProcessSet.Usage begin = processes.usage();
+        TimeUnit.SECONDS.sleep(workload.span().leadInSeconds());
+        Usage begin = processes.usage();
         TimeUnit.SECONDS.sleep(workload.span().seconds());
-        ProcessSet.Usage end = processes.usage();
-        Map<Metric, Double> results = new EnumMap<>(Metric.class);
+        Usage used = processes.since(begin);
+        Map<Metric, Double> results = new EnumMap<>(used.conditions());
         results.put(Metric.BROKER_MEGABYTES, processes.brokerMegabytes());
-        results.put(Metric.IDLE_CORES, end.brokerCoresSince(begin));
-        results.put(Metric.FOREIGN_CORES, end.foreignCoresSince(begin));
+        results.put(Metric.IDLE_CORES, used.cpus(used.brokers()));
         return results;
     }
 }

@@ -10,10 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends at a fixed rate and reads at the same time. Both latencies count from when a record was due. Those of the
- * warm-up are kept apart: they are what the first seconds of an application are like.
- */
+/** Sends at a fixed rate and reads at the same time. Both latencies count from the time at which a record was due. */
 final class LatencyRun {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final long PATIENCE = TimeUnit.SECONDS.toNanos(30);
@@ -22,8 +19,6 @@ final class LatencyRun {
     private final Workload workload;
     private final ProcessSet processes;
     private final Payloads payloads;
-    private final Meter firstAcks = new Meter();
-    private final Meter firstReads = new Meter();
     private final Meter acks = new Meter();
     private final Meter reads = new Meter();
     private final AtomicLong failures = new AtomicLong();
@@ -38,26 +33,26 @@ final class LatencyRun {
 
     Map<Metric, Double> run() throws InterruptedException {
         int rate = workload.records().perSecond();
-        long warm = (long) workload.span().warmupSeconds() * rate;
+        long warm = (long) workload.span().leadInSeconds() * rate;
         long all = warm + (long) workload.span().seconds() * rate;
         Thread reader;
-        ProcessSet.Usage begin;
-        ProcessSet.Usage end;
-        try (LoadConsumer consumer = driver.consumer(workload.topic().name());
+        Usage used;
+        try (LoadConsumer consumer = driver.consumer(
+                        workload.topic().name(), workload.topic().allPartitions());
                 LoadProducer producer = driver.producer(workload.producer())) {
             reader = new Thread(() -> read(consumer, all), "load-consumer");
             Pacer pacer = new Pacer(System.nanoTime(), rate);
             measuredFrom = pacer.due(warm);
             reader.start();
             send(producer, pacer, 0, warm);
-            begin = processes.usage();
+            Usage begin = processes.usage();
             send(producer, pacer, warm, all);
-            end = processes.usage();
+            used = processes.since(begin);
             producer.flush();
             reader.join();
         }
         Map<Metric, Double> results = new EnumMap<>(Metric.class);
-        results.putAll(Throughput.of(all - warm, workload.records().bytes(), begin, end));
+        results.putAll(Throughput.of(all - warm, workload.records().bytes(), used));
         results.put(Metric.ACK_P50, acks.millis(50));
         results.put(Metric.ACK_P99, acks.millis(99));
         results.put(Metric.ACK_P999, acks.millis(99.9));
@@ -65,10 +60,8 @@ final class LatencyRun {
         results.put(Metric.END_TO_END_P50, reads.millis(50));
         results.put(Metric.END_TO_END_P99, reads.millis(99));
         results.put(Metric.END_TO_END_P999, reads.millis(99.9));
-        results.put(Metric.FIRST_ACK_P99, firstAcks.millis(99));
-        results.put(Metric.FIRST_END_TO_END_P99, firstReads.millis(99));
         results.put(Metric.BROKER_MEGABYTES, processes.brokerMegabytes());
-        results.put(Metric.FAILED_RECORDS, (double) (failures.get() + all - firstReads.records() - reads.records()));
+        results.put(Metric.FAILED_RECORDS, (double) (failures.get() + all - warm - reads.records()));
         return results;
     }
 
@@ -87,9 +80,15 @@ final class LatencyRun {
 
     private void acknowledged(long due, @Nullable Throwable failure) {
         if (failure == null) {
-            (due < measuredFrom ? firstAcks : acks).complete(System.nanoTime() - due);
+            complete(acks, due);
         } else if (failures.getAndIncrement() == 0) {
             failure.printStackTrace();
+        }
+    }
+
+    private void complete(Meter meter, long due) {
+        if (due >= measuredFrom) {
+            meter.complete(System.nanoTime() - due);
         }
     }
 
@@ -97,10 +96,7 @@ final class LatencyRun {
         long left = all;
         long last = System.nanoTime();
         while (left > 0 && System.nanoTime() - last < PATIENCE) {
-            int count = consumer.poll(POLL, value -> {
-                long due = Payloads.stamp(value);
-                (due < measuredFrom ? firstReads : reads).complete(System.nanoTime() - due);
-            });
+            int count = consumer.poll(POLL, value -> complete(reads, Payloads.stamp(value)));
             if (count > 0) {
                 last = System.nanoTime();
             }

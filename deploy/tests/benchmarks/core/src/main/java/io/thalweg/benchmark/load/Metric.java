@@ -1,5 +1,7 @@
 package io.thalweg.benchmark.load;
 
+import java.util.List;
+
 /** A figure of a run. 1 KB is 1 000 bytes, 1 MB and 1 GB are 10^6 and 10^9; bytes are those of values. */
 public enum Metric {
     RECORDS_PER_SECOND("records/s", true),
@@ -17,9 +19,13 @@ public enum Metric {
     END_TO_END_P50("end to end p50 ms", false),
     END_TO_END_P99("end to end p99 ms", false),
     END_TO_END_P999("end to end p99.9 ms", false),
-    /** Of the first seconds in the life of producer and consumer. */
-    FIRST_ACK_P99("first seconds, ack p99 ms", false),
-    FIRST_END_TO_END_P99("first seconds, end to end p99 ms", false),
+    /** Read from the disk for each byte of a value that was consumed. */
+    DISK_READ_BYTES("disk bytes read per byte", false),
+    PARTITION_READ("ms to read one partition", false),
+    BROKER_CPU_MILLIS("broker CPU ms per second", false),
+    CLIENT_CPU_MILLIS("client CPU ms per second", false),
+    /** Sent and received by the client. */
+    NETWORK_BYTES("network bytes per second", false),
     /** Of the partition that waited longest. */
     WORST_GAP("worst partition ms", false),
     MEDIAN_GAP("median partition ms", false),
@@ -27,19 +33,23 @@ public enum Metric {
     LAST_MINUTE("records/s, last minute", true),
     FIRST_MINUTE_CPU("CPU-s/GB, first minute", false),
     LAST_MINUTE_CPU("CPU-s/GB, last minute", false),
-    FIRST_GIGABYTE("records/s, first GB", true),
-    LAST_GIGABYTE("records/s, last GB", true),
-    SLOWEST_GIGABYTE("records/s, slowest GB", true),
+    FIRST_PART("records/s, first 5% of the data", true),
+    LAST_PART("records/s, last 5%", true),
+    SLOWEST_PART("records/s, slowest 5%", true),
     /** Of records of another topic, at a fixed rate, while one is deleted. */
-    DELETION_ACK_MAX("ack max ms of others during its deletion", false),
+    DELETION_ACK_MAX("ack max ms in another topic during the deletion", false),
     /** From the kill to the first record that the broker acknowledges again. */
     RESTART("first record after s", false),
     CREATE_TOPIC("create the topic ms", false),
     /** Resident, of the broker that has most. */
     BROKER_MEGABYTES("MB per broker", false),
-    IDLE_CORES("cores, all brokers", false),
-    /** Time that processes outside the measurement took, in cores: how disturbed the run was. */
-    FOREIGN_CORES("foreign cores", false),
+    IDLE_CORES("CPUs, all brokers", false),
+    /** Used by the JIT compilers of the brokers and the load generator. Near zero after a sufficient warm-up. */
+    COMPILER_CORES("CPUs of JIT compilers", false),
+    /** Used by the other systems, which wait for their turn. */
+    STANDBY_CORES("CPUs of idle systems", false),
+    /** Used by everything else, including the kernel's writeback. */
+    FOREIGN_CORES("CPUs of other processes", false),
     FAILED_RECORDS("failed records", false);
 
     private final String title;
@@ -48,6 +58,11 @@ public enum Metric {
     Metric(String title, boolean moreIsBetter) {
         this.title = title;
         this.moreIsBetter = moreIsBetter;
+    }
+
+    /** Returns the metrics that show whether a measurement was disturbed. */
+    public static List<Metric> conditions() {
+        return List.of(COMPILER_CORES, STANDBY_CORES, FOREIGN_CORES);
     }
 
     /** Name and unit. */

@@ -2,6 +2,8 @@ package io.thalweg.benchmark.load;
 
 /** Reads the files of Linux' proc file system. Ticks are hundredths of a second on every machine that runs Java. */
 final class ProcFormat {
+    static final double TICKS_PER_SECOND = 100;
+
     /** Places behind the name of the program, which may itself hold blanks and brackets. */
     private static final int USER_TICKS = 11;
 
@@ -23,6 +25,11 @@ final class ProcFormat {
         return Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[SYSTEM_TICKS]);
     }
 
+    /** Whether a thread belongs to a JIT compiler of the JVM, by its {@code comm}. */
+    static boolean isCompilerThread(String name) {
+        return name.startsWith("C1 CompilerThre") || name.startsWith("C2 CompilerThre");
+    }
+
     /** Time that the processors of the machine were busy, stolen time included, by {@code /proc/stat}. */
     static long busyTicks(String stat) {
         String[] fields = stat.lines().findFirst().orElseThrow().split(" +", -1);
@@ -40,7 +47,7 @@ final class ProcFormat {
         String line = status.lines()
                 .filter(each -> each.startsWith("VmRSS:"))
                 .findFirst()
-                .orElseThrow();
+                .orElseThrow(() -> new IllegalStateException("a broker has ended"));
         return Long.parseLong(line.replaceAll("[^0-9]", "")) * 1024;
     }
 }

@@ -2,8 +2,6 @@ package io.thalweg.benchmark.load;
 
 import io.thalweg.benchmark.driver.Driver;
 import io.thalweg.benchmark.driver.LoadProducer;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +17,11 @@ final class RestartRun {
 
     private final Driver driver;
     private final Workload workload;
+    private final Faults faults;
     private final Payloads payloads;
 
-    RestartRun(Driver driver, Workload workload) {
+    RestartRun(Driver driver, Workload workload, Faults faults) {
+        this.faults = faults;
         this.driver = driver;
         this.workload = workload;
         this.payloads = new Payloads(workload.records().bytes(), 0);
@@ -41,25 +41,12 @@ final class RestartRun {
         write(partitions, workload.records().totalBytes());
         write(partitions, BYTES_BEFORE_KILL);
         long killed = System.nanoTime();
-        System.out.println(LoadProcess.RESTART + " " + victim);
-        System.out.flush();
-        awaitKill();
+        faults.inject(LoadProcess.RESTART, victim);
         write(new int[] {partitions[0]}, workload.records().bytes());
         double seconds = (System.nanoTime() - killed) / 1e9;
         Map<Metric, Double> results = new EnumMap<>(Metric.class);
         results.put(Metric.RESTART, seconds);
         return results;
-    }
-
-    /** The old process must be gone before the record is sent, or it may take it. */
-    private static void awaitKill() {
-        try {
-            if (System.in.read() < 0) {
-                throw new IllegalStateException("nobody restarts the broker");
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private void write(int[] partitions, long bytes) {

@@ -3,23 +3,20 @@ package io.thalweg.benchmark.load;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** What follows from a number of records and what the processes used meanwhile. */
+/** The rates and costs that follow from a number of records and the time that they took. */
 final class Throughput {
     private Throughput() {}
 
-    static Map<Metric, Double> of(long records, int recordBytes, ProcessSet.Usage begin, ProcessSet.Usage end) {
+    static Map<Metric, Double> of(long records, int recordBytes, Usage used) {
         if (records == 0) {
-            throw new IllegalStateException("no record was done in the measured time");
+            throw new IllegalStateException("no record was completed in the measured time");
         }
-        double seconds = end.secondsSince(begin);
         double bytes = (double) records * recordBytes;
-        double cpu = end.cpuSince(begin);
-        Map<Metric, Double> results = new EnumMap<>(Metric.class);
-        results.put(Metric.RECORDS_PER_SECOND, records / seconds);
-        results.put(Metric.MEGABYTES_PER_SECOND, bytes / 1e6 / seconds);
-        results.put(Metric.CPU_SECONDS_PER_GIGABYTE, cpu / (bytes / 1e9));
-        results.put(Metric.RECORDS_PER_CPU_SECOND, records / cpu);
-        results.put(Metric.FOREIGN_CORES, end.foreignCoresSince(begin));
+        Map<Metric, Double> results = new EnumMap<>(used.conditions());
+        results.put(Metric.RECORDS_PER_SECOND, records / used.seconds());
+        results.put(Metric.MEGABYTES_PER_SECOND, bytes / 1e6 / used.seconds());
+        results.put(Metric.CPU_SECONDS_PER_GIGABYTE, used.cpuSeconds() / (bytes / 1e9));
+        results.put(Metric.RECORDS_PER_CPU_SECOND, records / used.cpuSeconds());
         return results;
     }
 }

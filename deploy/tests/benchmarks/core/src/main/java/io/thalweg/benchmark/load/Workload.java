@@ -25,12 +25,20 @@ public record Workload(Kind kind, TopicSpec topic, ProducerSpec producer, Record
     public enum Kind {
         /** As fast as the buffer allows. */
         PRODUCE,
+        /** The same, with a tenth of the records in a second topic that is kept forever. */
+        MIXED_RETENTION,
         /** At a rate, and read at the same time. */
         LATENCY,
         /** Read again and again what was just written. */
         CONSUME_HOT,
         /** Read once after the page cache was dropped; root only. */
         CONSUME_COLD,
+        /** Read single partitions of many after the page cache was dropped; root only. */
+        CONSUME_ONE_COLD,
+        /** Read a few seconds behind a saturated producer. */
+        CONSUME_BEHIND,
+        /** Wait for records that never come. */
+        CONSUME_IDLE,
         /** Kill a broker that leads partitions and not the metadata. */
         KILL_LEADER,
         /** Kill the broker that leads the metadata. */
@@ -51,6 +59,11 @@ public record Workload(Kind kind, TopicSpec topic, ProducerSpec producer, Record
         /** Whether it needs Thalweg's client. */
         public boolean needsListener() {
             return this == LISTEN_EXACTLY_ONCE || this == LISTEN_AT_LEAST_ONCE;
+        }
+
+        /** Whether it leaves the cluster without a broker, or with a restarted one. */
+        public boolean killsBroker() {
+            return this == KILL_LEADER || this == KILL_CONTROLLER || this == RESTART;
         }
 
         /** Whether it runs consume-transform-produce loops. */
@@ -74,13 +87,20 @@ public record Workload(Kind kind, TopicSpec topic, ProducerSpec producer, Record
     /**
      * How long.
      *
-     * @param warmupSeconds before the measurement
+     * @param leadInSeconds of load before the measurement
      * @param seconds of the measurement
      */
-    public record Span(int warmupSeconds, int seconds) {}
+    public record Span(int leadInSeconds, int seconds) {}
 
-    /** As words of a command line; {@link #of} reads them. */
-    public List<String> words() {
+    /** Returns the same workload with another volume of data. */
+    public Workload withTotalBytes(long totalBytes) {
+        Records scaled = new Records(
+                records.bytes, records.keys, records.producers, records.perSecond, totalBytes, records.idlePartitions);
+        return new Workload(kind, topic, producer, scaled, span);
+    }
+
+    /** Returns the words that {@link #of} reads. */
+    List<String> words() {
         return List.of(
                 "kind=" + kind,
                 "topic=" + topic.name(),
@@ -97,7 +117,7 @@ public record Workload(Kind kind, TopicSpec topic, ProducerSpec producer, Record
                 "rate=" + records.perSecond,
                 "total=" + records.totalBytes,
                 "idle=" + records.idlePartitions,
-                "warmup=" + span.warmupSeconds,
+                "lead-in=" + span.leadInSeconds,
                 "seconds=" + span.seconds);
     }
 
@@ -126,7 +146,7 @@ public record Workload(Kind kind, TopicSpec topic, ProducerSpec producer, Record
                         word.number("rate"),
                         Long.parseLong(word.text("total")),
                         word.number("idle")),
-                new Span(word.number("warmup"), word.number("seconds")));
+                new Span(word.number("lead-in"), word.number("seconds")));
     }
 
     /** A setting by its name. */

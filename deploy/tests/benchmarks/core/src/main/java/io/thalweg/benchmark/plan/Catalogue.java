@@ -12,16 +12,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** All scenarios. One thing differs from the base at a time: 1 KB, twelve partitions, one producer, no compression. */
 public final class Catalogue {
-    private static final List<String> WARM_UPS = List.of("large-1kb-12p", "produce-1kb-12p");
+    /** The fixed rate comes first, because it makes many calls and leaves CPU time to the JIT compilers. */
+    private static final List<String> WARM_UPS = List.of("latency-10000", "produce-1kb-12p", "large-1kb-12p");
 
     private static final int KB = 1_000;
     private static final int SMALL = 100;
     private static final int LARGE = 10_000;
     private static final int PARTITIONS = 12;
     private static final int MANY = 1_000;
+    private static final int IDLE_CONSUMER_PARTITIONS = 5_000;
     private static final int VERY_MANY = 10_000;
     private static final int KEYS = 10_000;
     private static final long BACKLOG_RECORDS = 5_000;
@@ -37,31 +40,33 @@ public final class Catalogue {
 
     /** @param quick whether less is written, so that it takes minutes */
     public Catalogue(boolean quick) {
-        consumedBytes = quick ? GB / 2 : 3 * GB;
-        dayBytes = quick ? 2 * GB : 20 * GB;
+        consumedBytes = quick ? GB / 10 : GB;
+        dayBytes = quick ? GB / 5 : 20 * GB;
         produce(Section.PRODUCE, "produce", DEFAULT);
         produce(Section.PRODUCE_LARGE, "large", BIG);
         partitions();
         latency();
         consume();
         transactions();
+        mixedRetention();
         day();
+        others();
         if (!quick) {
             sustained();
         }
-        others();
     }
 
     private void produce(Section section, String prefix, ProducerSpec spec) {
-        sized(section, prefix + "-1kb-12p", "1 KB, 12 partitions", KB, PARTITIONS, spec, true);
-        sized(section, prefix + "-1kb-1p", "1 KB, 1 partition", KB, 1, spec, false);
-        sized(section, prefix + "-100b-12p", "100 B, 12 partitions", SMALL, PARTITIONS, spec, false);
-        sized(section, prefix + "-100b-1p", "100 B, 1 partition", SMALL, 1, spec, false);
-        sized(section, prefix + "-10kb-12p", "10 KB, 12 partitions", LARGE, PARTITIONS, spec, false);
+        sized(section, prefix + "-1kb-12p", "1 KB, 12 partitions", KB, PARTITIONS, spec);
+        addBothDurabilities();
+        sized(section, prefix + "-1kb-1p", "1 KB, 1 partition", KB, 1, spec);
+        sized(section, prefix + "-100b-12p", "100 B, 12 partitions", SMALL, PARTITIONS, spec);
+        sized(section, prefix + "-100b-1p", "100 B, 1 partition", SMALL, 1, spec);
+        sized(section, prefix + "-10kb-12p", "10 KB, 12 partitions", LARGE, PARTITIONS, spec);
         for (Codec codec : List.of(Codec.LZ4, Codec.ZSTD)) {
             String name = codec.name().toLowerCase(Locale.ROOT);
             ProducerSpec packed = new ProducerSpec(spec.batchBytes(), spec.lingerMillis(), codec);
-            sized(section, prefix + "-1kb-12p-" + name, "1 KB, 12 partitions, " + name, KB, PARTITIONS, packed, false);
+            sized(section, prefix + "-1kb-12p-" + name, "1 KB, 12 partitions, " + name, KB, PARTITIONS, packed);
         }
         scenarios.add(new Scenario(
                 prefix + "-1kb-12p-4x",
@@ -71,22 +76,28 @@ public final class Catalogue {
                 topic(PARTITIONS, 3),
                 spec,
                 new Records(KB, 0, 4, 0, 0, 0),
-                false));
+                null));
     }
 
-    private void sized(
-            Section section, String name, String title, int bytes, int partitions, ProducerSpec spec, boolean every) {
+    private void sized(Section section, String name, String title, int bytes, int partitions, ProducerSpec spec) {
         Records records = new Records(bytes, 0, 1, 0, 0, 0);
-        scenarios.add(new Scenario(name, title, section, Kind.PRODUCE, topic(partitions, 3), spec, records, every));
+        scenarios.add(new Scenario(name, title, section, Kind.PRODUCE, topic(partitions, 3), spec, records, null));
+    }
+
+    /** Adds two variants of the last scenario, in which all systems have the same durability. */
+    private void addBothDurabilities() {
+        Scenario last = scenarios.get(scenarios.size() - 1);
+        scenarios.add(last.with(Durability.FSYNC));
+        scenarios.add(last.with(Durability.PAGE_CACHE));
     }
 
     private void partitions() {
         keyed("keys-1kb-12p", "1 KB with keys, 12 partitions alone", PARTITIONS, 0);
-        keyed("keys-1kb-1000p", "1 KB with keys, 1 000 partitions", MANY, 0);
-        keyed("keys-1kb-12p-beside-1000p", "1 KB with keys, 12 partitions beside 1 000 idle ones", PARTITIONS, MANY);
+        keyed("keys-1kb-1000p", "1 KB with keys, 1,000 partitions", MANY, 0);
+        keyed("keys-1kb-12p-beside-1000p", "1 KB with keys, 12 partitions beside 1,000 idle ones", PARTITIONS, MANY);
         keyed(
                 "keys-1kb-12p-beside-10000p",
-                "1 KB with keys, 12 partitions beside 10 000 idle ones",
+                "1 KB with keys, 12 partitions beside 10,000 idle ones",
                 PARTITIONS,
                 VERY_MANY);
     }
@@ -94,20 +105,21 @@ public final class Catalogue {
     private void keyed(String name, String title, int partitions, int idle) {
         Records records = new Records(KB, KEYS, 1, 0, 0, idle);
         scenarios.add(new Scenario(
-                name, title, Section.PARTITIONS, Kind.PRODUCE, topic(partitions, 3), DEFAULT, records, false));
+                name, title, Section.PARTITIONS, Kind.PRODUCE, topic(partitions, 3), DEFAULT, records, null));
     }
 
     private void latency() {
         for (int rate : List.of(1_000, 10_000)) {
             scenarios.add(new Scenario(
                     "latency-" + rate,
-                    String.format(Locale.ROOT, "%,d records/s of 1 KB", rate).replace(',', ' '),
+                    String.format(Locale.ROOT, "%,d records/s of 1 KB", rate),
                     Section.LATENCY,
                     Kind.LATENCY,
                     topic(PARTITIONS, 3),
                     AT_ONCE,
                     new Records(KB, 0, 1, rate, 0, 0),
-                    true));
+                    null));
+            addBothDurabilities();
         }
     }
 
@@ -117,14 +129,31 @@ public final class Catalogue {
             consume(kind, "consume-" + how + "-1kb", "1 KB, " + how, KB);
             consume(kind, "consume-" + how + "-100b", "100 B, " + how, SMALL);
         }
+        scenarios.add(new Scenario(
+                "consume-cold-1000p",
+                "1 KB, cold, one of 1,000 partitions",
+                Section.CONSUME,
+                Kind.CONSUME_ONE_COLD,
+                topic(MANY, 3),
+                DEFAULT,
+                new Records(KB, 0, 1, 0, consumedBytes / 2, 0),
+                null));
+        scenarios.add(new Scenario(
+                "consume-behind",
+                "1 KB, 3 s behind a saturated producer",
+                Section.CONSUME,
+                Kind.CONSUME_BEHIND,
+                topic(PARTITIONS, 3),
+                BIG,
+                new Records(KB, 0, 1, 0, 0, 0),
+                null));
     }
 
     private void consume(Kind kind, String name, String title, int bytes) {
         Records records = new Records(bytes, 0, 1, 0, consumedBytes, 0);
-        scenarios.add(new Scenario(name, title, Section.CONSUME, kind, topic(PARTITIONS, 3), BIG, records, false));
+        scenarios.add(new Scenario(name, title, Section.CONSUME, kind, topic(PARTITIONS, 3), BIG, records, null));
     }
 
-    /** The 32 loops go first, since they warm the brokers up faster than one. */
     private void transactions() {
         loops("transactions-32", "32 loops, 10 records per transaction", Kind.TRANSACTIONS, 32, 32);
         loops("transactions-1", "1 loop, 10 records per transaction", Kind.TRANSACTIONS, 1, 1);
@@ -134,13 +163,32 @@ public final class Catalogue {
 
     private void loops(String name, String title, Kind kind, int loops, int partitions) {
         Records records = new Records(SMALL, KEYS, loops, 0, partitions * BACKLOG_RECORDS * SMALL, 0);
-        scenarios.add(new Scenario(name, title, Section.TRANSACTIONS, kind, topic(partitions, 3), BIG, records, false));
+        scenarios.add(new Scenario(name, title, Section.TRANSACTIONS, kind, topic(partitions, 3), BIG, records, null));
+    }
+
+    private void mixedRetention() {
+        scenarios.add(new Scenario(
+                "mixed-retention",
+                "1 KB, a tenth kept forever, the rest up to 100 MB per partition",
+                Section.RETENTION,
+                Kind.MIXED_RETENTION,
+                new TopicSpec("", PARTITIONS, 3, Durability.FSYNC, KEPT_BYTES / 2),
+                BIG,
+                new Records(KB, 0, 1, 0, 0, 0),
+                null));
     }
 
     private void others() {
-        other("idle", "no partitions in use", Section.IDLE, Kind.IDLE, new Records(KB, 0, 0, 0, 0, 0), 3);
-        other("idle-1000p", "1 000 partitions", Section.IDLE, Kind.IDLE, new Records(KB, 0, 0, 0, 0, MANY), 3);
-        other("idle-10000p", "10 000 partitions", Section.IDLE, Kind.IDLE, new Records(KB, 0, 0, 0, 0, VERY_MANY), 3);
+        // With one replica, no replication traffic hides the cost of the consumer.
+        scenarios.add(new Scenario(
+                "idle-consumer",
+                "5,000 partitions with one replica",
+                Section.IDLE_CONSUMER,
+                Kind.CONSUME_IDLE,
+                topic(IDLE_CONSUMER_PARTITIONS, 1),
+                DEFAULT,
+                new Records(KB, 0, 0, 0, 0, 0),
+                null));
         Records paced = new Records(SMALL, 0, 1, 1_000, 0, 0);
         other("kill-leader", "a broker that leads partitions", Section.FAILOVER, Kind.KILL_LEADER, paced, 3);
         other(
@@ -150,6 +198,9 @@ public final class Catalogue {
                 Kind.KILL_CONTROLLER,
                 paced,
                 3);
+        other("idle", "no partitions in use", Section.IDLE, Kind.IDLE, new Records(KB, 0, 0, 0, 0, 0), 3);
+        other("idle-1000p", "1,000 partitions", Section.IDLE, Kind.IDLE, new Records(KB, 0, 0, 0, 0, MANY), 3);
+        other("idle-10000p", "10,000 partitions", Section.IDLE, Kind.IDLE, new Records(KB, 0, 0, 0, 0, VERY_MANY), 3);
         for (int gigabytes : List.of(5, 20)) {
             other(
                     "restart-" + gigabytes + "gb",
@@ -163,14 +214,14 @@ public final class Catalogue {
 
     private void day() {
         scenarios.add(new Scenario(
-                "day-" + dayBytes / GB + "gb",
-                dayBytes / GB + " GB of 1 KB",
+                dayBytes < GB ? "day-short" : "day-20gb",
+                String.format(Locale.ROOT, "%,d records of 1 KB", dayBytes / KB),
                 Section.DAY,
                 Kind.DAY,
                 new TopicSpec("", PARTITIONS, 3, Durability.FSYNC, KEPT_BYTES),
                 BIG,
                 new Records(KB, 0, 1, 0, dayBytes, 0),
-                false));
+                null));
     }
 
     private void sustained() {
@@ -182,21 +233,37 @@ public final class Catalogue {
                 new TopicSpec("", PARTITIONS, 3, Durability.FSYNC, KEPT_BYTES),
                 BIG,
                 new Records(KB, 0, 1, 0, 0, 0),
-                false));
+                null));
     }
 
     private void other(String name, String title, Section section, Kind kind, Records records, int replicas) {
         ProducerSpec spec = kind == Kind.RESTART ? BIG : AT_ONCE;
-        scenarios.add(new Scenario(name, title, section, kind, topic(PARTITIONS, replicas), spec, records, false));
+        scenarios.add(new Scenario(name, title, section, kind, topic(PARTITIONS, replicas), spec, records, null));
     }
 
     private static TopicSpec topic(int partitions, int replicas) {
         return new TopicSpec("", partitions, replicas, Durability.FSYNC, 0);
     }
 
-    /** What brokers are warmed up with: large batches and small ones. */
-    public List<Scenario> warmUps() {
-        return WARM_UPS.stream().flatMap(name -> named(List.of(name)).stream()).toList();
+    /** Returns the workloads that the processes of a step must have run before it is measured. */
+    public List<Scenario> warmUps(Step step) {
+        Scenario measured = step.scenario();
+        List<String> names = switch (measured.section()) {
+            case SUSTAINED, IDLE, RESTART -> List.of();
+            case FAILOVER, IDLE_CONSUMER -> WARM_UPS.subList(0, 1);
+            case CONSUME -> afterWrites("consume-hot-1kb");
+            case TRANSACTIONS ->
+                afterWrites(measured.kind().needsListener() ? "listener-exactly-once" : "transactions-32");
+            default -> WARM_UPS;
+        };
+        return names.stream()
+                .flatMap(name ->
+                        scenarios.stream().filter(scenario -> scenario.name().equals(name)))
+                .toList();
+    }
+
+    private static List<String> afterWrites(String name) {
+        return Stream.concat(WARM_UPS.stream(), Stream.of(name)).toList();
     }
 
     public List<Scenario> all() {
@@ -217,7 +284,7 @@ public final class Catalogue {
         for (String name : names) {
             Pattern pattern = pattern(name);
             if (scenarios.stream().noneMatch(scenario -> matches(pattern, scenario))) {
-                throw new IllegalArgumentException("no scenario is called " + name + "; there are: "
+                throw new IllegalArgumentException("unknown scenario " + name + "; the scenarios are: "
                         + scenarios.stream().map(Scenario::name).collect(Collectors.joining(", ")));
             }
         }

@@ -1,24 +1,25 @@
 package io.thalweg.benchmark.plan;
 
+import io.thalweg.benchmark.cluster.SystemUnderTest;
 import io.thalweg.benchmark.driver.Durability;
 import io.thalweg.benchmark.driver.ProducerSpec;
 import io.thalweg.benchmark.driver.TopicSpec;
 import io.thalweg.benchmark.load.Workload;
 import io.thalweg.benchmark.load.Workload.Records;
 import io.thalweg.benchmark.load.Workload.Span;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Something to measure, on each system.
+ * A workload to measure on each system.
  *
- * @param name what it is chosen by
- * @param title what tables call it
- * @param section where it belongs
+ * @param name by which it is selected
+ * @param title in tables
+ * @param section to which it belongs
  * @param kind what the load generator does
- * @param topic partitions and replicas; name and durability are filled in later
- * @param producer settings of the producers
+ * @param topic partitions, replicas and retention; the name and the durability are filled in later
+ * @param producer the settings of the producers
  * @param records what is sent
- * @param everyDurability whether both systems run with both durabilities, or each with its default: Thalweg syncs,
- *     Kafka does not
+ * @param durability for all systems, or null if each uses its default
  */
 public record Scenario(
         String name,
@@ -28,16 +29,31 @@ public record Scenario(
         TopicSpec topic,
         ProducerSpec producer,
         Records records,
-        boolean everyDurability) {
+        @Nullable Durability durability) {
 
-    /** What a load generator does for it, with a topic of its own. */
-    public Workload workload(Durability durability, Span span) {
-        String topicName = name + "-" + (durability == Durability.FSYNC ? "fsync" : "os");
-        return new Workload(
+    /** Returns what the load generator of this system does. */
+    public Workload workload(SystemUnderTest system, String topicName, Span span) {
+        Durability chosen = durability == null ? system.ownDurability() : durability;
+        TopicSpec named =
+                new TopicSpec(topicName, topic.partitions(), topic.replicas(), chosen, topic.retentionBytes());
+        return system.adapt(new Workload(kind, named, producer, records, span));
+    }
+
+    boolean runsOn(SystemUnderTest system) {
+        return system.can(workload(system, name, new Span(0, 0)));
+    }
+
+    /** Returns the same scenario with one durability for all systems. */
+    Scenario with(Durability both) {
+        boolean syncs = both == Durability.FSYNC;
+        return new Scenario(
+                name + (syncs ? "-fsync" : "-os"),
+                title + (syncs ? ", all with fsync" : ", all without fsync"),
+                section,
                 kind,
-                new TopicSpec(topicName, topic.partitions(), topic.replicas(), durability, topic.retentionBytes()),
+                topic,
                 producer,
                 records,
-                section.span(span));
+                both);
     }
 }

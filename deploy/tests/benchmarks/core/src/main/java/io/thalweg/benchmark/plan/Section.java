@@ -1,22 +1,23 @@
 package io.thalweg.benchmark.plan;
 
 import io.thalweg.benchmark.load.Metric;
-import io.thalweg.benchmark.load.Workload.Span;
 import java.util.List;
 
-/** Scenarios that run one after the other on the same brokers, and stand in one table. */
+/** Scenarios that have the same figures and the same warm-up, and share a table. */
 public enum Section {
-    PRODUCE("Produce, Kafka's default batching on both sides (16 KB, linger 5 ms)"),
-    PRODUCE_LARGE("Produce, 256 KB batches, linger 10 ms"),
-    PARTITIONS("Produce with keys, over many partitions and beside them (16 KB, linger 5 ms)"),
-    LATENCY("Latency at a fixed rate, linger 0, from when a record was due"),
-    CONSUME("Consume, one consumer of twelve partitions"),
+    PRODUCE("Produce with Kafka's default batching (16 KB, linger 5 ms)"),
+    PRODUCE_LARGE("Produce with 256 KB batches, linger 10 ms"),
+    PARTITIONS("Produce with keys, to many partitions and beside them (16 KB, linger 5 ms)"),
+    LATENCY("Latency at a fixed rate, linger 0"),
+    CONSUME("Consume with one consumer"),
     TRANSACTIONS("Consume, transform and produce, with records of 100 B"),
-    DAY("A day of data at once: twelve partitions that keep 200 MB each, 256 KB batches"),
-    SUSTAINED("The first ten minutes of new brokers: twelve partitions that keep 200 MB each, 256 KB batches"),
-    IDLE("Brokers that nobody uses"),
-    FAILOVER("Time without an acknowledgement after kill -9 of a broker, 1 000 records/s"),
-    RESTART("Kill -9 of a broker that is written to, and start; its partitions have no other replica");
+    RETENTION("Produce with 256 KB batches while retention deletes records"),
+    DAY("A long write with 256 KB batches to 12 partitions that keep 200 MB each"),
+    IDLE_CONSUMER("A consumer of partitions without writes"),
+    FAILOVER("Write pause after kill -9 of a broker, at 1,000 records/s"),
+    SUSTAINED("The first ten minutes of new brokers, with 256 KB batches and 12 partitions that keep 200 MB each"),
+    IDLE("Brokers without clients"),
+    RESTART("Restart after kill -9 of a broker whose partitions have no other replica");
 
     private final String title;
 
@@ -31,7 +32,7 @@ public enum Section {
     /** What its table shows. */
     public List<Metric> metrics() {
         return switch (this) {
-            case PRODUCE, PRODUCE_LARGE ->
+            case PRODUCE, PRODUCE_LARGE, RETENTION ->
                 List.of(
                         Metric.RECORDS_PER_SECOND,
                         Metric.MEGABYTES_PER_SECOND,
@@ -55,18 +56,24 @@ public enum Section {
                         Metric.ACK_MAX,
                         Metric.END_TO_END_P50,
                         Metric.END_TO_END_P99,
-                        Metric.END_TO_END_P999,
-                        Metric.FIRST_ACK_P99,
-                        Metric.FIRST_END_TO_END_P99);
+                        Metric.END_TO_END_P999);
             case CONSUME ->
-                List.of(Metric.RECORDS_PER_SECOND, Metric.MEGABYTES_PER_SECOND, Metric.RECORDS_PER_CPU_SECOND);
+                List.of(
+                        Metric.RECORDS_PER_SECOND,
+                        Metric.RECORDS_PER_CPU_SECOND,
+                        Metric.CPU_SECONDS_PER_GIGABYTE,
+                        Metric.PARTITION_READ,
+                        Metric.DISK_READ_BYTES,
+                        Metric.BROKER_MEGABYTES);
+            case IDLE_CONSUMER ->
+                List.of(Metric.BROKER_CPU_MILLIS, Metric.CLIENT_CPU_MILLIS, Metric.NETWORK_BYTES, Metric.CREATE_TOPIC);
             case TRANSACTIONS ->
                 List.of(Metric.TRANSACTIONS_PER_SECOND, Metric.RECORDS_PER_SECOND, Metric.RECORDS_PER_CPU_SECOND);
             case DAY ->
                 List.of(
-                        Metric.FIRST_GIGABYTE,
-                        Metric.LAST_GIGABYTE,
-                        Metric.SLOWEST_GIGABYTE,
+                        Metric.FIRST_PART,
+                        Metric.LAST_PART,
+                        Metric.SLOWEST_PART,
                         Metric.BROKER_MEGABYTES,
                         Metric.DELETION_ACK_MAX);
             case SUSTAINED ->
@@ -84,18 +91,8 @@ public enum Section {
         };
     }
 
-    /** Whether the brokers are warmed up with plain writes before the first scenario. */
-    boolean isWarm() {
-        return this != IDLE && this != RESTART && this != SUSTAINED && this != TRANSACTIONS;
-    }
-
-    /** How long its scenarios run: as the user asked, unless their length is their subject. */
-    Span span(Span asked) {
-        return this == SUSTAINED ? new Span(0, 600) : asked;
-    }
-
-    /** Whether each scenario needs brokers of its own, as it leaves them in pieces. */
-    boolean isDestructive() {
-        return this == FAILOVER || this == RESTART;
+    /** Whether its scenarios measure brokers that have just started. */
+    public boolean needsNewBrokers() {
+        return this == SUSTAINED || this == IDLE || this == RESTART;
     }
 }

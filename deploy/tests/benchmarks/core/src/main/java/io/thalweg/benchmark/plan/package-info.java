@@ -1,4 +1,4 @@
-/** What is measured: scenarios and the order of their runs. */
+/** The scenarios, and the order and duration of their measurements. */
 @NullMarked
 package io.thalweg.benchmark.plan;
 

@@ -1,6 +1,7 @@
 package io.thalweg.benchmark.report;
 
 import java.util.Locale;
+import java.util.function.Function;
 
 /** Numbers for people: three digits and no more, thousands apart. */
 final class Figure {
@@ -17,11 +18,20 @@ final class Figure {
         return String.format(Locale.ROOT, value >= ONE_DIGIT ? "%.1f" : "%.2f", value);
     }
 
-    /** The median and, of more than one run, the range. */
+    /** Returns the median and, for more than one try, the range. */
     static String of(Spread spread) {
-        String median = of(spread.median());
-        return spread.lowest() == spread.highest()
+        return withRange(spread, Figure::of);
+    }
+
+    /** The same with three decimal places, so that a difference of one percent is visible. */
+    static String ratio(Spread spread) {
+        return withRange(spread, value -> String.format(Locale.ROOT, "%.3f", value));
+    }
+
+    private static String withRange(Spread spread, Function<Double, String> format) {
+        String median = format.apply(spread.median());
+        return spread.count() == 1
                 ? median
-                : median + " (" + of(spread.lowest()) + "–" + of(spread.highest()) + ")";
+                : median + " (" + format.apply(spread.lowest()) + "–" + format.apply(spread.highest()) + ")";
     }
 }

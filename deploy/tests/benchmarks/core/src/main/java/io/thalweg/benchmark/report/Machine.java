@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,18 +20,19 @@ public final class Machine {
 
     private Machine() {}
 
-    /** One line for people: date, commit, processors, memory, kernel. */
-    public static String describe(Path home, String date) throws IOException, InterruptedException {
+    /** Returns a sentence with the date, the commit, the hardware and the software. */
+    public static String describe(Path home, Path javaHome, LocalDate date) throws IOException, InterruptedException {
         double gigabytes = Double.parseDouble(value(MEMORY, "MemTotal").replaceAll("[^0-9]", "")) * 1024 / 1e9;
         return String.format(
                 Locale.ROOT,
-                "Measured on %s with %s, %d CPUs (%s), %.0f GB of memory, Linux %s.",
+                "Measured on %s with %s, %d CPUs (%s), %.0f GB of memory, Linux %s, Java %s.",
                 date,
                 build(home),
                 Runtime.getRuntime().availableProcessors(),
                 value(PROCESSORS, "model name"),
                 gigabytes,
-                System.getProperty("os.version"));
+                System.getProperty("os.version"),
+                jdk(javaHome));
     }
 
     /** Returns the version and commit of a checkout, such as "0.3.0 (commit 1a2b3c4d)". */
@@ -38,12 +42,21 @@ public final class Machine {
         return (version.find() ? version.group(1) : "an unknown version") + " (commit " + commit(home) + ")";
     }
 
+    /** Changed documents do not make a build dirty, because the measurements themselves rewrite them. */
     private static String commit(Path home) throws IOException, InterruptedException {
-        Process git = new ProcessBuilder("git", "-C", home.toString(), "describe", "--always", "--dirty")
+        String commit = git(home, "rev-parse", "--short=8", "HEAD");
+        String changes = git(home, "status", "--porcelain", "--untracked-files=no", "--", ".", ":!docs", ":!*.md");
+        return commit.isEmpty() ? "unknown" : commit + (changes.isEmpty() ? "" : "-dirty");
+    }
+
+    private static String git(Path home, String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("git", "-C", home.toString()));
+        command.addAll(List.of(arguments));
+        Process git = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        String commit = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        return git.waitFor() == 0 ? commit : "unknown";
+        String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        return git.waitFor() == 0 ? output : "";
     }
 
     /** The version of a JDK as its folder tells. */

@@ -2,175 +2,151 @@ package io.thalweg.benchmark.report;
 
 import io.thalweg.benchmark.load.Metric;
 import io.thalweg.benchmark.plan.Scenario;
-import io.thalweg.benchmark.plan.Section;
+import io.thalweg.benchmark.report.Results.Note;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The benchmark section of the performance page, and its data file. */
+/** The generated sections of the performance page and the README, and the data file. */
 public final class Page {
-    private static final int LINE = 100;
+    private static final String RANGES = """
+            A figure with a range is the median, minimum and maximum of up to %d tries. Any other figure comes from one try.""";
+
+    private static final String INTRODUCTION = """
+            Each system ran three brokers on the same machine. Records have 1 KB, and topics have 12 partitions with
+            three replicas, unless a row says otherwise. Thalweg syncs each write to disk, and the other systems do not.
+            NATS has no batches, so it appears only in some rows.""";
+
+    private static final List<String> WORKLOADS = List.of(
+            "*Mixed retention*: a tenth of the records go to a topic that keeps everything, and the rest to a topic"
+                    + " that keeps 100 MB per partition.",
+            "*Lagging consumer*: a consumer stays 3 s behind a saturated producer. CPU time includes the writes.",
+            "*Cold reads* follow a drop of the page cache. The test with 1,000 partitions has just written 500 KB to"
+                    + " each, in 16 KB batches, and reports the mean of five partitions.",
+            "The *write pause* is that of the slowest partition, at 1,000 records/s.");
+
+    private static final String KAFKA_CLIENT = """
+            Kafka's Java client ran against the [Kafka port](kafka.md) and against Kafka, in the same run as the
+            [benchmarks](#benchmarks). The idle consumer waits on 5,000 empty partitions with one replica each. Its
+            broker CPU time includes the cost of the idle brokers themselves.""";
+
+    private static final String TRANSACTIONS = """
+            Each loop reads ten records of 100 bytes, writes them back, and commits them with their offsets. The
+            figures are from the same run as the [benchmarks](#benchmarks).""";
+
+    private static final String LISTENER = """
+            The next table compares Thalweg's [listener](listener.md) with Kafka's client on Kafka. In the first two
+            rows, the listener is limited to ten records per transaction. By default, it puts all finished records
+            into each transaction.""";
+
+    private static final String README = """
+            These figures compare Thalweg with Apache Kafka. Each system ran three brokers with three replicas on the
+            same machine. With its defaults, Thalweg syncs a record to disk before it acknowledges it, whereas Kafka
+            acknowledges from the page cache.""";
 
     private final Results results;
     private final List<Scenario> scenarios;
-    private final String rival;
 
-    public Page(Results results, List<Scenario> scenarios, String rival) {
+    public Page(Results results, List<Scenario> scenarios) {
         this.results = results;
         this.scenarios = scenarios;
-        this.rival = rival;
     }
 
     /**
-     * The other system.
+     * Replaces the generated sections of the page, and writes all figures into a directory that is named after it.
      *
-     * @param product name and version
-     * @param notes what readers must know of how it ran, in sentences
+     * @param caveat a sentence for the introduction, or empty
      */
-    public record Rival(String product, List<String> notes) {}
-
-    /**
-     * What the head of the page tells.
-     *
-     * @param rival the other system
-     * @param heap of each process
-     * @param brokerWarmup seconds
-     * @param warmup seconds
-     * @param attempts how many
-     * @param caveat what readers must know before they believe a figure, or empty
-     */
-    public record Setting(Rival rival, String heap, int brokerWarmup, int warmup, int attempts, String caveat) {}
-
-    /** All tables. */
-    public String tables() {
-        StringBuilder text = new StringBuilder();
-        for (Section section : Section.values()) {
-            SectionReport report = report(section);
-            if (!report.isEmpty()) {
-                text.append("## ")
-                        .append(report.title())
-                        .append("\n\n")
-                        .append(report.table())
-                        .append('\n');
-            }
-        }
-        return text + disturbance() + remarks();
-    }
-
-    /** Updates the section in the page, and writes all figures into a directory that is named after the page. */
-    public void write(Path file, Setting setting) throws IOException {
-        String folder = String.valueOf(file.getFileName()).replace(".md", "");
-        Path figures = file.resolveSibling(folder).resolve("figures.tsv");
-        Files.createDirectories(file.resolveSibling(folder));
-        StringBuilder data = new StringBuilder(SectionReport.dataHead(rival));
-        for (Section section : Section.values()) {
-            data.append(report(section).data());
-        }
-        Files.writeString(figures, data);
+    public void write(Path file, String caveat) throws IOException {
+        String directory = String.valueOf(file.getFileName()).replace(".md", "");
+        Files.writeString(
+                Files.createDirectories(file.resolveSibling(directory)).resolve("figures.tsv"),
+                new Tables(results, scenarios).data());
+        PageSection.write(file, benchmarks(directory + "/figures.tsv", caveat));
         PageSection.write(
                 file,
-                page(
-                                setting,
-                                results.machines(),
-                                folder + "/" + figures.getFileName(),
-                                Headline.table(results, scenarios, rival))
-                        + disturbance()
-                        + remarks());
+                Markdown.blocks("## Kafka's client", Markdown.paragraph(KAFKA_CLIENT), table(PageTable.KAFKA_CLIENT)));
+        PageSection.write(
+                file,
+                Markdown.blocks(
+                        "## Transactions",
+                        Markdown.paragraph(TRANSACTIONS),
+                        table(PageTable.TRANSACTIONS),
+                        Markdown.paragraph(LISTENER),
+                        table(PageTable.LISTENER)));
     }
 
-    private static String page(Setting setting, String machines, String figures, String headlines) {
-        Stream<String> conditions = Stream.concat(
-                """
-                Each system runs three brokers on loopback, with three replicas and acknowledgements from all in-sync \
-                replicas. Producers are idempotent and have a 32 MB buffer.
-                The brokers and the load generator share the CPUs, and CPU time includes all of them. Each process has a \
-                heap of %s.
-                Only one system runs at a time, on fresh data.
-                Brokers warm up for %d s, then each client for %d s.
-                %s
-                Disk bytes include the warm-up and any data left in the page cache. Cold reads follow a drop of the page \
-                cache.
-                Latency is measured from the time at which a record is due, or from `send` for a saturated producer.
-                Thalweg syncs a record to disk before it acknowledges it.
-                """.formatted(setting.heap, setting.brokerWarmup, setting.warmup, runs(setting.attempts))
-                        .lines(),
-                setting.rival.notes.stream());
-        return """
-                ## Benchmarks
-
-                %s
-
-                %s
-                %s
-
-                ### Benchmark method
-
-                %s
-
-                """.formatted(
-                        wrapped(
-                                "",
-                                "Thalweg and " + setting.rival.product
-                                        + " ran on one machine, each with its default settings. "
-                                        + (machines + " " + setting.caveat).strip()),
-                        headlines,
-                        wrapped(
-                                "",
-                                "[All figures](" + figures
-                                        + ") cover more record and batch sizes, compression, and equal durability for both"
-                                        + " systems. `deploy/benchmark/run.sh --report docs/performance.md` measures them and rewrites this section."),
-                        conditions.map(each -> wrapped("- ", each)).collect(Collectors.joining("\n")));
+    /** Replaces the performance section of the README with a summary of the page. */
+    public void writeReadme(Path file) throws IOException {
+        PageSection.write(
+                file,
+                Markdown.blocks(
+                        "## Performance",
+                        Markdown.paragraph(README),
+                        PageTable.README.text(results, spread -> Figure.of(spread.median())),
+                        Markdown.paragraph(notes(Note.MACHINE)
+                                + " [Performance](docs/performance.md) has the ranges, the method and more results.")));
     }
 
-    private static String runs(int attempts) {
-        return attempts == 1
-                ? "Each figure comes from one run."
-                : "Figures are the median of " + attempts + " runs. The data file also has the minimum and maximum.";
+    private String benchmarks(String figures, String caveat) {
+        List<String> method = new ArrayList<>(results.notes(Note.METHOD));
+        method.addAll(conditions());
+        method.addAll(results.notes(Note.PROBLEM));
+        return Markdown.blocks(
+                "## Benchmarks",
+                Markdown.paragraph(INTRODUCTION),
+                Markdown.paragraph(String.join(" ", notes(Note.MACHINE), notes(Note.DISK), tries(), caveat)),
+                table(PageTable.HEADLINE),
+                "In the next table, saturated producers use 256 KB batches.",
+                table(PageTable.MORE),
+                Markdown.list(WORKLOADS),
+                Markdown.paragraph(
+                        "[All figures](" + figures + ") are also available as data. This command measures them in about"
+                                + " half an hour. It rewrites this section, [Kafka's client](#kafkas-client), [Transactions](#transactions)"
+                                + " and the summary in the README:"),
+                "```\ndeploy/benchmark/run.sh --published --report docs/performance.md\n```",
+                "### Benchmark method",
+                Markdown.list(method));
     }
 
-    /** A paragraph or an item of a list, in lines as other pages have them. */
-    private static String wrapped(String begin, String text) {
-        StringBuilder lines = new StringBuilder(begin);
-        int column = begin.length();
-        for (String word : text.split(" ")) {
-            if (column > begin.length() && column + 1 + word.length() > LINE) {
-                lines.append('\n').append(" ".repeat(begin.length()));
-                column = begin.length();
-            } else if (column > begin.length()) {
-                lines.append(' ');
-                column++;
-            }
-            lines.append(word);
-            column += word.length();
-        }
-        return lines.toString();
+    private String table(PageTable table) {
+        return table.text(results, Figure::of);
     }
 
-    private SectionReport report(Section section) {
-        return new SectionReport(results, section, scenarios, rival);
+    private String notes(Note kind) {
+        return String.join(" ", results.notes(kind));
     }
 
-    /** How quiet the machine was. */
-    private String disturbance() {
-        List<Double> foreign = results.all(Metric.FOREIGN_CORES).toList();
-        if (foreign.isEmpty()) {
-            return "";
-        }
-        Spread spread = Spread.of(foreign);
-        return String.format(
-                Locale.ROOT,
-                "Other processes used %.2f CPUs in the median run, and %.2f in the worst.%n",
-                spread.median(),
-                spread.highest());
+    private String tries() {
+        int tries = results.maxTries();
+        return tries > 1 ? RANGES.formatted(tries) : "Each figure comes from one try.";
     }
 
-    private String remarks() {
-        StringBuilder text = new StringBuilder();
-        results.remarks().forEach(remark -> text.append("\n- ").append(remark));
-        return text.isEmpty() ? "" : text.append('\n').toString();
+    /** Returns the evidence of how warm the JVMs were, and how idle the rest of the machine was. */
+    private List<String> conditions() {
+        return Stream.of(
+                        condition("JIT compilers", Metric.COMPILER_CORES),
+                        condition("the waiting systems", Metric.STANDBY_CORES),
+                        condition("other processes and the kernel's threads", Metric.FOREIGN_CORES))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Optional<String> condition(String user, Metric metric) {
+        String medians = results.systems().stream()
+                .flatMap(system ->
+                        results
+                                .spread(system, metric)
+                                .map(spread -> Figure.of(spread.median()) + " for " + system)
+                                .stream())
+                .collect(Collectors.joining(", "));
+        return medians.isEmpty()
+                ? Optional.empty()
+                : Optional.of("CPUs used by " + user + " in the median measurement: " + medians + ".");
     }
 }

@@ -1,103 +1,151 @@
 package io.thalweg.benchmark.report;
 
-import io.thalweg.benchmark.driver.Durability;
 import io.thalweg.benchmark.load.Metric;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
- * All figures, in a file that grows while they are measured, so that a run that is broken off is not lost. Used by one
- * thread.
+ * All figures of a run and how they were obtained. They are appended to a file at once, so that a run can be stopped,
+ * resumed and reported from that file. Used by one thread.
  */
 public final class Results {
-    private static final String REMARK = "#";
-    private static final String MACHINE = "@";
+    private static final String NOTE = "#";
+
+    /** The kinds of text that accompany the figures. */
+    public enum Note {
+        /** The date, the commit and the hardware. */
+        MACHINE,
+        /** The rate of the disk. */
+        DISK,
+        /** An item of the method. */
+        METHOD,
+        /** Something that went wrong. */
+        PROBLEM
+    }
 
     private final Path file;
     private final List<Sample> samples = new ArrayList<>();
-    private final List<String> remarks = new ArrayList<>();
-    private final List<String> machines = new ArrayList<>();
+    private final Map<Note, Set<String>> notes = new EnumMap<>(Note.class);
 
-    /** Reads what is in the file already, if there is one. */
+    /** Reads the file if it exists. */
     public Results(Path file) throws IOException {
         this.file = file;
-        Files.createDirectories(file.toAbsolutePath().getParent());
-        if (Files.exists(file)) {
-            for (String line : Files.readAllLines(file)) {
-                if (line.startsWith(REMARK)) {
-                    remarks.add(line.substring(REMARK.length()).strip());
-                } else if (line.startsWith(MACHINE)) {
-                    machines.add(line.substring(MACHINE.length()).strip());
-                } else {
-                    samples.add(Sample.of(line));
-                }
+        List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
+        for (String line : lines) {
+            try {
+                read(line);
+            } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+                throw new IllegalArgumentException(file + " is not a results file; it contains the line: " + line, e);
             }
         }
     }
 
-    public void add(Sample sample) throws IOException {
-        samples.add(sample);
-        append(sample.line());
+    private void read(String line) {
+        if (line.startsWith(NOTE)) {
+            String[] fields = line.substring(NOTE.length()).split("\t", 2);
+            notes(Note.valueOf(fields[0])).add(fields[1]);
+        } else {
+            samples.add(Sample.of(line));
+        }
     }
 
-    /** Something that readers of the tables should know; said once however often it is added. */
-    public void remark(String text) throws IOException {
+    /** Adds the figures of one measurement. */
+    public void add(String system, int attempt, String scenario, Map<Metric, Double> figures) throws IOException {
+        List<Sample> added = figures.entrySet().stream()
+                .filter(figure -> Double.isFinite(figure.getValue()))
+                .map(figure -> new Sample(system, attempt, scenario, figure.getKey(), figure.getValue()))
+                .toList();
+        samples.addAll(added);
+        append(added.stream().map(sample -> sample.line() + "\n").collect(Collectors.joining()));
+    }
+
+    /** Whether this measurement has been made. */
+    public boolean has(String system, int attempt, String scenario) {
+        return samples.stream()
+                .anyMatch(sample -> sample.system().equals(system)
+                        && sample.attempt() == attempt
+                        && sample.scenario().equals(scenario));
+    }
+
+    /** Adds a note, unless the same one exists. */
+    public void note(Note kind, String text) throws IOException {
         String line = text.replace('\n', ' ').strip();
-        if (!remarks.contains(line)) {
-            remarks.add(line);
-            append(REMARK + " " + line);
+        if (notes(kind).add(line)) {
+            append(NOTE + kind + "\t" + line + "\n");
         }
     }
 
-    /** The figures that follow were measured there and then; see {@link Machine#describe}. */
-    public void measuredOn(String machine) throws IOException {
-        if (!machines.contains(machine)) {
-            machines.add(machine);
-            append(MACHINE + " " + machine);
-        }
+    /** Whether there is a note of this kind. */
+    public boolean has(Note kind) {
+        return !notes(kind).isEmpty();
     }
 
-    /** On what all figures were measured. */
-    String machines() {
-        return String.join(" ", machines);
+    Set<String> notes(Note kind) {
+        return notes.computeIfAbsent(kind, absent -> new LinkedHashSet<>());
     }
 
-    private void append(String line) throws IOException {
-        Files.writeString(file, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    private void append(String text) throws IOException {
+        Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
-    List<String> remarks() {
-        return List.copyOf(remarks);
+    /** Returns the titles of the systems, in the order of their first figures. */
+    List<String> systems() {
+        return samples.stream().map(Sample::system).distinct().toList();
     }
 
-    /** JDK versions in the order of their first figures. */
-    List<String> jdks() {
-        return samples.stream().map(Sample::jdk).distinct().toList();
+    int maxTries() {
+        return samples.stream().mapToInt(Sample::attempt).max().orElse(0);
     }
 
-    /** Figures by attempt; the last one counts where there are several. */
-    public Map<Integer, Double> values(
-            String jdk, String system, String scenario, Durability durability, Metric metric) {
+    /** Returns the figures by try. */
+    private Map<Integer, Double> values(String system, String scenario, Metric metric) {
         Map<Integer, Double> values = new TreeMap<>();
         samples.stream()
-                .filter(sample -> sample.jdk().equals(jdk)
-                        && sample.system().equals(system)
+                .filter(sample -> sample.system().equals(system)
                         && sample.scenario().equals(scenario)
-                        && sample.durability() == durability
                         && sample.metric() == metric)
                 .forEach(sample -> values.put(sample.attempt(), sample.value()));
         return values;
     }
 
-    /** All figures of a metric. */
-    Stream<Double> all(Metric metric) {
-        return samples.stream().filter(sample -> sample.metric() == metric).map(Sample::value);
+    /** Returns the median of all tries, or NaN if there are none. */
+    public double median(String system, String scenario, Metric metric) {
+        return spread(system, scenario, metric).map(Spread::median).orElse(Double.NaN);
+    }
+
+    Optional<Spread> spread(String system, String scenario, Metric metric) {
+        return Spread.ofAny(values(system, scenario, metric).values());
+    }
+
+    /** Returns the spread of a metric over all scenarios of a system. */
+    Optional<Spread> spread(String system, Metric metric) {
+        return Spread.ofAny(samples.stream()
+                .filter(sample -> sample.system().equals(system) && sample.metric() == metric)
+                .map(Sample::value)
+                .toList());
+    }
+
+    /** Returns the ratio of two systems, try by try. */
+    Optional<Spread> ratio(String system, String other, String scenario, Metric metric) {
+        Map<Integer, Double> divisors = values(other, scenario, metric);
+        List<Double> ratios = new ArrayList<>();
+        values(system, scenario, metric).forEach((attempt, value) -> {
+            double divisor = divisors.getOrDefault(attempt, 0.0);
+            if (divisor != 0) {
+                ratios.add(value / divisor);
+            }
+        });
+        return Spread.ofAny(ratios);
     }
 }

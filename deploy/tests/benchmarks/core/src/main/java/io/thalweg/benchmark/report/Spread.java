@@ -1,6 +1,7 @@
 package io.thalweg.benchmark.report;
 
 import java.util.Collection;
+import java.util.Optional;
 
 /**
  * What several runs gave.
@@ -8,8 +9,13 @@ import java.util.Collection;
  * @param median the middle one, or the mean of the two in the middle
  * @param lowest the lowest
  * @param highest the highest
+ * @param count the number of runs
  */
-record Spread(double median, double lowest, double highest) {
+record Spread(double median, double lowest, double highest, int count) {
+
+    static Optional<Spread> ofAny(Collection<Double> values) {
+        return values.isEmpty() ? Optional.empty() : Optional.of(of(values));
+    }
 
     /** @param values at least one */
     static Spread of(Collection<Double> values) {
@@ -19,6 +25,6 @@ record Spread(double median, double lowest, double highest) {
         }
         int middle = sorted.length / 2;
         double median = sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
-        return new Spread(median, sorted[0], sorted[sorted.length - 1]);
+        return new Spread(median, sorted[0], sorted[sorted.length - 1], sorted.length);
     }
 }

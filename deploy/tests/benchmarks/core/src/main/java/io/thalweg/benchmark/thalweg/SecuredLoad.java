@@ -8,8 +8,8 @@ import io.thalweg.client.api.access.rule.Operation;
 import io.thalweg.client.api.access.rule.Resource;
 import io.thalweg.client.api.security.Credentials;
 import io.thalweg.client.api.security.Tls;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 
 /** The load generator for a secured cluster. It is no super user, so brokers check its rules. */
@@ -18,10 +18,10 @@ public final class SecuredLoad {
 
     private SecuredLoad() {}
 
-    /** The folder with certificates and admin secret, then the arguments of {@link LoadProcess}. */
-    public static void main(String[] args) {
+    /** The argument is the directory with the certificates and the admin secret. */
+    public static void main(String[] args) throws IOException, InterruptedException {
         Path keys = Path.of(args[0]);
-        LoadProcess.run(bootstrap -> driver(bootstrap, keys), Arrays.copyOfRange(args, 1, args.length));
+        LoadProcess.run(bootstrap -> driver(bootstrap, keys));
     }
 
     private static ThalwegDriver driver(String bootstrap, Path keys) {

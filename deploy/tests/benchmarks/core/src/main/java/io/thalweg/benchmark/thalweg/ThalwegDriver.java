@@ -21,7 +21,6 @@ import io.thalweg.client.api.producer.Compression;
 import io.thalweg.client.api.serde.Serdes;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 
 /** Thalweg's client library. */
@@ -106,18 +105,15 @@ final class ThalwegDriver implements Driver {
     }
 
     @Override
-    public LoadConsumer consumer(String topic) {
-        List<TopicPartition> partitions = IntStream.range(0, leaders(topic).size())
-                .mapToObj(index -> new TopicPartition(topic, index))
-                .toList();
+    public LoadConsumer consumer(String topic, List<Integer> indexes) {
+        List<TopicPartition> partitions =
+                indexes.stream().map(index -> new TopicPartition(topic, index)).toList();
         Consumer<byte[], byte[]> consumer = client.<byte[], byte[]>consumer(Serdes.bytes(), Serdes.bytes())
                 .maxPollRecords(LoadConsumer.POLL_RECORDS)
                 .build();
         consumer.assign(partitions);
-        partitions.forEach(partition -> {
-            consumer.seek(partition, Position.latest());
-            consumer.position(partition);
-        });
+        partitions.forEach(partition -> consumer.seek(partition, Position.latest()));
+        partitions.forEach(consumer::position);
         return new ThalwegLoadConsumer(consumer, partitions);
     }
 

@@ -12,10 +12,11 @@ final class DiskTest {
     }
 
     @Test
-    void shouldReadWhatWasWritten() {
+    void shouldReadWhatWasWrittenAndRead() {
         String stat =
                 "  119663    22906  6413314    15533   692134    90302 18811392   100138        0    76292   152559\n";
 
         assertThat(Disk.bytesWritten(stat)).isEqualTo(18_811_392L * 512);
+        assertThat(Disk.bytesRead(stat)).isEqualTo(6_413_314L * 512);
     }
 }

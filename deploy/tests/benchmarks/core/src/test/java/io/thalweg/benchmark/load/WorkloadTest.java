@@ -7,6 +7,9 @@ import io.thalweg.benchmark.driver.Codec;
 import io.thalweg.benchmark.driver.Durability;
 import io.thalweg.benchmark.driver.ProducerSpec;
 import io.thalweg.benchmark.driver.TopicSpec;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class WorkloadTest {
@@ -19,9 +22,9 @@ final class WorkloadTest {
 
     @Test
     void shouldReachTheLoadGeneratorAsItWas() {
-        String[] words = workload.words().toArray(String[]::new);
+        Job job = new Job(workload, "a:1,b:2", Path.of("/a b=c"), Map.of(1, 10L, 2, 20L), List.of());
 
-        assertThat(Workload.of(Workload.settings(words))).isEqualTo(workload);
+        assertThat(Job.of(job.line())).isEqualTo(job);
     }
 
     @Test

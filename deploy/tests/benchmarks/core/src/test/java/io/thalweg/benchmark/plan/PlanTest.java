@@ -3,15 +3,18 @@ package io.thalweg.benchmark.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.thalweg.benchmark.cluster.KafkaPortSystem;
 import io.thalweg.benchmark.cluster.KafkaSystem;
+import io.thalweg.benchmark.cluster.NatsSystem;
 import io.thalweg.benchmark.cluster.ThalwegSystem;
-import io.thalweg.benchmark.load.Workload.Span;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class PlanTest {
     private final Catalogue catalogue = new Catalogue(true);
+    private final ThalwegSystem thalweg = new ThalwegSystem();
+    private final KafkaSystem kafka = new KafkaSystem("4");
+    private final KafkaPortSystem port = new KafkaPortSystem(thalweg, kafka, true);
 
     private List<String> names(String... wanted) {
         return catalogue.named(List.of(wanted)).stream().map(Scenario::name).toList();
@@ -19,8 +22,8 @@ final class PlanTest {
 
     @Test
     void shouldChooseByNameBySectionAndByPattern() {
-        assertThat(names("latency")).containsExactly("latency-1000", "latency-10000");
-        assertThat(names("idle*", "LATENCY-1000")).containsExactly("latency-1000", "idle", "idle-1000p", "idle-10000p");
+        assertThat(names("failover")).containsExactly("kill-leader", "kill-controller");
+        assertThat(names("idle-1*", "LATENCY-1000")).containsExactly("latency-1000", "idle-1000p", "idle-10000p");
         assertThat(names()).hasSize(catalogue.all().size()).doesNotHaveDuplicates();
     }
 
@@ -32,46 +35,42 @@ final class PlanTest {
     }
 
     @Test
-    void shouldRunOnlyThePlainTransactionsWithKafkasClient() {
-        KafkaSystem kafka = new KafkaSystem("4");
-
-        assertThat(catalogue.named(List.of("transactions")))
-                .hasSize(4)
-                .filteredOn(scenario -> kafka.can(scenario.workload(kafka.ownDurability(), new Span(1, 1))))
-                .extracting(Scenario::name)
+    void shouldOmitWhatASystemCannotRun() {
+        assertThat(Plan.of(catalogue, List.of("transactions", "large-1kb-12p-os", "kill-leader"), List.of(port), 1))
+                .extracting(step -> step.scenario().name())
                 .containsExactly("transactions-32", "transactions-1");
     }
 
     @Test
-    void shouldWarmUpWithScenariosThatExist() {
-        assertThat(catalogue.warmUps()).hasSize(2);
+    void shouldWarmUpTheCodeThatAStepMeasures() {
+        List<Step> steps = Plan.of(
+                catalogue,
+                List.of("consume-cold-1kb", "transactions-1", "listener-at-least-once"),
+                List.of(thalweg),
+                1);
+
+        assertThat(steps)
+                .extracting(step -> catalogue.warmUps(step).get(3).name())
+                .containsExactly("consume-hot-1kb", "transactions-32", "listener-exactly-once");
     }
 
     @Test
-    void shouldAlternateSystemsAndGiveEachKillAClusterOfItsOwn() {
-        List<Round> rounds = Round.of(
-                List.of(Path.of("jdk")),
-                List.of(new ThalwegSystem(), new KafkaSystem("4")),
-                catalogue.named(List.of("latency", "failover")),
-                2);
+    void shouldReverseTheSystemsInEverySecondTry() {
+        assertThat(Plan.of(catalogue, List.of("latency-1000"), List.of(thalweg, kafka), 3))
+                .extracting(step -> step.system().title() + " " + step.attempt())
+                .containsExactly("Thalweg 1", "Kafka 1", "Kafka 2", "Thalweg 2", "Thalweg 3", "Kafka 3");
+    }
 
-        assertThat(rounds.stream()
-                        .map(round -> round.system().title() + " " + round.attempt() + " "
-                                + round.scenarios().get(0).name()))
-                .containsExactly(
-                        "Thalweg 1 latency-1000",
-                        "Kafka 1 latency-1000",
-                        "Thalweg 2 latency-1000",
-                        "Kafka 2 latency-1000",
-                        "Thalweg 1 kill-leader",
-                        "Kafka 1 kill-leader",
-                        "Thalweg 2 kill-leader",
-                        "Kafka 2 kill-leader",
-                        "Thalweg 1 kill-controller",
-                        "Kafka 1 kill-controller",
-                        "Thalweg 2 kill-controller",
-                        "Kafka 2 kill-controller");
-        assertThat(rounds.get(0).scenarios()).hasSize(2);
-        assertThat(rounds.get(4).scenarios()).hasSize(1);
+    @Test
+    void shouldKeepEachClusterUntilTheLastPublishedSteps() {
+        List<Step> steps = Plan.published(catalogue, thalweg, kafka, port, new NatsSystem(), 3);
+
+        assertThat(steps)
+                .doesNotHaveDuplicates()
+                .noneMatch(step -> step.scenario().section().needsNewBrokers());
+        assertThat(steps)
+                .filteredOn(step -> step.scenario().kind().killsBroker())
+                .isEqualTo(steps.subList(steps.size() - 2, steps.size()));
+        assertThat(port.brokers()).isSameAs(thalweg.brokers());
     }
 }

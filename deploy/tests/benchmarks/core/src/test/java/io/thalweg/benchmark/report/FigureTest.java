@@ -23,7 +23,7 @@ final class FigureTest {
 
     @Test
     void shouldGiveTheRangeOnlyOfSeveralRuns() {
-        assertThat(Figure.of(new Spread(2, 2, 2))).isEqualTo("2.00");
-        assertThat(Figure.of(new Spread(2, 1, 30))).isEqualTo("2.00 (1.00–30.0)");
+        assertThat(Figure.of(new Spread(2, 2, 2, 1))).isEqualTo("2.00");
+        assertThat(Figure.of(new Spread(2, 1, 30, 3))).isEqualTo("2.00 (1.00–30.0)");
     }
 }

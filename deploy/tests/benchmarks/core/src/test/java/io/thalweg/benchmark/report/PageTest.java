@@ -2,51 +2,144 @@ package io.thalweg.benchmark.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.thalweg.benchmark.driver.Durability;
+import io.thalweg.benchmark.cluster.KafkaPortSystem;
+import io.thalweg.benchmark.cluster.KafkaSystem;
+import io.thalweg.benchmark.cluster.NatsSystem;
+import io.thalweg.benchmark.cluster.ThalwegSystem;
 import io.thalweg.benchmark.load.Metric;
 import io.thalweg.benchmark.plan.Catalogue;
+import io.thalweg.benchmark.plan.Plan;
+import io.thalweg.benchmark.plan.Step;
+import io.thalweg.benchmark.report.Results.Note;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class PageTest {
+    private static final String OLD_PAGE = """
+            ## Benchmarks
+
+            Stale.
+
+            ## Tuning
+
+            Kept.
+
+            ## Kafka's client
+
+            Stale.
+
+            ## Transactions
+
+            Stale.
+            """;
+
+    private final Catalogue catalogue = new Catalogue(false);
+
     @TempDir
-    Path folder;
+    Path directory;
+
+    private Results results;
+    private Path file;
+
+    @BeforeEach
+    void open() throws IOException {
+        results = new Results(directory.resolve("results.tsv"));
+        file = Files.writeString(directory.resolve("page.md"), OLD_PAGE);
+    }
+
+    private String page() throws IOException {
+        new Page(results, catalogue.all()).write(file, "A caveat.");
+        return Files.readString(file);
+    }
 
     @Test
-    void shouldShowWhatPeopleAskFirstAndLinkTheRest() throws IOException {
-        Results results = new Results(folder.resolve("results.tsv"));
-        for (Metric metric : new Metric[] {Metric.MEGABYTES_PER_SECOND, Metric.CPU_SECONDS_PER_GIGABYTE}) {
-            results.add(new Sample("25", "Kafka", 1, "large-1kb-1p", Durability.PAGE_CACHE, metric, 7));
-        }
-        results.add(new Sample("25", "Kafka", 1, "kill-leader", Durability.PAGE_CACHE, Metric.WORST_GAP, 900));
-        results.add(new Sample("25", "Thalweg", 1, "kill-leader", Durability.FSYNC, Metric.WORST_GAP, 90));
+    void shouldReplaceItsSectionsWithTheFiguresThatExist() throws IOException {
+        results.add("Kafka", 1, "kill-leader", Map.of(Metric.WORST_GAP, 900.0));
+        results.add("Thalweg", 1, "kill-leader", Map.of(Metric.WORST_GAP, 90.0));
         results.add(
-                new Sample("25", "Thalweg", 1, "consume-hot-1kb", Durability.FSYNC, Metric.RECORDS_PER_CPU_SECOND, 4));
-        results.add(new Sample(
-                "25", "Kafka", 1, "consume-hot-1kb", Durability.PAGE_CACHE, Metric.RECORDS_PER_CPU_SECOND, 5));
-        results.add(new Sample("25", "Kafka", 1, "idle", Durability.PAGE_CACHE, Metric.FOREIGN_CORES, 0.5));
-        results.remark("Something failed.");
-        results.measuredOn("On this.");
-        Path file = Files.writeString(folder.resolve("figures.md"), "## Benchmarks\n\nStale.\n\n## Tuning\n");
+                "Thalweg",
+                1,
+                "consume-hot-1kb",
+                Map.of(Metric.RECORDS_PER_CPU_SECOND, 3.0, Metric.RECORDS_PER_SECOND, 101.0));
+        results.add("Thalweg", 2, "consume-hot-1kb", Map.of(Metric.RECORDS_PER_CPU_SECOND, 5.0));
+        results.add(
+                "Kafka",
+                1,
+                "consume-hot-1kb",
+                Map.of(
+                        Metric.RECORDS_PER_CPU_SECOND,
+                        5.0,
+                        Metric.RECORDS_PER_SECOND,
+                        100.0,
+                        Metric.COMPILER_CORES,
+                        0.5));
+        results.note(Note.MACHINE, "Machine.");
+        results.note(Note.DISK, "Disk.");
+        results.note(Note.METHOD, "Method.");
+        results.note(Note.PROBLEM, "Problem.");
 
-        Page.Rival rival = new Page.Rival("Kafka 4.4.0", List.of("It ran."));
-        new Page(results, new Catalogue(true).all(), "Kafka")
-                .write(file, new Page.Setting(rival, "3g", 30, 15, 4, "A trial."));
+        assertThat(page())
+                .contains("Machine. Disk.", "- Method.", "- Problem.", "0.50 for Kafka", "(page/figures.tsv)", "Kept.")
+                .contains("| Write pause after `kill -9` of a broker, ms | 90.0 | 900 | 10.0 times better |")
+                .contains("| Cached reads, records per CPU second | 4.00 (3.00–5.00) | 5.00 | 1.25 times worse |")
+                .contains("| Cached reads, records/s | 101 | 100 | equal |")
+                .contains("The last run did not include these measurements.")
+                .doesNotContain("Stale.", "| NATS |", "Writes with");
+        assertThat(Files.readAllLines(directory.resolve("page/figures.tsv"))).hasSize(1 + 7);
+    }
 
-        assertThat(Files.readString(file))
-                .contains("Kafka 4.4.0", "- It ran.", "On this. A", "heap of 3g", "for 30 s", "for 15 s", "of 4 runs")
-                .contains("(figures/figures.tsv)", "used 0.50 CPUs", "- Something failed.")
-                .contains("| Write pause after kill -9 of a broker, ms | 90.0 | 900 | Thalweg, 10.0 times |")
-                .contains("records per CPU second | 4.00 | 5.00 | Kafka, 1.25 times |")
-                .endsWith("\n\n## Tuning\n")
-                .doesNotContain("%s", "%d", "Stale.");
-        assertThat(Files.readAllLines(file)).allMatch(line -> line.length() <= 100);
-        assertThat(Files.readAllLines(folder.resolve("figures/figures.tsv")))
-                .hasSize(1 + 4)
-                .anyMatch(line -> line.contains("a broker that leads partitions"));
+    @Test
+    void shouldFillEveryRowFromThePublishedPlan() throws IOException {
+        addPublishedPlan();
+
+        String page = page();
+
+        for (PageTable table : List.of(
+                PageTable.HEADLINE,
+                PageTable.MORE,
+                PageTable.KAFKA_CLIENT,
+                PageTable.TRANSACTIONS,
+                PageTable.LISTENER)) {
+            assertThat(table.text(results, Figure::of))
+                    .hasLineCount(2 + table.rows().size());
+            assertThat(page).contains(table.text(results, Figure::of));
+        }
+        assertThat(page).contains("| Measurement | Thalweg | Kafka | NATS | Thalweg vs. Kafka |");
+        assertThat(page.lines().filter(line -> line.endsWith("|  |")))
+                .allMatch(line -> line.contains("Default listener"));
+        assertThat(page.lines().filter(line -> !line.startsWith("|"))).allMatch(line -> line.length() <= 100);
+    }
+
+    @Test
+    void shouldGiveTheReadmeTheMediansOfThePage() throws IOException {
+        addPublishedPlan();
+        Path readme = Files.writeString(directory.resolve("README.md"), "## Performance\n\nStale.\n\n## Limits\n");
+
+        new Page(results, catalogue.all()).writeReadme(readme);
+
+        assertThat(page()).contains("| Writes with 16 KB batches, records/s | 2.00 (1.00–3.00) | 2.00 (1.00–3.00) |");
+        assertThat(Files.readString(readme))
+                .contains("| Writes with 16 KB batches, records/s | 2.00 | 2.00 | equal |")
+                .doesNotContain("Stale.")
+                .endsWith("\n\n## Limits\n");
+    }
+
+    /** Each step reports the number of its try for every figure of its section. */
+    private void addPublishedPlan() throws IOException {
+        ThalwegSystem thalweg = new ThalwegSystem();
+        KafkaSystem kafka = new KafkaSystem("4");
+        KafkaPortSystem port = new KafkaPortSystem(thalweg, kafka, true);
+        for (Step step : Plan.published(catalogue, thalweg, kafka, port, new NatsSystem(), 3)) {
+            Map<Metric, Double> figures = new EnumMap<>(Metric.class);
+            step.scenario().section().metrics().forEach(metric -> figures.put(metric, (double) step.attempt()));
+            results.add(step.system().title(), step.attempt(), step.scenario().name(), figures);
+        }
     }
 }

@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 final class SpreadTest {
     @Test
     void shouldTakeTheMiddleOfUnsortedValues() {
-        assertThat(Spread.of(List.of(9.0, 1.0, 4.0))).isEqualTo(new Spread(4, 1, 9));
+        assertThat(Spread.of(List.of(9.0, 1.0, 4.0))).isEqualTo(new Spread(4, 1, 9, 3));
     }
 
     @Test
     void shouldTakeTheMeanOfTwoInTheMiddle() {
-        assertThat(Spread.of(List.of(9.0, 1.0, 3.0, 5.0))).isEqualTo(new Spread(4, 1, 9));
+        assertThat(Spread.of(List.of(9.0, 1.0, 3.0, 5.0))).isEqualTo(new Spread(4, 1, 9, 4));
     }
 
     @Test

@@ -17,7 +17,6 @@ import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -147,15 +146,14 @@ final class KafkaDriver implements Driver {
     }
 
     @Override
-    public LoadConsumer consumer(String topic) {
+    public LoadConsumer consumer(String topic, List<Integer> indexes) {
         Map<String, Object> config = new HashMap<>();
         config.put("bootstrap.servers", bootstrap);
         config.put("max.poll.records", LoadConsumer.POLL_RECORDS);
         config.put("enable.auto.commit", false);
         config.put("auto.offset.reset", "earliest");
-        List<TopicPartition> partitions = IntStream.range(0, leaders(topic).size())
-                .mapToObj(index -> new TopicPartition(topic, index))
-                .toList();
+        List<TopicPartition> partitions =
+                indexes.stream().map(index -> new TopicPartition(topic, index)).toList();
         KafkaConsumer<byte[], byte[]> consumer =
                 new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
         consumer.assign(partitions);

@@ -138,8 +138,8 @@ final class NatsDriver implements Driver {
     }
 
     @Override
-    public LoadConsumer consumer(String topic) {
-        return new NatsLoadConsumer(Calls.get(() -> connect(servers)), topic, partitions(topic));
+    public LoadConsumer consumer(String topic, List<Integer> indexes) {
+        return new NatsLoadConsumer(Calls.get(() -> connect(servers)), topic, indexes);
     }
 
     @Override

@@ -20,11 +20,11 @@ import java.util.concurrent.TimeUnit;
 final class NatsLoadConsumer implements LoadConsumer {
     private final Connection connection;
     private final String topic;
-    private final int partitions;
+    private final List<Integer> partitions;
     private BlockingQueue<byte[]> arrived = new ArrayBlockingQueue<>(POLL_RECORDS);
     private final List<MessageConsumer> consumers = new ArrayList<>();
 
-    NatsLoadConsumer(Connection connection, String topic, int partitions) {
+    NatsLoadConsumer(Connection connection, String topic, List<Integer> partitions) {
         this.connection = connection;
         this.topic = topic;
         this.partitions = partitions;
@@ -35,7 +35,7 @@ final class NatsLoadConsumer implements LoadConsumer {
     private void consume(DeliverPolicy from) {
         BlockingQueue<byte[]> queue = new ArrayBlockingQueue<>(POLL_RECORDS);
         arrived = queue;
-        for (int partition = 0; partition < partitions; partition++) {
+        for (int partition : partitions) {
             String name = NatsDriver.name(topic, partition);
             OrderedConsumerConfiguration ordered = new OrderedConsumerConfiguration().deliverPolicy(from);
             consumers.add(Calls.get(() -> connection

@@ -1,0 +1,232 @@
+package io.thalweg.benchmark.app;
+
+import io.thalweg.benchmark.cluster.Fleet;
+import io.thalweg.benchmark.cluster.KafkaSystem;
+import io.thalweg.benchmark.cluster.Site;
+import io.thalweg.benchmark.cluster.SystemUnderTest;
+import io.thalweg.benchmark.load.Disk;
+import io.thalweg.benchmark.load.DiskRate;
+import io.thalweg.benchmark.plan.Catalogue;
+import io.thalweg.benchmark.plan.Step;
+import io.thalweg.benchmark.plan.Timing;
+import io.thalweg.benchmark.report.Machine;
+import io.thalweg.benchmark.report.Results;
+import io.thalweg.benchmark.report.Results.Note;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+
+/** The options that all commands share, and the run that they describe. */
+final class RunOptions {
+    private static final Timing FULL = new Timing(20, 3, 7);
+    private static final Timing QUICK = new Timing(3, 1, 3);
+    private static final int DEFAULT_TRIES = 3;
+
+    @Option(
+            names = "--scenarios",
+            paramLabel = "S",
+            split = ",",
+            scope = ScopeType.INHERIT,
+            description = "only these, by name or section; * matches any characters")
+    private List<String> scenarios = List.of();
+
+    @Option(
+            names = "--tries",
+            paramLabel = "N",
+            scope = ScopeType.INHERIT,
+            description = "measurements of each scenario (default: 3, quick: 1)")
+    private @Nullable Integer tries;
+
+    @Option(
+            names = "--seconds",
+            paramLabel = "N",
+            scope = ScopeType.INHERIT,
+            description = "duration of each measurement (default: 7, quick: 3)")
+    private @Nullable Integer seconds;
+
+    @Option(
+            names = "--lead-in",
+            paramLabel = "N",
+            scope = ScopeType.INHERIT,
+            description = "seconds of load before each measurement (default: 3, quick: 1)")
+    private @Nullable Integer leadIn;
+
+    @Option(
+            names = "--warmup",
+            paramLabel = "N",
+            scope = ScopeType.INHERIT,
+            description =
+                    "seconds of each warm-up workload; a cluster runs three or more, once (default: 20, quick: 3)")
+    private @Nullable Integer warmUp;
+
+    @Option(
+            names = "--quick",
+            scope = ScopeType.INHERIT,
+            description = "one short try with little data, for a rough comparison")
+    private boolean quick;
+
+    @Option(
+            names = "--minutes",
+            paramLabel = "N",
+            scope = ScopeType.INHERIT,
+            description = "after N minutes, skip all remaining measurements except failover (default: no limit)")
+    private double minutes = Double.POSITIVE_INFINITY;
+
+    @Option(
+            names = "--java",
+            paramLabel = "DIR",
+            split = ",",
+            scope = ScopeType.INHERIT,
+            description = "homes of the JDKs to run with (default: that of this process)")
+    private List<Path> javaHomes = List.of(Path.of(System.getProperty("java.home")));
+
+    @Option(
+            names = "--heap",
+            paramLabel = "SIZE",
+            scope = ScopeType.INHERIT,
+            description = "heap of each broker, or 'default' for that of each system's start script (default: 1g)")
+    private String heap = "1g";
+
+    @Option(
+            names = "--results",
+            paramLabel = "FILE",
+            scope = ScopeType.INHERIT,
+            description =
+                    "where figures are stored; measurements that it already has are skipped (default: a new file)")
+    private @Nullable Path resultsFile;
+
+    @Option(
+            names = "--work",
+            paramLabel = "DIR",
+            scope = ScopeType.INHERIT,
+            description = "where brokers keep their data (default: the temporary directory)")
+    private Path work = Path.of(System.getProperty("java.io.tmpdir"));
+
+    @Option(names = "--keep", scope = ScopeType.INHERIT, description = "keep the directories of the brokers")
+    private boolean keep;
+
+    @Option(names = "--home", paramLabel = "DIR", required = true, description = "root of the checkout")
+    private Path home = Path.of(".");
+
+    @Option(names = "--kafka", paramLabel = "V", required = true, description = "version of the Kafka jars")
+    private String kafka = "";
+
+    private @Nullable Path directory;
+
+    Path home() {
+        return home.toAbsolutePath().normalize();
+    }
+
+    KafkaSystem kafka() {
+        return new KafkaSystem(kafka);
+    }
+
+    Catalogue catalogue() {
+        return new Catalogue(quick);
+    }
+
+    /** Returns the selected scenarios, or the defaults if none were selected. */
+    List<String> scenarios(List<String> defaults) {
+        return scenarios.isEmpty() ? defaults : scenarios;
+    }
+
+    void requireOneJdk() {
+        if (javaHomes.size() > 1) {
+            throw new IllegalArgumentException("this command accepts only one JDK in --java");
+        }
+    }
+
+    int tries() {
+        return atLeast(1, "--tries", tries, quick ? 1 : DEFAULT_TRIES);
+    }
+
+    private Timing timing() {
+        Timing defaults = quick ? QUICK : FULL;
+        return new Timing(
+                atLeast(1, "--warmup", warmUp, defaults.warmUp()),
+                atLeast(0, "--lead-in", leadIn, defaults.leadIn()),
+                atLeast(1, "--seconds", seconds, defaults.seconds()));
+    }
+
+    private static int atLeast(int minimum, String option, @Nullable Integer value, int defaultValue) {
+        if (value != null && value < minimum) {
+            throw new IllegalArgumentException(option + " must be at least " + minimum);
+        }
+        return value == null ? defaultValue : value;
+    }
+
+    /** Opens the results of an earlier run, or starts new ones. */
+    Results results() throws IOException {
+        Path file = resultsFile != null ? resultsFile : directory().resolve("results.tsv");
+        System.out.println("results in " + file);
+        return new Results(file);
+    }
+
+    /** Opens the results of an earlier run. */
+    Results existingResults() throws IOException {
+        if (resultsFile == null || !Files.exists(resultsFile)) {
+            throw new IllegalArgumentException("--no-run needs --results with the file of an earlier run");
+        }
+        return new Results(resultsFile);
+    }
+
+    private Path directory() throws IOException {
+        if (directory == null) {
+            // createDirectories rejects a link to a directory.
+            if (!Files.isDirectory(work)) {
+                Files.createDirectories(work);
+            }
+            directory = Files.createTempDirectory(work.toAbsolutePath(), "thalweg-benchmark-");
+        }
+        return directory;
+    }
+
+    /** Measures the disk, and then runs the plan with each JDK. Returns whether no step failed. */
+    boolean run(List<Step> plan, Results results) throws IOException, InterruptedException {
+        long began = System.nanoTime();
+        Timing timing = timing();
+        List<SystemUnderTest> systems =
+                plan.stream().map(Step::system).distinct().toList();
+        if (systems.isEmpty()) {
+            throw new IllegalArgumentException("none of these systems can run these scenarios");
+        }
+        boolean succeeded = true;
+        for (Path javaHome : javaHomes) {
+            Site site = new Site(home(), directory(), javaHome, heap, !quick);
+            for (String note : MethodNotes.of(site, timing, systems)) {
+                results.note(Note.METHOD, note);
+            }
+            results.note(Note.MACHINE, Machine.describe(home(), javaHome, LocalDate.now(ZoneOffset.UTC)));
+            measureDisk(results, timing);
+            String suffix = javaHomes.size() > 1 ? ", JDK " + Machine.jdk(javaHome) : "";
+            try (Fleet fleet = new Fleet(site, keep)) {
+                succeeded &= new Runner(fleet, catalogue(), timing, results, suffix)
+                        .run(plan, () -> (System.nanoTime() - began) / 60e9 > minutes);
+            }
+        }
+        return succeeded;
+    }
+
+    private void measureDisk(Results results, Timing timing) throws IOException, InterruptedException {
+        if (!results.has(Note.DISK)) {
+            Disk.sync();
+            double rate = DiskRate.measure(directory(), Duration.ofSeconds(timing.seconds()));
+            String text = String.format(
+                    Locale.ROOT,
+                    "The disk sustained %,.0f MB/s of sequential, synced writes. All three replicas share it, so it limits"
+                            + " uncompressed writes to about %,.0f records/s.",
+                    rate,
+                    Math.floor(rate / Site.BROKERS) * 1_000);
+            Runner.log(text);
+            results.note(Note.DISK, text);
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package io.thalweg.benchmark.cluster;
+
+import io.thalweg.benchmark.load.CpuTime;
+import io.thalweg.benchmark.load.Disk;
+import io.thalweg.benchmark.load.Job;
+import io.thalweg.benchmark.load.Metric;
+import io.thalweg.benchmark.load.Workload;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The clusters and load generators of a run. Each starts when it is first needed and then stays up, so that the systems
+ * can take turns without losing their warm-up. Used by one thread.
+ */
+public final class Fleet implements AutoCloseable {
+    /** The time that a job may take in addition to its span and its volume. */
+    private static final Duration MAX_OVERHEAD = Duration.ofMinutes(3);
+
+    private static final long MIN_BYTES_PER_SECOND = 10_000_000;
+
+    private final Site site;
+    private final boolean keep;
+    private final Map<BrokerSetup, Site> sites = new HashMap<>();
+    private final Map<BrokerSetup, Cluster> clusters = new HashMap<>();
+    private final Map<List<String>, LoadGenerator> generators = new HashMap<>();
+    private final Set<BrokerSetup> failed = new HashSet<>();
+
+    /** @param keep whether the directories of the brokers stay after a cluster has stopped */
+    public Fleet(Site site, boolean keep) {
+        this.site = site;
+        this.keep = keep;
+    }
+
+    /** Starts the processes of a system if necessary. Returns their ids, which change when a JVM is replaced. */
+    public List<Long> start(SystemUnderTest system) throws IOException, InterruptedException {
+        Cluster cluster = cluster(system.brokers());
+        List<Long> pids = new ArrayList<>(cluster.pids().values());
+        pids.add(generator(system, cluster).pid());
+        return pids;
+    }
+
+    private Cluster cluster(BrokerSetup setup) throws IOException, InterruptedException {
+        Cluster cluster = clusters.get(setup);
+        if (cluster == null) {
+            String name = "cluster-" + (sites.size() + 1);
+            cluster = Cluster.start(setup, sites.computeIfAbsent(setup, absent -> site.in(name)));
+            clusters.put(setup, cluster);
+        }
+        return cluster;
+    }
+
+    private LoadGenerator generator(SystemUnderTest system, Cluster cluster) throws IOException {
+        List<String> program = system.load(cluster.site());
+        LoadGenerator generator = generators.get(program);
+        if (generator != null && generator.isAlive()) {
+            return generator;
+        }
+        if (generator != null) {
+            generator.close();
+        }
+        generator = new LoadGenerator(site, program);
+        generators.put(program, generator);
+        return generator;
+    }
+
+    /** Writes the dirty pages of earlier jobs, and waits until all processes are idle or the limit has passed. */
+    public void awaitIdle(Duration limit) throws InterruptedException {
+        Disk.sync();
+        CpuTime.awaitIdle(pids(), limit);
+    }
+
+    private List<Long> pids() {
+        return Stream.concat(
+                        clusters.values().stream().flatMap(cluster -> cluster.pids().values().stream()),
+                        generators.values().stream().map(LoadGenerator::pid))
+                .toList();
+    }
+
+    /** Runs a workload. Afterwards, the cluster is stopped if it has lost a broker or its load generator. */
+    public Map<Metric, Double> run(SystemUnderTest system, Workload workload) throws IOException, InterruptedException {
+        List<Long> active = start(system);
+        List<Long> standby =
+                pids().stream().filter(pid -> !active.contains(pid)).toList();
+        Cluster cluster = cluster(system.brokers());
+        LoadGenerator generator = generator(system, cluster);
+        Job job = new Job(
+                workload, cluster.bootstrap(system.clientPort()), cluster.site().folder(), cluster.pids(), standby);
+        try {
+            Map<Metric, Double> results = generator.run(job, cluster, limit(workload));
+            if (cluster.hasCrashed()) {
+                throw new IOException("a broker has crashed");
+            }
+            return results;
+        } catch (IOException e) {
+            failed.add(system.brokers());
+            throw new IOException(e.getMessage() + "\nthe logs of the brokers stay in " + site.folder(), e);
+        } finally {
+            if (workload.kind().killsBroker() || cluster.hasCrashed() || !generator.isAlive()) {
+                stop(system.brokers());
+            }
+        }
+    }
+
+    private static Duration limit(Workload workload) {
+        return MAX_OVERHEAD
+                .plusSeconds(workload.span().leadInSeconds())
+                .plusSeconds(workload.span().seconds())
+                .plusSeconds(workload.records().totalBytes() / MIN_BYTES_PER_SECOND);
+    }
+
+    /** Stops a cluster, if it is running, and deletes its files. The logs of a cluster with a failed job stay. */
+    public void stop(BrokerSetup setup) throws IOException {
+        Cluster cluster = clusters.remove(setup);
+        if (cluster == null) {
+            return;
+        }
+        cluster.close();
+        Path directory = cluster.site().folder();
+        if (!keep) {
+            for (int id = 1; id <= Site.BROKERS; id++) {
+                delete(cluster.site().broker(id).resolve("data"));
+            }
+        }
+        if (failed.remove(setup) || keep) {
+            Path kept = Files.createTempDirectory(site.folder(), directory.getFileName() + "-");
+            Files.move(directory, kept, StandardCopyOption.REPLACE_EXISTING);
+        } else {
+            delete(directory);
+        }
+    }
+
+    private static void delete(Path directory) throws IOException {
+        if (!Files.exists(directory)) {
+            return;
+        }
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        generators.values().forEach(LoadGenerator::close);
+        for (BrokerSetup setup : List.copyOf(clusters.keySet())) {
+            stop(setup);
+        }
+    }
+}

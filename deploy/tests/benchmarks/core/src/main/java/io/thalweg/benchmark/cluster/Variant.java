@@ -1,0 +1,70 @@
+package io.thalweg.benchmark.cluster;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A build of Thalweg with its settings.
+ *
+ * @param build a checkout with a built distribution, or null for this checkout
+ * @param ownClient whether the client library also comes from that build
+ * @param settings of the brokers
+ * @param jvmOptions of the brokers
+ */
+public record Variant(@Nullable Path build, boolean ownClient, Map<String, String> settings, List<String> jvmOptions) {
+    /** This checkout with its defaults. */
+    public static final Variant DEFAULT = new Variant(null, false, Map.of(), List.of());
+
+    private static final String LIBRARIES = "client-sdk/cli/target/thalweg/lib";
+
+    /** The brokers of a release, with the client of this checkout. */
+    public static Variant release(Path build) {
+        return new Variant(build.toAbsolutePath(), false, Map.of(), List.of());
+    }
+
+    /**
+     * Parses words that are separated by spaces. A word is a JVM option if it starts with a hyphen, a broker setting if
+     * it contains an equals sign, and otherwise the directory of the build.
+     *
+     * @param home the build to use if the text names none
+     * @throws IllegalArgumentException if the text names two builds, or the build has no distribution
+     */
+    public static Variant parse(String text, Path home) {
+        List<Path> builds = new ArrayList<>();
+        Map<String, String> settings = new LinkedHashMap<>();
+        List<String> jvmOptions = new ArrayList<>();
+        for (String word : text.strip().split(" +", -1)) {
+            int equals = word.indexOf('=');
+            if (word.startsWith("-")) {
+                jvmOptions.add(word);
+            } else if (equals > 0) {
+                settings.put(word.substring(0, equals), word.substring(equals + 1));
+            } else if (!word.isEmpty()) {
+                builds.add(Path.of(word));
+            }
+        }
+        if (builds.size() > 1) {
+            throw new IllegalArgumentException("'" + text + "' names more than one directory: " + builds);
+        }
+        Path build = (builds.isEmpty() ? home : builds.get(0)).toAbsolutePath().normalize();
+        if (!Files.isDirectory(build.resolve(LIBRARIES))) {
+            throw new IllegalArgumentException(build + " has no " + LIBRARIES + "; run mvn -DskipTests package there");
+        }
+        return new Variant(build, true, settings, jvmOptions);
+    }
+
+    Path launcher(Site site) {
+        return (build == null ? site.home() : build).resolve("deploy/bin/thalweg");
+    }
+
+    String loadClassPath(Site site) {
+        Path target = site.modules().resolve("benchmarks/core/target");
+        String client = ownClient && build != null ? build.resolve(LIBRARIES) + "/*:" : "";
+        return target.resolve("classes") + ":" + client + target.resolve("lib") + "/*";
+    }
+}

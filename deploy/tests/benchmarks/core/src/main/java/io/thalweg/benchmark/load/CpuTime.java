@@ -1,0 +1,35 @@
+package io.thalweg.benchmark.load;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.concurrent.TimeUnit;
+
+/** The CPU time of processes and threads. One that has ended counts as zero. */
+public final class CpuTime {
+    private static final long INTERVAL_MILLIS = 400;
+    private static final double MAX_IDLE_CPUS = 0.25;
+
+    private CpuTime() {}
+
+    static long ticks(Collection<Long> pids) {
+        return pids.stream().mapToLong(pid -> ticks(Path.of("/proc/" + pid))).sum();
+    }
+
+    /** @param directory of a process or thread in {@code /proc} */
+    static long ticks(Path directory) {
+        String stat = ProcessSet.read(directory.resolve("stat"));
+        return stat.isEmpty() ? 0 : ProcFormat.processTicks(stat);
+    }
+
+    /** Waits until these processes together use little CPU time, or until the limit has passed. */
+    public static void awaitIdle(Collection<Long> pids, Duration limit) throws InterruptedException {
+        long deadline = System.nanoTime() + limit.toNanos();
+        double cpus;
+        do {
+            long before = ticks(pids);
+            TimeUnit.MILLISECONDS.sleep(INTERVAL_MILLIS);
+            cpus = (ticks(pids) - before) / ProcFormat.TICKS_PER_SECOND / (INTERVAL_MILLIS / 1e3);
+        } while (cpus > MAX_IDLE_CPUS && System.nanoTime() - deadline < 0);
+    }
+}

@@ -1,0 +1,119 @@
+package io.thalweg.benchmark.load;
+
+import io.thalweg.benchmark.driver.Driver;
+import io.thalweg.benchmark.driver.LoadProducer;
+import io.thalweg.benchmark.load.Workload.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Producers that send as fast as their buffers allow, each on its own thread. The latency of a record counts from the
+ * call of send, which waits for space in the buffer.
+ */
+final class Senders {
+    /** With mixed retention, the topics take turns in runs of this many records, so that both get large batches. */
+    private static final int RUN_RECORDS = 250;
+
+    private static final int RUNS_PER_KEPT_RUN = 10;
+
+    private final Workload workload;
+    private final Payloads payloads;
+    private final List<Sender> senders = new ArrayList<>();
+    private final AtomicLong failures = new AtomicLong();
+    private final Failure crash = new Failure();
+    private volatile boolean over;
+
+    /** Starts to send. */
+    Senders(Driver driver, Workload workload) {
+        this.workload = workload;
+        this.payloads =
+                new Payloads(workload.records().bytes(), workload.records().keys());
+        for (int number = 0; number < workload.records().producers(); number++) {
+            senders.add(new Sender(driver.producer(workload.producer())));
+        }
+        senders.forEach(Thread::start);
+    }
+
+    /** Forgets the records that were acknowledged so far. */
+    void restartMeter() {
+        senders.forEach(sender -> sender.meter.restart());
+    }
+
+    /** Returns a copy of the latencies since the last restart. */
+    Meter meter() {
+        Meter all = new Meter();
+        senders.forEach(sender -> all.add(sender.meter));
+        return all;
+    }
+
+    /** Returns the number of acknowledged records since the last restart. */
+    long acknowledged() {
+        return senders.stream().mapToLong(sender -> sender.meter.records()).sum();
+    }
+
+    long failures() {
+        return failures.get();
+    }
+
+    /** Stops sending, waits for the outcomes, and returns the total number of records sent. */
+    long stop() throws InterruptedException {
+        over = true;
+        long records = 0;
+        for (Sender sender : senders) {
+            sender.join();
+            records += sender.records;
+        }
+        crash.check();
+        return records;
+    }
+
+    /** One producer and its thread. */
+    private final class Sender extends Thread {
+        private final LoadProducer producer;
+        private final Meter meter = new Meter();
+
+        /** To be read after the thread has ended. */
+        private long records;
+
+        Sender(LoadProducer producer) {
+            super("load-producer");
+            this.producer = producer;
+        }
+
+        @Override
+        public void run() {
+            String topic = workload.topic().name();
+            String kept = workload.kind() == Kind.MIXED_RETENTION
+                    ? workload.topic().keptForever().name()
+                    : topic;
+            try (producer) {
+                for (; !over; records++) {
+                    send(records / RUN_RECORDS % RUNS_PER_KEPT_RUN == 0 ? kept : topic, records);
+                }
+                producer.flush();
+            } catch (RuntimeException e) {
+                crash.done(e);
+            }
+        }
+
+        private void send(String topic, long record) {
+            long began = System.nanoTime();
+            producer.send(
+                    topic,
+                    LoadProducer.ANY_PARTITION,
+                    payloads.key(record),
+                    payloads.value(record),
+                    failure -> done(began, failure));
+        }
+
+        private void done(long began, @Nullable Throwable failure) {
+            if (failure == null) {
+                meter.complete(System.nanoTime() - began);
+            } else if (failures.getAndIncrement() == 0) {
+                failure.printStackTrace();
+            }
+        }
+    }
+}

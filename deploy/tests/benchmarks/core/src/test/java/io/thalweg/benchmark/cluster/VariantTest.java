@@ -1,0 +1,32 @@
+package io.thalweg.benchmark.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class VariantTest {
+    @TempDir
+    Path build;
+
+    @Test
+    void shouldTellBuildSettingsAndJvmOptionsApart() throws IOException {
+        Files.createDirectories(build.resolve("client-sdk/cli/target/thalweg/lib"));
+
+        assertThat(Variant.parse("a.b=1,2  -Dc=d " + build, Path.of("elsewhere")))
+                .isEqualTo(new Variant(build, true, Map.of("a.b", "1,2"), List.of("-Dc=d")));
+        assertThat(Variant.parse("", build).build()).isEqualTo(build);
+    }
+
+    @Test
+    void shouldRejectAMissingBuildAndTwoBuilds() {
+        assertThatThrownBy(() -> Variant.parse("", build)).hasMessageContaining("mvn -DskipTests package");
+        assertThatThrownBy(() -> Variant.parse("a b", build)).hasMessageContaining("more than one directory");
+    }
+}
