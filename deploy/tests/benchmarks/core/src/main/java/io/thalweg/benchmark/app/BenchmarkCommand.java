@@ -67,7 +67,7 @@ final class BenchmarkCommand implements Callable<Integer> {
 
     static CommandLine commandLine() {
         return new CommandLine(new BenchmarkCommand()).setExecutionExceptionHandler((failure, command, parsed) -> {
-            if (!(failure instanceof IllegalArgumentException)) {
+            if (!(failure instanceof IllegalArgumentException || failure instanceof InterruptedException)) {
                 throw failure;
             }
             command.getErr().println("benchmark: " + failure.getMessage());

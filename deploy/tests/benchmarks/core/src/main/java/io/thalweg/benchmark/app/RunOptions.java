@@ -151,7 +151,7 @@ final class RunOptions {
     private Timing timing() {
         Timing defaults = quick ? QUICK : FULL;
         return new Timing(
-                atLeast(1, "--warmup", warmUp, defaults.warmUp()),
+                atLeast(0, "--warmup", warmUp, defaults.warmUp()),
                 atLeast(0, "--lead-in", leadIn, defaults.leadIn()),
                 atLeast(1, "--seconds", seconds, defaults.seconds()));
     }

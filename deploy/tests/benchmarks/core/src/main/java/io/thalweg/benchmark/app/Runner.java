@@ -93,7 +93,10 @@ final class Runner {
      * could make a shared JVM recompile code between two tries.
      */
     private void warmUp(Step step, List<Step> remaining) throws IOException, InterruptedException {
-        for (Scenario scenario : catalogue.warmUps(step)) {
+        if (timing.warmUp() == 0) {
+return;
+}
+for (Scenario scenario : catalogue.warmUps(step)) {
             List<SystemUnderTest> systems = remaining.stream()
                     .filter(later -> catalogue.warmUps(later).contains(scenario))
                     .map(Step::system)
@@ -130,7 +133,7 @@ final class Runner {
         if (scenario.section().needsNewBrokers()) {
             fleet.stop(step.system().brokers());
         }
-        fleet.awaitIdle(Duration.ofSeconds(Math.min(MAX_WAIT_SECONDS, timing.warmUp() - 1)));
+        fleet.awaitIdle(Duration.ofSeconds(Math.min(MAX_WAIT_SECONDS, timing.warmUp())));
         Map<Metric, Double> figures =
                 fleet.run(step.system(), workload(step.system(), scenario, timing.span(scenario)));
         results.add(title(step), step.attempt(), scenario.name(), figures);

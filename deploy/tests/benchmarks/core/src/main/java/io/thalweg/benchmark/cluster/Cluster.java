@@ -14,7 +14,6 @@ final class Cluster implements AutoCloseable {
     private final Ports ports;
     private final Map<Integer, ServerProcess> brokers = new TreeMap<>();
     private final Set<Integer> killed = new HashSet<>();
-    private final Thread end = new Thread(this::kill, "cluster-end");
 
     private Cluster(Site site, Ports ports) {
         this.site = site;
@@ -25,7 +24,6 @@ final class Cluster implements AutoCloseable {
     static Cluster start(BrokerSetup setup, Site site) throws IOException, InterruptedException {
         Cluster cluster = new Cluster(site, Ports.free(setup.portsPerBroker()));
         setup.prepare(site, cluster.ports);
-        Runtime.getRuntime().addShutdownHook(cluster.end);
         for (int id = 1; id <= Site.BROKERS; id++) {
             Path log = site.broker(id).resolve("server.log");
             cluster.brokers.put(id, ServerProcess.start(setup.broker(site, id), log));
@@ -67,14 +65,9 @@ final class Cluster implements AutoCloseable {
         return Objects.requireNonNull(brokers.get(id), () -> "there is no broker " + id);
     }
 
-    private void kill() {
-        brokers.values().forEach(ServerProcess::kill);
-    }
-
     /** Kills the brokers, and leaves their files. */
     @Override
     public void close() {
-        kill();
-        Runtime.getRuntime().removeShutdownHook(end);
+        brokers.values().forEach(ServerProcess::kill);
     }
 }

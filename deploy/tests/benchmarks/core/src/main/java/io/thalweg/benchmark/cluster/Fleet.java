@@ -1,5 +1,7 @@
 package io.thalweg.benchmark.cluster;
 
+import java.io.UncheckedIOException;
+import java.util.concurrent.TimeUnit;
 import io.thalweg.benchmark.load.CpuTime;
 import io.thalweg.benchmark.load.Disk;
 import io.thalweg.benchmark.load.Job;
@@ -21,13 +23,14 @@ import java.util.stream.Stream;
 
 /**
  * The clusters and load generators of a run. Each starts when it is first needed and then stays up, so that the systems
- * can take turns without losing their warm-up. Used by one thread.
+ * can take turns without losing their warm-up. Used by one thread; a shutdown hook may close it at any time.
  */
 public final class Fleet implements AutoCloseable {
     /** The time that a job may take in addition to its span and its volume. */
     private static final Duration MAX_OVERHEAD = Duration.ofMinutes(3);
 
     private static final long MIN_BYTES_PER_SECOND = 10_000_000;
+    private static final long SIGNAL_MILLIS = 500;
 
     private final Site site;
     private final boolean keep;
@@ -35,22 +38,34 @@ public final class Fleet implements AutoCloseable {
     private final Map<BrokerSetup, Cluster> clusters = new HashMap<>();
     private final Map<List<String>, LoadGenerator> generators = new HashMap<>();
     private final Set<BrokerSetup> failed = new HashSet<>();
+    private final Thread hook = new Thread(this::stopOnExit, "fleet-shutdown");
+    private boolean closed;
 
     /** @param keep whether the directories of the brokers stay after a cluster has stopped */
     public Fleet(Site site, boolean keep) {
         this.site = site;
         this.keep = keep;
+        Runtime.getRuntime().addShutdownHook(hook);
     }
 
     /** Starts the processes of a system if necessary. Returns their ids, which change when a JVM is replaced. */
-    public List<Long> start(SystemUnderTest system) throws IOException, InterruptedException {
+    public synchronized List<Long> start(SystemUnderTest system) throws IOException, InterruptedException {
+        checkOpen();
         Cluster cluster = cluster(system.brokers());
         List<Long> pids = new ArrayList<>(cluster.pids().values());
         pids.add(generator(system, cluster).pid());
         return pids;
     }
 
-    private Cluster cluster(BrokerSetup setup) throws IOException, InterruptedException {
+    /** A job that fails because the user has stopped the run must not count as a failure of its system. */
+    private synchronized void checkOpen() throws InterruptedException {
+        if (closed) {
+            throw new InterruptedException("the run was stopped");
+        }
+    }
+
+    private synchronized Cluster cluster(BrokerSetup setup) throws IOException, InterruptedException {
+        checkOpen();
         Cluster cluster = clusters.get(setup);
         if (cluster == null) {
             String name = "cluster-" + (sites.size() + 1);
@@ -60,7 +75,8 @@ public final class Fleet implements AutoCloseable {
         return cluster;
     }
 
-    private LoadGenerator generator(SystemUnderTest system, Cluster cluster) throws IOException {
+    private synchronized LoadGenerator generator(SystemUnderTest system, Cluster cluster) throws IOException, InterruptedException {
+        checkOpen();
         List<String> program = system.load(cluster.site());
         LoadGenerator generator = generators.get(program);
         if (generator != null && generator.isAlive()) {
@@ -80,7 +96,7 @@ public final class Fleet implements AutoCloseable {
         CpuTime.awaitIdle(pids(), limit);
     }
 
-    private List<Long> pids() {
+    private synchronized List<Long> pids() {
         return Stream.concat(
                         clusters.values().stream().flatMap(cluster -> cluster.pids().values().stream()),
                         generators.values().stream().map(LoadGenerator::pid))
@@ -103,13 +119,22 @@ public final class Fleet implements AutoCloseable {
             }
             return results;
         } catch (IOException e) {
-            failed.add(system.brokers());
+            markFailed(system.brokers());
             throw new IOException(e.getMessage() + "\nthe logs of the brokers stay in " + site.folder(), e);
         } finally {
             if (workload.kind().killsBroker() || cluster.hasCrashed() || !generator.isAlive()) {
                 stop(system.brokers());
             }
         }
+    }
+
+    private void markFailed(BrokerSetup setup) throws InterruptedException {
+        // Ctrl-C reaches the other processes too, and they may end before the shutdown hook starts.
+        TimeUnit.MILLISECONDS.sleep(SIGNAL_MILLIS);
+        synchronized (this) {
+checkOpen();
+failed.add(setup);
+}
     }
 
     private static Duration limit(Workload workload) {
@@ -120,7 +145,7 @@ public final class Fleet implements AutoCloseable {
     }
 
     /** Stops a cluster, if it is running, and deletes its files. The logs of a cluster with a failed job stay. */
-    public void stop(BrokerSetup setup) throws IOException {
+    public synchronized void stop(BrokerSetup setup) throws IOException {
         Cluster cluster = clusters.remove(setup);
         if (cluster == null) {
             return;
@@ -151,11 +176,28 @@ public final class Fleet implements AutoCloseable {
         }
     }
 
-    @Override
-    public void close() throws IOException {
+    private synchronized void stopAll() throws IOException {
+        closed = true;
         generators.values().forEach(LoadGenerator::close);
+        clusters.values().forEach(Cluster::close);
         for (BrokerSetup setup : List.copyOf(clusters.keySet())) {
             stop(setup);
+        }
+    }
+
+    private void stopOnExit() {
+        try {
+            stopAll();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        if (!closed) {
+            Runtime.getRuntime().removeShutdownHook(hook);
+            stopAll();
         }
     }
 }

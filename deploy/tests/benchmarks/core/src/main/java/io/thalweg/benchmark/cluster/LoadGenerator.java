@@ -25,7 +25,6 @@ final class LoadGenerator implements AutoCloseable {
     private final Process process;
     private final BufferedReader output;
     private final BufferedWriter input;
-    private final Thread end;
 
     /** @param program class path, main class and arguments */
     LoadGenerator(Site site, List<String> program) throws IOException {
@@ -35,8 +34,6 @@ final class LoadGenerator implements AutoCloseable {
         process = new ProcessBuilder(command).redirectErrorStream(true).start();
         output = process.inputReader(StandardCharsets.UTF_8);
         input = process.outputWriter(StandardCharsets.UTF_8);
-        end = new Thread(process::destroyForcibly, "load-end");
-        Runtime.getRuntime().addShutdownHook(end);
     }
 
     long pid() {
@@ -112,6 +109,5 @@ final class LoadGenerator implements AutoCloseable {
     @Override
     public void close() {
         process.destroyForcibly().onExit().join();
-        Runtime.getRuntime().removeShutdownHook(end);
     }
 }

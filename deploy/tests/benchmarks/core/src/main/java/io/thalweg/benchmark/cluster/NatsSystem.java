@@ -68,7 +68,7 @@ public final class NatsSystem implements SystemUnderTest, BrokerSetup {
     /** Only the load generator is a JVM. */
     @Override
     public double warmUpFactor() {
-        return 0.25;
+        return 0.5;
     }
 
     @Override
