@@ -30,7 +30,7 @@ final class MethodNotes {
                         + " transactions have further warm-ups. Each takes " + warmUps + ".",
                 "Each measurement uses new topics, and lasts " + timing.seconds() + " s after " + timing.leadIn()
                         + " s of load. Mixed retention lasts " + timing.retentionSeconds()
-                        + " s. The long write and the cold"
+                        + " s. The 20 GB write and the cold"
                         + " reads have a fixed volume. Cached reads make repeated passes over 1 GB.",
                 "Disk bytes include a final sync. Latency is measured from the time at which a record is due, or from"
                         + " `send` for a saturated producer."));

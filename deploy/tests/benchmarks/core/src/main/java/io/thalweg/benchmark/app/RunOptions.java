@@ -26,7 +26,7 @@ import picocli.CommandLine.ScopeType;
 
 /** The options that all commands share, and the run that they describe. */
 final class RunOptions {
-    private static final Timing FULL = new Timing(20, 3, 7);
+    private static final Timing FULL = new Timing(20, 3, 6);
     private static final Timing QUICK = new Timing(3, 1, 3);
     private static final int DEFAULT_TRIES = 3;
 
@@ -49,7 +49,7 @@ final class RunOptions {
             names = "--seconds",
             paramLabel = "N",
             scope = ScopeType.INHERIT,
-            description = "duration of each measurement (default: 7, quick: 3)")
+            description = "duration of each measurement (default: 6, quick: 3)")
     private @Nullable Integer seconds;
 
     @Option(

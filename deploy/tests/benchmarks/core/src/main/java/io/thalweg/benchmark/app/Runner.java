@@ -94,9 +94,9 @@ final class Runner {
      */
     private void warmUp(Step step, List<Step> remaining) throws IOException, InterruptedException {
         if (timing.warmUp() == 0) {
-return;
-}
-for (Scenario scenario : catalogue.warmUps(step)) {
+            return;
+        }
+        for (Scenario scenario : catalogue.warmUps(step)) {
             List<SystemUnderTest> systems = remaining.stream()
                     .filter(later -> catalogue.warmUps(later).contains(scenario))
                     .map(Step::system)

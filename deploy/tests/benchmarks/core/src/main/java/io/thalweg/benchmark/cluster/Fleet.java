@@ -1,13 +1,12 @@
 package io.thalweg.benchmark.cluster;
 
-import java.io.UncheckedIOException;
-import java.util.concurrent.TimeUnit;
 import io.thalweg.benchmark.load.CpuTime;
 import io.thalweg.benchmark.load.Disk;
 import io.thalweg.benchmark.load.Job;
 import io.thalweg.benchmark.load.Metric;
 import io.thalweg.benchmark.load.Workload;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -19,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -75,7 +75,8 @@ public final class Fleet implements AutoCloseable {
         return cluster;
     }
 
-    private synchronized LoadGenerator generator(SystemUnderTest system, Cluster cluster) throws IOException, InterruptedException {
+    private synchronized LoadGenerator generator(SystemUnderTest system, Cluster cluster)
+            throws IOException, InterruptedException {
         checkOpen();
         List<String> program = system.load(cluster.site());
         LoadGenerator generator = generators.get(program);
@@ -132,9 +133,9 @@ public final class Fleet implements AutoCloseable {
         // Ctrl-C reaches the other processes too, and they may end before the shutdown hook starts.
         TimeUnit.MILLISECONDS.sleep(SIGNAL_MILLIS);
         synchronized (this) {
-checkOpen();
-failed.add(setup);
-}
+            checkOpen();
+            failed.add(setup);
+        }
     }
 
     private static Duration limit(Workload workload) {

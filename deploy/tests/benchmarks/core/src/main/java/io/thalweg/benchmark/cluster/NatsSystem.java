@@ -16,7 +16,7 @@ public final class NatsSystem implements SystemUnderTest, BrokerSetup {
     private static final int CLIENT = 0;
     private static final int ROUTE = 1;
     private static final int MANY_PARTITIONS = 100;
-    private static final int VOLUME_DIVISOR = 4;
+    private static final int VOLUME_DIVISOR = 10;
 
     @Override
     public String title() {
@@ -39,7 +39,7 @@ public final class NatsSystem implements SystemUnderTest, BrokerSetup {
         return List.of(
                 "NATS JetStream " + version() + " acknowledges from the page cache of a majority of the replicas."
                         + " Each partition is a stream. The producer sends single messages without idempotence, and has up to"
-                        + " 4,000 in flight. Its read tests use a quarter of the data.");
+                        + " 4,000 in flight. Its read tests use a tenth of the data.");
     }
 
     @Override

@@ -11,7 +11,7 @@ import io.thalweg.benchmark.load.Workload.Span;
  * @param seconds of each measurement
  */
 public record Timing(int warmUp, int leadIn, int seconds) {
-    /** With the default of 7 s, this covers one of the retention checks, which are 30 s apart. */
+    /** With the default of 6 s, this covers one of the retention checks, which are 30 s apart. */
     private static final int RETENTION_FACTOR = 5;
 
     private static final int SUSTAINED_SECONDS = 600;
