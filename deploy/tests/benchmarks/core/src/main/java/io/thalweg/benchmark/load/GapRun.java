@@ -36,11 +36,11 @@ final class GapRun {
     }
 
     Map<Metric, Double> run() throws InterruptedException {
-        int victim = victim();
         LoadProducer producer = driver.producer(workload.producer());
         Thread sender = new Thread(() -> send(producer), "load-producer");
         sender.start();
         TimeUnit.SECONDS.sleep(workload.span().leadInSeconds());
+        int victim = victim();
         meter.restart();
         long killed = System.nanoTime();
         faults.inject(LoadProcess.KILL, victim);
