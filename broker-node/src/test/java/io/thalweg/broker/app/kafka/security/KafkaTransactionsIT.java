@@ -4,6 +4,7 @@ import static io.thalweg.broker.app.TestCluster.soon;
 import static io.thalweg.broker.app.kafka.security.SecuredKafka.plain;
 import static io.thalweg.broker.app.kafka.security.SecuredKafka.with;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatObject;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.broker.app.kafka.RawKafka;
@@ -40,9 +41,12 @@ import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.assertj.core.api.ObjectAssert;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -116,6 +120,35 @@ final class KafkaTransactionsIT {
                     .get(0);
             assertThat(response.lastStableOffset()).isEqualTo(2);
             assertThat(response.records().sizeInBytes()).isPositive();
+        }
+    }
+
+    /** librdkafka's test 0103 expects that a consumer commits the offset after the marker of an abort. */
+    @Test
+    void shouldMoveConsumersPastTheMarkerOfAnAbortButNotOfACommit() throws Exception {
+        TopicPartition partition = createTopic("trailing");
+        var wanted = new FetchRequestData.FetchPartition().setFetchOffset(1).setPartitionMaxBytes(1 << 20);
+        var fetch = new FetchRequestData()
+                .setTopics(List.of(
+                        new FetchRequestData.FetchTopic().setTopic("trailing").setPartitions(List.of(wanted))));
+        try (var producer = producer(partition);
+                var consumer = consumer(partition, "read_committed");
+                RawKafka raw = asAdmin()) {
+            begin(producer, partition, "aborted");
+            producer.abortTransaction();
+
+            soon(() -> assertThat(consumer.endOffsets(Set.of(partition))).containsEntry(partition, 2L));
+            assertThat(read(partition, "read_committed")).isEmpty();
+            assertThat(read(partition, "read_uncommitted")).containsExactly("aborted");
+            assertThatFirstBatch(raw, fetch, 11).returns(true, RecordBatch::isControlBatch);
+            assertThatFirstBatch(raw, fetch, 4)
+                    .returns(false, RecordBatch::isControlBatch)
+                    .returns(2L, RecordBatch::nextOffset);
+
+            begin(producer, partition, "committed");
+            producer.commitTransaction();
+
+            soon(() -> assertThat(consumer.endOffsets(Set.of(partition))).containsEntry(partition, 3L));
         }
     }
 
@@ -283,6 +316,14 @@ final class KafkaTransactionsIT {
             }
             return values;
         }
+    }
+
+    private static ObjectAssert<RecordBatch> assertThatFirstBatch(RawKafka raw, FetchRequestData fetch, int version) {
+        var response = raw.ask(fetch, version, FetchResponseData.class);
+        var partition = response.responses().get(0).partitions().get(0);
+        RecordBatch batch =
+                FetchResponse.recordsOrFail(partition).batches().iterator().next();
+        return assertThatObject(batch);
     }
 
     private RawKafka asAdmin() throws Exception {
