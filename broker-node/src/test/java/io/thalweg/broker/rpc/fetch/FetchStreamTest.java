@@ -63,6 +63,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A consumer's stream, worked on when the test says so. */
 final class FetchStreamTest {
@@ -336,11 +337,12 @@ final class FetchStreamTest {
         assertThat(fileAttempts).isEqualTo(attempts);
     }
 
-    @Test
-    void shouldPushAtTheRateOfTheQuota() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldPushAtTheRateOfTheQuota(boolean fromFollower) {
         // given
         access.change(edit -> edit.put(new Quota("alice", 0, 100L * MESSAGE, 0)));
-        stream.onNext(open(1, TOPIC));
+        stream.onNext(open(fromFollower));
         stream.onNext(credit(5_000L * MESSAGE));
 
         // when
@@ -350,10 +352,11 @@ final class FetchStreamTest {
         assertThat(client.heard.size()).isBetween(980, 1_020);
     }
 
-    @Test
-    void shouldEndAnIdleSubscriptionWhenRulesBeginToBeEnforced() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldEndAnIdleSubscriptionWhenRulesBeginToBeEnforced(boolean fromFollower) {
         // given
-        stream.onNext(open(1, TOPIC));
+        stream.onNext(open(fromFollower));
         work();
 
         // when
@@ -410,6 +413,12 @@ final class FetchStreamTest {
         return FetchCommand.newBuilder()
                 .setOpen(OpenPartition.newBuilder().setSubscription(number).setTopicId(ByteString.copyFrom(id)))
                 .build();
+    }
+
+    private static FetchCommand open(boolean fromFollower) {
+        FetchCommand.Builder command = open(1, TOPIC).toBuilder();
+        command.getOpenBuilder().setFromFollower(fromFollower);
+        return command.build();
     }
 
     private static FetchCommand close(int number) {
