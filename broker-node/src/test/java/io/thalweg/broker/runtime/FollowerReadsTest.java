@@ -130,6 +130,17 @@ final class FollowerReadsTest {
     }
 
     @Test
+    void shouldStopRedirectingToALostIdleFollowerBeforeItLeavesTheHolderSet() {
+        writeAndAwaitServed("a");
+        awaitUntil(() -> Appends.positions(partition.broker(3).access(), ID).highWatermark() == 1);
+
+        partition.crash(2);
+
+        awaitUntil(() -> redirect(0) == null);
+        assertThat(partition.inSync()).contains(FOLLOWER);
+    }
+
+    @Test
     void shouldSendTheReaderOfADamagedBatchToTheLeaderAndServeAgainAfterTheRepair() {
         write("a");
         awaitUntil(() -> Appends.positions(follower(), ID).highWatermark() == 1);

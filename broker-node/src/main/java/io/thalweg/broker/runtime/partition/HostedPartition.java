@@ -310,6 +310,10 @@ public final class HostedPartition implements TurnMember {
     @Override
     public Next onTick(Turn turn) {
         call(turn, replica::onTick);
+        // The loss of an idle follower causes no action, but consumers must not be redirected to it.
+        if (resources.isLeading() && !resources.published().serving().equals(replica.followerServing())) {
+            turn.touch(this);
+        }
         BrokerId target = resources.isLeading() ? succession.due(turn.monotonicMillis()) : null;
         if (target != null && (succession.isUrgent() || environment.peerDisks().haveSpace(target))) {
             call(turn, () -> replica.onHandOff(target));

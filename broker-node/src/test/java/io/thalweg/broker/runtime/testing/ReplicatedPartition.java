@@ -130,6 +130,15 @@ public final class ReplicatedPartition implements AutoCloseable {
         return Appends.positions(leader(), ID);
     }
 
+    /** Stops a broker without telling the metadata. */
+    public void crash(int id) {
+        Objects.requireNonNull(brokers.remove(id)).close();
+    }
+
+    public List<BrokerId> inSync() {
+        return metadata.image().inSync(partition());
+    }
+
     /** Stops and fences a broker, and waits until the others have a leader. */
     public void stop(int id) {
         LocalBroker broker = Objects.requireNonNull(brokers.remove(id));
