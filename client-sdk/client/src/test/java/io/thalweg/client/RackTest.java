@@ -83,6 +83,29 @@ final class RackTest {
     }
 
     @Test
+    void shouldNotPrefetchAnotherWindowEachTimeItTriesTheFollowerAgain() {
+        // given: a backlog of several windows, and a consumer that polls only once
+        consumer.close();
+        cluster.broker(2).serveAsFollower(false);
+        for (int record = 0; record < 20; record++) {
+            producer.send(ProducerRecord.of("orders", "k", "v".repeat(40_000))).join();
+        }
+        try (Consumer<String, String> slow = client.<String, String>consumer(Serdes.string(), Serdes.string())
+                .bufferMemory(64 << 10)
+                .maxPollRecords(1)
+                .build()) {
+            slow.assign(List.of(P0));
+            assertThat(slow.poll(Duration.ofSeconds(30))).hasSize(1);
+
+            // when
+            await().atMost(Duration.ofSeconds(30)).until(() -> opens(1).size() >= 5);
+
+            // then: it has received the polled record, and at most the two that fill the window
+            assertThat(opens(1).get(4).getOffset()).isLessThanOrEqualTo(3);
+        }
+    }
+
+    @Test
     void shouldLeaveASilentFollowerWhenItIsFenced() {
         assertNextRecordArrives();
 

@@ -51,6 +51,10 @@ final class BrokerFetcher {
         return subscriptions.isEmpty();
     }
 
+    boolean hasBuffered() {
+        return buffered > 0;
+    }
+
     /** Opens a partition; returns its subscription. */
     int open(PartitionFetch fetch, OpenOffset at, ReplicaChoice replica) {
         Connection now = connection;

@@ -131,7 +131,10 @@ final class FetchSession {
     void consumed(FetchEntry.Data entry) {
         entry.data().release();
         buffered.addAndGet(-entry.data().length());
-        core.loop().execute(() -> entry.fetcher().consumed(entry.data().length()));
+        core.loop().execute(() -> {
+            entry.fetcher().consumed(entry.data().length());
+            release(entry.fetcher());
+        });
     }
 
     void close() {
@@ -196,10 +199,16 @@ final class FetchSession {
         });
     }
 
-    /** A partition has left this fetcher. */
+    /**
+     * Closes the stream of a fetcher without partitions. The fetcher itself stays while its data is buffered, because a
+     * new one would grant the broker a whole window again.
+     */
     void release(BrokerFetcher fetcher) {
-        if (fetcher.isUnused() && fetchers.remove(fetcher.broker(), fetcher)) {
+        if (fetcher.isUnused()) {
             fetcher.close();
+            if (!fetcher.hasBuffered()) {
+                fetchers.remove(fetcher.broker(), fetcher);
+            }
         }
     }
 
