@@ -13,6 +13,7 @@ import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.OffsetReset;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.serde.Serdes;
+import io.thalweg.harness.ReleaseOnly;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A consumer reads from the follower in its rack. Each of the three brokers has a rack of its own. */
+@ReleaseOnly("starts three brokers and restarts one; FollowerReadsTest and RackTest cover the rules")
 @Timeout(value = 180, unit = TimeUnit.SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class FollowerReadsIT {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
