@@ -131,8 +131,7 @@ final class FollowerReadsTest {
 
     @Test
     void shouldStopRedirectingToALostIdleFollowerBeforeItLeavesTheHolderSet() {
-        writeAndAwaitServed("a");
-        awaitUntil(() -> Appends.positions(partition.broker(3).access(), ID).highWatermark() == 1);
+        awaitUntil(() -> FOLLOWER.equals(redirect(0)));
 
         partition.crash(2);
 
