@@ -3,7 +3,10 @@ package io.thalweg.stream;
 import io.grpc.CallOptions;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A fixed amount of direct memory into which direct streams receive large messages. The socket writes a message into
@@ -19,13 +22,22 @@ public final class FrameArena {
     /** The unit of allocation. Smaller messages are cheap to copy, and many of them arrive in one read. */
     static final int BLOCK_BYTES = 16 << 10;
 
+    private static final Logger LOG = LoggerFactory.getLogger(FrameArena.class);
+
     private final int blocks;
+    private final IntFunction<ByteBuffer> allocator;
 
     // Guarded by this.
     private final BitSet used = new BitSet();
     private @Nullable ByteBuffer memory;
+    private boolean refused;
 
     public FrameArena(int bytes) {
+        this(bytes, ByteBuffer::allocateDirect);
+    }
+
+    FrameArena(int bytes, IntFunction<ByteBuffer> allocator) {
+        this.allocator = allocator;
         this.blocks = bytes / BLOCK_BYTES;
     }
 
@@ -46,14 +58,26 @@ public final class FrameArena {
         return null;
     }
 
-    private LeasedMessage take(int from, int count, int bytes) {
-        ByteBuffer all = memory;
+    private @Nullable LeasedMessage take(int from, int count, int bytes) {
+        ByteBuffer all = memory();
         if (all == null) {
-            all = ByteBuffer.allocateDirect(blocks * BLOCK_BYTES);
-            memory = all;
+            return null;
         }
         used.set(from, from + count);
         return new LeasedMessage(all.slice(from * BLOCK_BYTES, bytes), () -> free(from, count));
+    }
+
+    /** Allocates only once, because each failed attempt blocks the event loop for half a second. */
+    private @Nullable ByteBuffer memory() {
+        if (memory == null && !refused) {
+            try {
+                memory = allocator.apply(blocks * BLOCK_BYTES);
+            } catch (OutOfMemoryError e) {
+                refused = true;
+                LOG.warn("Large messages are received on the heap; raise -XX:MaxDirectMemorySize: {}", e.getMessage());
+            }
+        }
+        return memory;
     }
 
     private synchronized void free(int from, int count) {

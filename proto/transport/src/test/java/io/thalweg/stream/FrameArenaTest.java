@@ -76,6 +76,21 @@ final class FrameArenaTest {
     }
 
     @Test
+    void shouldReceiveOnTheHeapWithoutDirectMemory() throws IOException {
+        List<Integer> attempts = new ArrayList<>();
+        FrameReader reader = new FrameReader(true, new FrameArena(BYTES, bytes -> {
+            attempts.add(bytes);
+            throw new OutOfMemoryError("Direct buffer memory");
+        }));
+        for (int message = 0; message < 3; message++) {
+            Frame frame = reader.read(Unpooled.buffer().writeInt(100_000).writeZero(100_000));
+
+            assertThat(Objects.requireNonNull(frame).content()).isInstanceOf(HeldMessage.class);
+        }
+        assertThat(attempts).containsExactly(BYTES);
+    }
+
+    @Test
     void shouldLetTheSocketFillTheRestOfAFrame() throws IOException {
         byte[] content = new byte[100_000];
         new Random(1).nextBytes(content);
