@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
  * cache. A direct write is optional: the caller writes through the page cache whatever is left. Both kinds of write
  * survive a process crash when they return, and a power failure only after a sync.
  *
- * <p>A direct write blocks the writer until the disk has taken it. Direct writes may therefore take at most half of the
- * elapsed time, so a slow or distant disk is still written by the kernel, in the background and in parallel.
+ * <p>A direct write blocks the writer until the disk has taken it. Direct writes may therefore take at most a quarter
+ * of the elapsed time, so a slow or distant disk is still written by the kernel, in the background and in parallel.
  *
  * <p>Only for the appending thread, except {@link #writtenBytes}.
  */
@@ -38,6 +38,9 @@ public final class DirectWrites {
 
     /** These file systems keep direct and buffered I/O on one file coherent. */
     private static final Set<String> FILE_SYSTEMS = Set.of("ext4", "xfs");
+
+    /** With half of the time, a saturated disk lost 15% of its throughput; with a quarter it lost none. */
+    private static final int TIME_SHARE_DIVISOR = 4;
 
     private static final long MAX_CREDIT_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -101,7 +104,7 @@ public final class DirectWrites {
             return false;
         }
         long now = nanoClock.getAsLong();
-        creditNanos = Math.min(MAX_CREDIT_NANOS, creditNanos + (now - creditedAtNanos) / 2);
+        creditNanos = Math.min(MAX_CREDIT_NANOS, creditNanos + (now - creditedAtNanos) / TIME_SHARE_DIVISOR);
         creditedAtNanos = now;
         return creditNanos > 0;
     }

@@ -105,7 +105,7 @@ final class DirectWritesTest {
     }
 
     @Test
-    void shouldAvoidADiskThatStalledForAsLongAgain() throws IOException {
+    void shouldAvoidADiskThatStalledForThreeTimesAsLong() throws IOException {
         AtomicLong stall = new AtomicLong(TimeUnit.SECONDS.toNanos(1));
         DirectWrites.Opener stalling = file -> {
             nanos.addAndGet(stall.getAndSet(0));
@@ -116,11 +116,11 @@ final class DirectWritesTest {
             appendLarge(journal, 1);
             long beforePause = direct.writtenBytes();
 
-            nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(800));
+            nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(2_700));
             appendLarge(journal, 2);
             assertThat(direct.writtenBytes()).isEqualTo(beforePause).isPositive();
 
-            nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(200));
+            nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(300));
             appendLarge(journal, 3);
             assertThat(direct.writtenBytes()).isGreaterThan(beforePause);
         }
