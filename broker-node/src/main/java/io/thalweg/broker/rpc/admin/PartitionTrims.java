@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 /** Deletes the oldest records of partitions that this broker leads. Thread-safe, never blocks. */
 final class PartitionTrims {
 
-    /** In place of an offset: all that is committed, up to the oldest open transaction. */
+    /** In place of an offset: all that is committed when the request arrives, up to the oldest open transaction. */
     private static final long HIGH_WATERMARK = -1;
 
     /** A commit is acknowledged before its markers are written. They are repeated at least once per second. */
@@ -58,11 +58,11 @@ final class PartitionTrims {
             requireTrimmable(image, topic);
             PartitionId partition = PartitionLookup.partition(image, topic, request.getPartition())
                     .id();
-            long committed = found(partitions.positions(partition), partition).highWatermark();
+            long committed = leaderPositions(partition, request.getOffset()).highWatermark();
             long end = request.getOffset() == HIGH_WATERMARK ? committed : request.getOffset();
             return end <= committed && isBlocked(partition, end)
                     ? trimAfterMarkers(partition, end, request)
-                    : trim(partition, request);
+                    : trim(partition, end, request);
         } catch (RejectedException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -92,7 +92,7 @@ final class PartitionTrims {
                         unused -> {
                             subscription.close();
                             try {
-                                return trim(partition, request);
+                                return trim(partition, end, request);
                             } catch (RejectedException e) {
                                 return CompletableFuture.failedFuture(e);
                             }
@@ -119,10 +119,13 @@ final class PartitionTrims {
         }
     }
 
-    private CompletableFuture<TrimPartitionResponse> trim(PartitionId partition, TrimPartitionRequest request)
+    /** @param end the requested offset, or the high watermark at the request's arrival */
+    private CompletableFuture<TrimPartitionResponse> trim(PartitionId partition, long end, TrimPartitionRequest request)
             throws RejectedException {
-        PartitionPositions positions = found(partitions.positions(partition), partition);
-        long offset = target(partition, positions, request.getOffset());
+        PartitionPositions positions = leaderPositions(partition, request.getOffset());
+        long offset = request.getOffset() == HIGH_WATERMARK
+                ? Math.min(end, positions.lastStableOffset())
+                : requireStable(positions, end);
         TrimPartitionResponse.Builder response = TrimPartitionResponse.newBuilder()
                 .setPreviousLogStart(positions.logStart())
                 .setLogStart(Math.max(offset, positions.logStart()))
@@ -144,7 +147,8 @@ final class PartitionTrims {
                         answers);
     }
 
-    private long target(PartitionId partition, PartitionPositions positions, long wanted) throws RejectedException {
+    private PartitionPositions leaderPositions(PartitionId partition, long wanted) throws RejectedException {
+        PartitionPositions positions = found(partitions.positions(partition), partition);
         long end = positions.highWatermark();
         if (!positions.leading()) {
             throw new RejectedException(hints.notLeader(partition));
@@ -153,7 +157,12 @@ final class PartitionTrims {
             // More may be committed than a new leader knows.
             throw refused(new Refusal.OffsetNotYetAvailable(Math.max(wanted, end), end), partition);
         }
-        if (wanted < HIGH_WATERMARK || wanted > end) {
+        return positions;
+    }
+
+    private static long requireStable(PartitionPositions positions, long wanted) throws RejectedException {
+        long end = positions.highWatermark();
+        if (wanted < 0 || wanted > end) {
             throw new RejectedException(new Failure(
                     ErrorReason.ERROR_REASON_OFFSET_OUT_OF_RANGE,
                     "A log can be trimmed up to its high watermark, which is " + end + ", but not to " + wanted + ".",
@@ -173,7 +182,7 @@ final class PartitionTrims {
                             "logStart", Long.toString(positions.logStart()),
                             "highWatermark", Long.toString(end))));
         }
-        return wanted == HIGH_WATERMARK ? stable : wanted;
+        return wanted;
     }
 
     private <T> T found(Outcome<T> outcome, PartitionId partition) throws RejectedException {

@@ -98,6 +98,20 @@ final class PartitionTrimsTest {
         assertThat(partitions.watchers).isEmpty();
     }
 
+    @Test
+    void shouldKeepRecordsThatAreAppendedWhileItWaitsForAMarker() {
+        partitions.committed = 6;
+        partitions.blocking = openFrom(3);
+        var toEnd = trim(to(-1));
+
+        partitions.committed = 10;
+        partitions.blocking = null;
+        partitions.watchers.forEach(Runnable::run);
+
+        assertThat(toEnd.join().getLogStart()).isEqualTo(6);
+        assertThat(partitions.trims).containsExactly(6L);
+    }
+
     private static OpenTransaction openFrom(long offset) {
         return new OpenTransaction(1, 0, 1, offset, 1, 0);
     }
