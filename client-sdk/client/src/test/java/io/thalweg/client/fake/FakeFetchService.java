@@ -132,6 +132,9 @@ final class FakeFetchService extends FetchServiceGrpc.FetchServiceImplBase {
                 }
                 position.offset = partition.nextOffsetOf(data);
                 credit -= data.length;
+                if (position.open.getAsStored()) {
+                    partition.markAsStored(data);
+                }
                 boolean unverified = position.allowUnverified && partition.hasDamagedFile();
                 if (unverified) {
                     data[data.length - 1] ^= 1;

@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +28,8 @@ public final class FakePartition {
     /** As many as a broker remembers of a producer. */
     private static final int REMEMBERED_BATCHES = 16;
 
+    private static final int KAFKA_RECORDS_BIT = 0x100;
+
     static final int TRANSACTIONAL_BIT = 0x10;
 
     private final TopicPartition partition;
@@ -39,6 +42,7 @@ public final class FakePartition {
     private long logStart;
     private int leader;
     private boolean damagedFile;
+    private int kafkaCodec;
     private long leaderEpoch = 1;
 
     private static final class ProducerState {
@@ -205,6 +209,28 @@ public final class FakePartition {
 
     synchronized boolean hasDamagedFile() {
         return damagedFile;
+    }
+
+    /** From here on, a read with {@code as_stored} ends with a batch that claims Kafka records in this codec. */
+    public synchronized void claimKafkaRecords(int codecId) {
+        kafkaCodec = codecId;
+    }
+
+    /** Applies {@link #claimKafkaRecords} to the result of a read. Only the header changes. */
+    synchronized void markAsStored(byte[] data) {
+        if (kafkaCodec == 0) {
+            return;
+        }
+        int last = 0;
+        for (int at = 0;
+                at < data.length;
+                at += FetchedBatch.at(data, at, data.length, partition).length()) {
+            last = at;
+        }
+        byte[] batch = Arrays.copyOfRange(data, last, data.length);
+        ByteBuffer header = ByteBuffer.wrap(batch).putShort(1, (short) (KAFKA_RECORDS_BIT | kafkaCodec));
+        header.putInt(32, checksum(batch));
+        System.arraycopy(batch, 0, data, last, batch.length);
     }
 
     /** Damages a byte of the last batch's records. */

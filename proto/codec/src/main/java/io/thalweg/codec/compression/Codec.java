@@ -101,9 +101,8 @@ public enum Codec {
     public OutputStream compressor(OutputStream out) throws IOException {
         return switch (this) {
             case GZIP -> new GZIPOutputStream(out, GZIP_BUFFER_BYTES);
-            // The writer allocates buffers of the block size for every batch, and the default is 4 MiB.
-            case LZ4 -> new LZ4FrameOutputStream(out, LZ4FrameOutputStream.BLOCKSIZE.SIZE_64KB);
-            case ZSTD -> new ZstdOutputStream(out);
+            case LZ4 -> Lz4Streams.compressor(out);
+            case ZSTD -> ZstdStreams.compressor(out);
             case NONE, SNAPPY -> throw new IllegalStateException("not a stream codec: " + this);
         };
     }
@@ -158,8 +157,8 @@ public enum Codec {
     public InputStream decompressor(InputStream in) throws IOException {
         return switch (this) {
             case GZIP -> new BoundedGzipStream(in, GZIP_BUFFER_BYTES);
-            case LZ4 -> new LZ4FrameInputStream(in);
-            case ZSTD -> new ZstdInputStream(in);
+            case LZ4 -> Lz4Streams.decompressor(in);
+            case ZSTD -> ZstdStreams.decompressor(in);
             case NONE, SNAPPY -> throw new IllegalStateException("not a stream codec: " + this);
         };
     }
@@ -167,6 +166,29 @@ public enum Codec {
     private static void requireAtMost(long bytes, int maxBytes) throws SectionTooLargeException {
         if (bytes > maxBytes) {
             throw new SectionTooLargeException(maxBytes);
+        }
+    }
+
+    /** A separate class, so that the JVM can verify {@link Codec} without the library's jar. */
+    private static final class Lz4Streams {
+        static OutputStream compressor(OutputStream out) throws IOException {
+            // The writer allocates buffers of the block size for every batch, and the default is 4 MiB.
+            return new LZ4FrameOutputStream(out, LZ4FrameOutputStream.BLOCKSIZE.SIZE_64KB);
+        }
+
+        static InputStream decompressor(InputStream in) throws IOException {
+            return new LZ4FrameInputStream(in);
+        }
+    }
+
+    /** Separate for the same reason as {@link Lz4Streams}. */
+    private static final class ZstdStreams {
+        static OutputStream compressor(OutputStream out) throws IOException {
+            return new ZstdOutputStream(out);
+        }
+
+        static InputStream decompressor(InputStream in) throws IOException {
+            return new ZstdInputStream(in);
         }
     }
 }

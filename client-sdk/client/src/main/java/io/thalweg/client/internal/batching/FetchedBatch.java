@@ -94,6 +94,12 @@ public final class FetchedBatch {
         return (attributes() & BatchHeader.KAFKA_RECORDS_BIT) != 0;
     }
 
+    /** The codec of the Kafka records; null if the records are protobuf, or the codec is unknown. */
+    @Nullable
+    Codec kafkaCodec() {
+        return hasKafkaRecords() ? Codec.ofId(attributes() & BatchHeader.CODEC_MASK) : null;
+    }
+
     public long producerId() {
         return header.getLong(start + BatchHeader.PRODUCER_ID);
     }

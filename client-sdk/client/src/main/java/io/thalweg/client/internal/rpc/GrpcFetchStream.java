@@ -79,7 +79,7 @@ final class GrpcFetchStream implements FetchStream {
                 .setOffset(command.offset())
                 .setRack(command.rack())
                 .setFromFollower(command.fromFollower())
-                .setAsStored(true)
+                .setAsStored(command.asStored())
                 .setAllowUnverified(command.allowUnverified())
                 .setReadUncommitted(command.isolation() == Isolation.READ_UNCOMMITTED);
         if (command.positionEpoch() >= 0) {

@@ -75,6 +75,7 @@ final class BrokerFetcher {
                 at.isolation(),
                 replica.requestedRack(),
                 replica.isOnFollower(),
+                at.asStored(),
                 at.allowUnverified()));
         topUp();
         return subscription;

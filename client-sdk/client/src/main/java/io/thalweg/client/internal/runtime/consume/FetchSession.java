@@ -9,6 +9,7 @@ import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.consumer.FetchSettings;
 import io.thalweg.client.api.consumer.Isolation;
 import io.thalweg.client.api.consumer.OffsetReset;
+import io.thalweg.client.internal.batching.CodecProbe;
 import io.thalweg.client.internal.retry.BrokerError;
 import io.thalweg.client.internal.routing.ClusterView;
 import io.thalweg.client.internal.routing.TopicRoute;
@@ -46,6 +47,7 @@ final class FetchSession {
     private final LateTopics lateTopics = new LateTopics();
     private volatile boolean subscribed;
     private boolean closed;
+    private final CodecProbe codecs = new CodecProbe();
 
     FetchSession(
             ClientCore core,
@@ -75,6 +77,10 @@ final class FetchSession {
             meters.put(topic, known);
         }
         return known;
+    }
+
+    CodecProbe codecs() {
+        return codecs;
     }
 
     /** Bytes that have arrived and are not done with. */

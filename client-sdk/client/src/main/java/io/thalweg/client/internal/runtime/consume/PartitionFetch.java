@@ -17,6 +17,7 @@ import io.thalweg.client.internal.routing.TopicRoute;
 import io.thalweg.client.internal.runtime.group.MissingPartition;
 import io.thalweg.client.internal.runtime.port.FetchedData;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,7 @@ final class PartitionFetch {
     private boolean toldOfTls;
     private boolean pausing;
     private boolean stopped;
+    private boolean asStored = true;
     private boolean allowUnverified = true;
 
     PartitionFetch(FetchSession session, TopicPartition partition, int generation, StartAt start) {
@@ -242,7 +244,7 @@ final class PartitionFetch {
         fetcher = to;
         wantedNanos = session.nowNanos();
         OpenOffset at = new OpenOffset(
-                id, partition.partition(), nextOffset, positionEpoch, session.isolation(), allowUnverified);
+                id, partition.partition(), nextOffset, positionEpoch, session.isolation(), asStored, allowUnverified);
         subscription = to.open(this, at, replica);
     }
 
@@ -318,12 +320,22 @@ final class PartitionFetch {
         backoff.reset();
         try {
             int at = data.offset();
+            long next = nextOffset;
+            long epoch = positionEpoch;
             while (at < data.end()) {
                 FetchedBatch batch = FetchedBatch.at(data.bytes(), at, data.end(), partition);
-                nextOffset = batch.nextOffset();
-                positionEpoch = batch.leaderEpoch();
+                Optional<String> codecFailure = session.codecs().kafkaCodecFailure(batch);
+                if (asStored && codecFailure.isPresent()) {
+                    from.consumed(data.length());
+                    fetchConverted(codecFailure.get());
+                    return;
+                }
+                next = batch.nextOffset();
+                epoch = batch.leaderEpoch();
                 at += batch.length();
             }
+            nextOffset = next;
+            positionEpoch = epoch;
             measure(from, data);
             session.received(new FetchEntry.Data(partition, generation, data, with, from));
         } catch (ThalwegException e) {
@@ -341,6 +353,15 @@ final class PartitionFetch {
                 nextOffset);
         meters.retried();
         allowUnverified = false;
+        leaveFetcher();
+        open();
+    }
+
+    /** Asks for the same batches again, and has the broker decompress and convert Kafka records from here on. */
+    private void fetchConverted(String why) {
+        LOG.warn("The broker converts the Kafka records of {}, which is slower, because {}", partition, why);
+        meters.retried();
+        asStored = false;
         leaveFetcher();
         open();
     }

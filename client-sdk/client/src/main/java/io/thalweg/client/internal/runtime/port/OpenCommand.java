@@ -14,6 +14,7 @@ import java.util.UUID;
  * @param isolation which records of transactions are wanted
  * @param rack the consumer's rack, if the leader may redirect it; otherwise empty
  * @param fromFollower whether the leader has redirected the consumer to this broker
+ * @param asStored whether the broker sends Kafka records without converting them
  * @param allowUnverified whether the broker may leave the checksums to the client
  */
 public record OpenCommand(
@@ -25,4 +26,5 @@ public record OpenCommand(
         Isolation isolation,
         String rack,
         boolean fromFollower,
+        boolean asStored,
         boolean allowUnverified) {}
