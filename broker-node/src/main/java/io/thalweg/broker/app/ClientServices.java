@@ -77,6 +77,7 @@ final class ClientServices {
     private final RequestListener listener;
     private final ProcessClock clock;
     private final ExecutorService readers;
+    private final Executor fileMoves;
     private final ScheduledExecutorService timer;
 
     ClientServices(
@@ -87,6 +88,7 @@ final class ClientServices {
             NodeStatistics statistics,
             ProcessClock clock,
             ExecutorService readers,
+            Executor fileMoves,
             ScheduledExecutorService timer) {
         this.sources = sources;
         this.coordinators = coordinators;
@@ -97,6 +99,7 @@ final class ClientServices {
         this.listener = statistics.listener();
         this.clock = clock;
         this.readers = readers;
+        this.fileMoves = fileMoves;
         this.timer = timer;
     }
 
@@ -163,7 +166,7 @@ final class ClientServices {
     private BindableService fetch(String listenerName) {
         LeaderHints hints = new LeaderHints(sources.view(), listenerName);
         return new FetchEndpoint(new FetchParts(
-                sources.view(), sources.partitions(), hints, listener, readers, sources.memory(), timer));
+                sources.view(), sources.partitions(), hints, listener, readers, fileMoves, sources.memory(), timer));
     }
 
     private BindableService admin(String listenerName) {

@@ -70,6 +70,7 @@ final class NodeBuilder {
     private static final int LOOKUP_THREADS = 2;
 
     private static final int READER_THREADS = 4;
+    private static final int FILE_MOVE_THREADS = 2;
     /** A fast producer writes no more in that time than what is kept free. */
     private static final long DISK_LOOK_MILLIS = 200;
 
@@ -123,6 +124,7 @@ final class NodeBuilder {
         startTls();
         Listeners listeners = createListeners();
         ExecutorService readers = threads.pool("fetch", READER_THREADS);
+        ExecutorService fileMoves = threads.pool("file-move", FILE_MOVE_THREADS);
         ScheduledExecutorService timer = threads.timer("timer");
         NodeSecurity security = startSecurity(credentials);
 
@@ -146,7 +148,7 @@ final class NodeBuilder {
         NodeStatistics statistics = startStatistics(groups, runtime, listeners);
         var coordinators = transactions.coordinators();
         var services = new ClientServices(
-                sources, coordinators, security.authorization(), census, statistics, clock, readers, timer);
+                sources, coordinators, security.authorization(), census, statistics, clock, readers, fileMoves, timer);
         Server peerPort = listeners.openPeerPort(peerServices(peers, transactions, services, voter));
         ClientPort clientPort = listeners.openClientPort(services, security, clock.nanos());
         HttpEndpoints httpPort = listeners.openHttpPort(state, consoleSite(clientPort));

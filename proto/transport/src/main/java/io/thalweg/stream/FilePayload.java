@@ -34,7 +34,7 @@ public final class FilePayload extends AbstractReferenceCounted implements FileR
     /** The bytes that were unsent at the move. */
     private @Nullable Payload rest;
 
-    /** @param disk threads that may wait for the disk */
+    /** @param disk threads that may wait for the disk, and have no backlog: the event loop spins until a move ends */
     public FilePayload(FileBytes files, Executor disk, Payload.Source memory) {
         this.files = files;
         this.length = files.length();

@@ -16,6 +16,8 @@ import java.util.concurrent.ScheduledExecutorService;
  * @param hints where to go instead
  * @param listener hears of bytes and errors
  * @param readers threads that may block on the disk
+ * @param fileMoves threads that move unsent file payloads to memory and close their files. They must not queue behind
+ *     reads, because the event loop polls a payload until it is moved
  * @param memory for what is read from the disk
  * @param timer ends waits; its one thread only hands over to {@code readers}
  */
@@ -25,5 +27,6 @@ public record FetchParts(
         LeaderHints hints,
         RequestListener listener,
         Executor readers,
+        Executor fileMoves,
         Payload.Source memory,
         ScheduledExecutorService timer) {}

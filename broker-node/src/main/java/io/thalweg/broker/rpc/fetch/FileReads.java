@@ -47,7 +47,7 @@ final class FileReads {
                         .setUnverified(true))
                 .build();
         return new FetchAnswer(
-                event, null, new FilePayload(new Bytes(files.batches()), parts.readers(), parts.memory()));
+                event, null, new FilePayload(new Bytes(files.batches()), parts.fileMoves(), parts.memory()));
     }
 
     private record Bytes(BatchFiles batches) implements FileBytes {

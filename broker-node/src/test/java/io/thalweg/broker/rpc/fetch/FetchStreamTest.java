@@ -95,6 +95,7 @@ final class FetchStreamTest {
                 new LeaderHints(view, "client"),
                 nothing(RequestListener.class),
                 tasks::add,
+                Runnable::run,
                 pool.payloads(),
                 port(ScheduledExecutorService.class, (proxy, method, arguments) -> {
                     timeouts.add((Runnable) arguments[0]);
