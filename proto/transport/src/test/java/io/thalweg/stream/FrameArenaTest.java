@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,10 +19,10 @@ final class FrameArenaTest {
 
     private final FrameArena arena = new FrameArena(BYTES);
 
-    private record Held(LeasedMessage message, byte[] content) {}
+    private record Held(LeasedMessage message, ByteBuffer content) {}
 
     @Test
-    void shouldNeverGiveTheSameMemoryToTwoMessages() throws IOException {
+    void shouldNeverGiveTheSameMemoryToTwoMessages() {
         Random random = new Random(1);
         List<Held> held = new ArrayList<>();
         int refused = 0;
@@ -31,7 +32,7 @@ final class FrameArenaTest {
             LeasedMessage message = arena.lease(content.length);
             if (message != null) {
                 message.content().put(content);
-                held.add(new Held(message, content));
+                held.add(new Held(message, ByteBuffer.wrap(content)));
             } else {
                 refused++;
                 release(held.remove(random.nextInt(held.size())));
@@ -46,9 +47,8 @@ final class FrameArenaTest {
         assertThat(arena.lease(BYTES)).isNotNull();
     }
 
-    private static void release(Held held) throws IOException {
-        assertThat(Arrays.mismatch(held.message().readAllBytes(), held.content()))
-                .isEqualTo(-1);
+    private static void release(Held held) {
+        assertThat(held.message().content().mismatch(held.content())).isEqualTo(-1);
         held.message().release();
     }
 
