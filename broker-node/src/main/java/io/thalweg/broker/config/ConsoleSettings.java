@@ -31,8 +31,8 @@ public record ConsoleSettings(
                     CHANGES,
                     "loopback",
                     "loopback, anywhere or none",
-                    "The clients from which the console accepts changes while ACLs are not enforced; none always makes"
-                            + " it read-only."),
+                    "The clients from which the console accepts changes while ACLs are not enforced; with none, it is"
+                            + " always read-only."),
             new Setting(
                     HOSTS,
                     "",
