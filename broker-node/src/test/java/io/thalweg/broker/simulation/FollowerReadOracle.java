@@ -38,9 +38,15 @@ final class FollowerReadOracle {
             Long committed = oracle.committed(replica.uid).chainAt(end);
             OptionalLong own = replica.broker.store().chainAt(replica.log(), end);
             Oracle.require(
-                    committed != null && own.equals(OptionalLong.of(committed)),
+                    (committed != null && own.equals(OptionalLong.of(committed))) || isCommittedLate(replica, end),
                     "S24",
                     () -> replica + " serves records below " + end + " that are not committed");
         }
+    }
+
+    /** A deposed leader can still commit records after a recovery. They are safe if the recovery kept them. */
+    private boolean isCommittedLate(SimReplica replica, long end) {
+        return oracle.recoveries().wasCommitted(replica, end)
+                && oracle.recoveries().wasKept(replica, end);
     }
 }

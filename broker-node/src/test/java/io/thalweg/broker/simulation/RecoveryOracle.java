@@ -25,6 +25,8 @@ import java.util.Set;
 final class RecoveryOracle {
     private final Simulation simulation;
     private final Map<PartitionUid, Long> recoveries = new HashMap<>();
+    /** The chain hash at the end of the log that the last recovery chose. */
+    private final Map<PartitionUid, Long> recoveredChains = new HashMap<>();
     /** Chain hashes of all batches that any leader ever committed. */
     private final Set<Long> everCommitted = new HashSet<>();
 
@@ -56,6 +58,7 @@ final class RecoveryOracle {
         History history = simulation.oracle().history(partition.uid());
         List<History.Node> kept = new ArrayList<>();
         long tip = offeredChain(leader, recover);
+        recoveredChains.put(partition.uid(), tip);
         History.Node node = history.at(tip);
         while (node != null && !committed.has(node)) {
             if (everCommitted.contains(node.chain())) {
@@ -118,6 +121,17 @@ final class RecoveryOracle {
     boolean wasCommitted(SimReplica replica, long end) {
         OptionalLong chain = replica.broker.store().chainAt(replica.log(), end);
         return recovered(replica.uid) && chain.isPresent() && everCommitted.contains(chain.getAsLong());
+    }
+
+    /** Whether what a replica has below an offset is a prefix of the log that the last recovery chose. */
+    boolean wasKept(SimReplica replica, long end) {
+        History history = simulation.oracle().history(replica.uid);
+        History.Node node = history.at(recoveredChains.getOrDefault(replica.uid, 0L));
+        while (node != null && node.next() > end) {
+            node = history.at(node.chainBefore());
+        }
+        return node != null
+                && replica.broker.store().chainAt(replica.log(), end).equals(OptionalLong.of(node.chain()));
     }
 
     /** A replica cuts its log here: what was ever committed and is lost must be in its quarantine. */

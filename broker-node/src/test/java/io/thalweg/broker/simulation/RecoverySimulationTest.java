@@ -49,6 +49,12 @@ final class RecoverySimulationTest {
         check(Simulation.runRecovering(3_388, ReplicationRules.ALL, false));
     }
 
+    /** The follower's high watermark, from its own time as the deposed leader, is above that of the new leader. */
+    @Test
+    void shouldLetAFollowerServeWhatItCommittedAndTheRecoveryKept() {
+        check(Simulation.runRecovering(3_096, ReplicationRules.ALL, false));
+    }
+
     private static void check(Simulation.Result result) {
         if (result.failure() != null) {
             fail(
