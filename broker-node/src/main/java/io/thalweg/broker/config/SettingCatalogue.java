@@ -112,8 +112,8 @@ public final class SettingCatalogue {
                     NUM_PARTITIONS,
                     "1",
                     "a whole number from 1 to 10000",
-                    "The number of partitions of a topic that a Kafka client creates without specifying one, also by"
-                            + " automatic creation."),
+                    "The default number of partitions for topics that Kafka clients create, explicitly or"
+                            + " automatically."),
             new Setting(
                     KAFKA_SESSION_TIMEOUT,
                     "45s",
