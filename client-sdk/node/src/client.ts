@@ -34,6 +34,7 @@ export class ThalwegClient {
   readonly #unfinished = new Set<Promise<unknown>>();
   /** One for each reader, member and worker. */
   readonly #stops = new Set<AbortController>();
+  readonly #workers = new Set<QueueWorker>();
   #closing = false;
 
   constructor(options: ClientOptions) {
@@ -96,7 +97,14 @@ export class ThalwegClient {
    */
   async work(options: WorkOptions, handler: QueueHandler): Promise<void> {
     const { stopped, release } = this.#until(options.signal);
-    await this.#track(new QueueWorker(this.#cluster, options, handler, stopped).run()).finally(release);
+    const worker = new QueueWorker(this.#cluster, options, handler, stopped);
+    this.#workers.add(worker);
+    try {
+      await this.#track(worker.run());
+    } finally {
+      this.#workers.delete(worker);
+      release();
+    }
   }
 
   /**
@@ -111,6 +119,7 @@ export class ThalwegClient {
     await Promise.race([this.#finished(), late]);
     clearTimeout(timer);
     this.#cluster.close();
+    for (const worker of this.#workers) worker.abandon();
   }
 
   async #finished(): Promise<void> {

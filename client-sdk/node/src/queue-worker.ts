@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { inspect } from 'node:util';
 import type { Cluster } from './cluster.js';
 import { hasReason, isRetriable, ThalwegError } from './errors.js';
 import { acknowledge, receiveAt, type Outcome, type QueueOptions, type QueueRecord } from './queue.js';
@@ -6,7 +7,10 @@ import { acknowledge, receiveAt, type Outcome, type QueueOptions, type QueueReco
 export interface WorkOptions extends QueueOptions {
   /** How many handlers run at the same time. 16 by default. */
   concurrency?: number;
-  /** Called when a handler throws, and when the outcome of a record cannot be stored. The worker continues. */
+  /**
+   * Called when a handler throws or has lost its lock, and when the outcome of a record cannot be stored. The worker
+   * continues, unless this function throws.
+   */
   onError?: (error: unknown, record: QueueRecord) => void;
 }
 
@@ -27,6 +31,8 @@ const CREDENTIAL_BACKOFF_MILLIS = 500;
 /** Receives as many records as it has free handlers, renews their locks, and acknowledges them. */
 export class QueueWorker {
   readonly #running = new Set<Promise<void>>();
+  /** The `lockLost` of each running handler. */
+  readonly #locks = new Set<AbortController>();
   readonly #failed = new AbortController();
   readonly #stopping: AbortSignal;
   readonly #concurrency: number;
@@ -54,6 +60,14 @@ export class QueueWorker {
     }
     await Promise.all(this.#running);
     this.#failed.signal.throwIfAborted();
+  }
+
+  /** Aborts the running handlers, whose locks a closed client can no longer renew. */
+  abandon(): void {
+    if (this.#locks.size === 0) return;
+    const error = new ThalwegError('CLOSED', 'the client was closed before the handler finished');
+    this.#failed.abort(error);
+    for (const lockLost of this.#locks) lockLost.abort(error);
   }
 
   async #receive(maxRecords: number): Promise<QueueRecord[]> {
@@ -88,6 +102,7 @@ export class QueueWorker {
 
   async #process(record: QueueRecord): Promise<void> {
     const [handled, lockLost] = [new AbortController(), new AbortController()];
+    this.#locks.add(lockLost);
     void this.#renew(record, handled.signal, lockLost);
     let failure: { error: unknown } | undefined;
     try {
@@ -96,11 +111,20 @@ export class QueueWorker {
       failure = { error };
     }
     handled.abort();
-    if (failure) this.options.onError?.(failure.error, record);
+    this.#locks.delete(lockLost);
     // A handler that has lost its lock may have returned without finishing its work.
-    if (lockLost.signal.aborted) return;
+    if (lockLost.signal.aborted) return this.#report(failure ? failure.error : lockLost.signal.reason, record);
     if (!failure) return this.#settle(record, 'accept');
-    await this.#settle(record, failure.error instanceof RejectRecord ? 'reject' : 'release', String(failure.error));
+    this.#report(failure.error, record);
+    await this.#settle(record, failure.error instanceof RejectRecord ? 'reject' : 'release', describe(failure.error));
+  }
+
+  #report(error: unknown, record: QueueRecord): void {
+    try {
+      this.options.onError?.(error, record);
+    } catch (thrown) {
+      this.#failed.abort(thrown);
+    }
   }
 
   /** The lock also expires while no broker can be reached, and if the group forbids renewals. */
@@ -108,7 +132,7 @@ export class QueueWorker {
     const expire = () => lockLost.abort(new ThalwegError('LOCK_LOST', 'the lock expired before it was renewed'));
     const ended = AbortSignal.any([handled, lockLost.signal]);
     let expiry = setTimeout(expire, record.lockMillis);
-    handled.addEventListener('abort', () => clearTimeout(expiry));
+    for (const end of [handled, lockLost.signal]) end.addEventListener('abort', () => clearTimeout(expiry));
     while (!ended.aborted) {
       try {
         await sleep(record.lockMillis / RENEWALS_PER_LOCK, undefined, { signal: ended, ref: false });
@@ -131,7 +155,14 @@ export class QueueWorker {
       await acknowledge(this.cluster, this.cluster.bound(), record, outcome, { message });
     } catch (error) {
       if (!hasReason(error, 'LOCK_LOST') && !isRetriable(error) && !this.#awaitsCredential(error)) throw error;
-      this.options.onError?.(error, record);
+      this.#report(error, record);
     }
   }
+}
+
+/** A handler can throw any value. `String` hides the fields of an object, and fails if it has no prototype. */
+function describe(thrown: unknown): string {
+  return thrown instanceof Error || typeof thrown === 'string'
+    ? String(thrown)
+    : inspect(thrown, { breakLength: Infinity });
 }

@@ -1,13 +1,15 @@
-// Each test has a topic and a share group of the same name. Only "rejected" has a dead-letter topic.
+// Each test has a topic and a share group of the same name. NodeClientIT creates them, and the dead-letter topics.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { describe, test, type TestContext } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { RejectRecord, ThalwegClient, type Outcome, type QueueRecord, type ReceiveOptions } from '../../src/index.js';
+import { RejectRecord, ThalwegClient } from '../../src/index.js';
+import type { Outcome, QueueRecord, ReceiveOptions, ThalwegError } from '../../src/index.js';
 import { OPTIONS } from './options.js';
+import { startProxy } from './proxy.js';
 
-function open(t: TestContext): ThalwegClient {
-  const client = new ThalwegClient(OPTIONS);
+function open(t: TestContext, bootstrap = OPTIONS.bootstrap): ThalwegClient {
+  const client = new ThalwegClient({ ...OPTIONS, bootstrap });
   t.after(() => client.close());
   return client;
 }
@@ -105,6 +107,82 @@ describe('queues', { concurrency: true }, () => {
     });
 
     assert.equal(reason, 'LOCK_LOST');
+  });
+
+  test('lets the lock expire during an outage, and then receives the record again', { timeout: 120_000 }, async (t) => {
+    await open(t).send({ topic: 'outage', value: 'job' });
+    const proxy = await startProxy(t, OPTIONS.bootstrap);
+    const client = open(t, proxy.address);
+    const lockMillis = 3_000;
+    const reasons: unknown[] = [];
+
+    await client.work({ ...queue('outage'), lockMillis, concurrency: 1 }, async (_, lockLost) => {
+      if (reasons.length === 2) return void client.close(Infinity);
+      // The first outage begins before any renewal, and the second after several.
+      if (reasons.length === 1) await sleep(lockMillis);
+      await proxy.cutDuring(() => sleep(2 * lockMillis, undefined, { signal: lockLost }).catch(() => {}));
+      reasons.push(lockLost.reason?.reason);
+      if (!lockLost.aborted) void client.close();
+    });
+
+    assert.deepEqual(reasons, ['LOCK_LOST', 'LOCK_LOST']);
+  });
+
+  test('reports a lost lock that the handler ignores', async (t) => {
+    const client = open(t);
+    await client.send({ topic: 'ignored', value: 'job' });
+    const reasons: string[] = [];
+    const onError = (error: unknown) => reasons.push((error as ThalwegError).reason);
+
+    await client.work({ ...queue('ignored'), lockMillis: 1_000, concurrency: 1, onError }, async (record, lockLost) => {
+      await client.acknowledge(record, 'unlock').catch(() => {});
+      await until(() => lockLost.aborted);
+      void client.close(Infinity);
+    });
+
+    assert.deepEqual(reasons, ['LOCK_LOST']);
+  });
+
+  test('aborts a handler as soon as close times out', async (t) => {
+    const client = open(t);
+    await client.send({ topic: 'abandoned', value: 'job' });
+    let reason: unknown;
+
+    const worker = client.work({ ...queue('abandoned'), lockMillis: 600_000 }, async (_, lockLost) => {
+      await client.close(10);
+      reason = lockLost.reason?.reason;
+    });
+
+    await assert.rejects(worker, { reason: 'CLOSED' });
+    assert.equal(reason, 'CLOSED');
+  });
+
+  test('describes a thrown value that is not an error', async (t) => {
+    const client = open(t);
+    const thrown = [{ code: 42 }, Object.create(null), undefined, 'text'];
+    await Promise.all(thrown.map((_, index) => client.send({ topic: 'thrown', value: String(index) })));
+    const messages = new Set<string>();
+
+    await Promise.all([
+      client.work(queue('thrown'), ({ value }) => Promise.reject(thrown[Number(value)])),
+      client.work(queue('thrown.dead'), ({ headers }) => {
+        messages.add(String(headers.find(({ name }) => name === 'thalweg.dead.message')?.value));
+        if (messages.size === thrown.length) void client.close(Infinity);
+      }),
+    ]);
+
+    assert.deepEqual([...messages].sort(), ['[Object: null prototype] {}', 'text', 'undefined', '{ code: 42 }']);
+  });
+
+  test('releases the record before it stops because onError throws', async (t) => {
+    const client = open(t);
+    await client.send({ topic: 'unlogged', value: 'job' });
+    const options = { ...queue('unlogged'), lockMillis: 600_000, concurrency: 1 };
+
+    const worker = client.work({ ...options, onError: () => assert.fail('no logger') }, () => assert.fail());
+
+    await assert.rejects(worker, /no logger/);
+    assert.equal((await next(client, options)).attempt, 2);
   });
 
   test('makes a rejected record a dead letter', async (t) => {

@@ -118,8 +118,16 @@ final class NodeClientIT {
 
     private static void createQueues(ThalwegCluster cluster) {
         createTopics(cluster, "released", "retried", "slow", "lost", "unrenewed", "rejected", "kept");
+        createTopics(cluster, "outage", "ignored", "abandoned", "thrown", "unlogged");
         Admin admin = cluster.client().admin();
-        admin.createTopic(NewTopic.named("rejected.dead").config(QueueAdmin.ACCEPTS_DEAD_LETTERS, "true"))
+        for (String name : List.of("rejected.dead", "thrown.dead")) {
+            admin.createTopic(NewTopic.named(name).config(QueueAdmin.ACCEPTS_DEAD_LETTERS, "true"))
+                    .join();
+        }
+        admin.queues()
+                .create(
+                        "thrown",
+                        Map.of(QueueAdmin.DEAD_LETTER_TOPIC, "thrown.dead", "share.delivery.count.limit", "1"))
                 .join();
         admin.queues()
                 .create("rejected", Map.of(QueueAdmin.DEAD_LETTER_TOPIC, "rejected.dead"))
