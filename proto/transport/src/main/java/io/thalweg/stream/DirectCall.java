@@ -181,7 +181,8 @@ final class DirectCall<Q, A> extends DeferredCall<Q, A> {
         public void closed(Status reason, boolean greeted) {
             if (greeted) {
                 close(reason, new Metadata());
-            } else {
+            } else if (isWaiting()) {
+                // A cancelled call has closed the connection itself, which says nothing about the server.
                 channel.notGreeted();
                 fallBackToGrpc(listener, headers);
             }

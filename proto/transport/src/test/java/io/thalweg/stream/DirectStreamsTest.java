@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Grpc;
@@ -42,6 +44,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -287,6 +290,38 @@ final class DirectStreamsTest {
         open(channel(listen(false)), heard).onNext(credit(10));
 
         assertCarriesAll(heard, 10);
+    }
+
+    @Test
+    void shouldStayDirectAfterACallIsCancelledBeforeTheGreeting() throws Exception {
+        assertThat(callAfterMissingGreeting(true)).isInstanceOf(DirectCall.class);
+    }
+
+    @Test
+    void shouldUseGrpcAfterTheServerClosesWithoutAGreeting() throws Exception {
+        assertThat(callAfterMissingGreeting(false)).isNotInstanceOf(DirectCall.class);
+    }
+
+    /** Returns the call that follows one whose connection the client or the server has closed before the greeting. */
+    private ClientCall<?, ?> callAfterMissingGreeting(boolean cancelled) throws Exception {
+        try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+            ManagedChannel channel = channel(silent.getLocalPort());
+            StreamObserver<FetchCommand> commands = open(channel, new Heard<>());
+            try (Socket accepted = silent.accept()) {
+                assertThat(accepted.getInputStream().readNBytes(Frame.GREETING.length))
+                        .isEqualTo(Frame.GREETING);
+                if (cancelled) {
+                    commands.onError(new CancellationException());
+                } else {
+                    accepted.shutdownOutput();
+                }
+                assertThat(accepted.getInputStream().read()).isEqualTo(-1);
+            }
+            // The task that closes the socket queues another, which tells the call.
+            loops.submit(() -> {}).sync();
+            loops.submit(() -> {}).sync();
+            return channel.newCall(FetchServiceGrpc.getFetchStreamMethod(), CallOptions.DEFAULT);
+        }
     }
 
     @Test
