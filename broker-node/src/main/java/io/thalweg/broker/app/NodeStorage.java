@@ -92,12 +92,13 @@ final class NodeStorage {
             DirectWrites direct = node.directWrites()
                     ? DirectWrites.ifSupported(node.dataDirectory(), System::nanoTime)
                     : DirectWrites.disabled();
-            RocksDbLogStore rocks = RocksDbLogStore.open(folder.logs(), SETTINGS, collection, direct, fault -> {
-                if (!fault.isDiskFull()) {
-                    folder.recordIoError();
-                }
-                onFatal.accept(fault);
-            });
+            RocksDbLogStore rocks =
+                    RocksDbLogStore.open(folder.logs(), SETTINGS, collection, direct, System::nanoTime, fault -> {
+                        if (!fault.isDiskFull()) {
+                            folder.recordIoError();
+                        }
+                        onFatal.accept(fault);
+                    });
             rocks.journalDamage().ifPresent(what -> {
                 LOG.warn(
                         "The journal in {} is damaged: {}. The store contains the writes that precede the damage",

@@ -6,15 +6,13 @@ import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.StoredHeader;
 import io.thalweg.broker.storage.journal.Journal;
 import io.thalweg.broker.storage.table.BatchBlocks;
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,14 +42,15 @@ final class BatchOpener implements AutoCloseable {
     private final Database database;
     private final TableFiles tables;
     private final Semaphore descriptors = new Semaphore(MAX_OPEN_FILES);
-    private volatile @Nullable FileChannel nullDevice;
+    private final RangeLoader loader;
 
     /** Batches that adjoin in a file. */
     private record Range(TableFiles.Place place, int bytes, List<IndexEntry> batches) {}
 
-    BatchOpener(Database database, TableFiles tables) {
+    BatchOpener(Database database, TableFiles tables, LongSupplier nanoClock) {
         this.database = database;
         this.tables = tables;
+        this.loader = new RangeLoader(nanoClock);
     }
 
     /** Opens the batches, or the first of them; null if they must be read in the normal way. */
@@ -106,7 +105,11 @@ final class BatchOpener implements AutoCloseable {
     private void add(LogHead head, Range range, FileRanges files) throws IOException {
         FileChannel file = files.open(range.place().file());
         long place = range.place().offset();
-        cache(file, place, place + range.bytes());
+        if (DataTable.isInRun(range.batches().get(0).position())) {
+            loader.loadSorted(file, place, range.bytes());
+        } else {
+            loader.loadInterleaved(range.place().file(), file, place, range.bytes());
+        }
         files.add(file, place, range.bytes());
         ByteBuffer bytes = ByteBuffer.allocate(RecordBatch.HEADER_BYTES);
         for (IndexEntry entry : range.batches()) {
@@ -130,41 +133,8 @@ final class BatchOpener implements AutoCloseable {
                 && (epoch == null || header.leaderEpoch() == epoch.epoch());
     }
 
-    /** A transfer to the null device reads missing pages and reports a bad sector, but copies nothing. */
-    private void cache(FileChannel file, long from, long to) throws IOException {
-        FileChannel sink = nullDevice;
-        if (sink == null || !sink.isOpen()) {
-            sink = openNullDevice();
-        }
-        long at = from;
-        while (at < to) {
-            long read = file.transferTo(at, to - at, sink);
-            if (read == 0) {
-                throw new EOFException("the file ends inside a batch");
-            }
-            at += read;
-        }
-    }
-
-    /** An interrupted reader closes the channel for all. */
-    private synchronized FileChannel openNullDevice() throws IOException {
-        FileChannel sink = nullDevice;
-        if (sink == null || !sink.isOpen()) {
-            sink = FileChannel.open(Path.of("/dev/null"), StandardOpenOption.WRITE);
-            nullDevice = sink;
-        }
-        return sink;
-    }
-
     @Override
-    public synchronized void close() {
-        FileChannel sink = nullDevice;
-        try {
-            if (sink != null) {
-                sink.close();
-            }
-        } catch (IOException e) {
-            LOG.warn("Cannot close the null device", e);
-        }
+    public void close() {
+        loader.close();
     }
 }

@@ -11,6 +11,7 @@ import io.thalweg.broker.storage.journal.Journal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -24,11 +25,14 @@ final class DataReader implements AutoCloseable {
     private final BatchOpener opener;
     private final ReadOptions options = new ReadOptions().setFillCache(false).setVerifyChecksums(false);
 
-    /** @param maxBlocks see {@link TableFiles} */
-    DataReader(Database database, int maxBlocks) {
+    /**
+     * @param maxBlocks see {@link TableFiles}
+     * @param nanoClock see {@link RangeLoader}; only {@link #openFiles} uses it
+     */
+    DataReader(Database database, int maxBlocks, LongSupplier nanoClock) {
         this.database = database;
         this.tables = new TableFiles(database.rocks(), maxBlocks);
-        this.opener = new BatchOpener(database, tables);
+        this.opener = new BatchOpener(database, tables, nanoClock);
     }
 
     static byte[] key(long position) {

@@ -76,7 +76,7 @@ final class GarbageCollector implements AutoCloseable {
         this.writer = writer;
         this.settings = settings;
         this.surroundings = surroundings;
-        data = new DataReader(database, MAX_BLOCKS);
+        data = new DataReader(database, MAX_BLOCKS, () -> 0);
         lifetimes = new Lifetimes(database, heads);
         catalog = new TableCatalog(database, heads, writer, lifetimes, () -> space().usableBytes());
         policy = new CollectionPolicy(surroundings.tableBytes());

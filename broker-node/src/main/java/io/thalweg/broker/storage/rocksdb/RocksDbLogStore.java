@@ -54,22 +54,24 @@ public final class RocksDbLogStore implements LogStore {
     private boolean closed;
 
     RocksDbLogStore(Database database, StorageSettings settings) {
-        this(database, settings, CollectorSettings.DEFAULTS, database::sync, database::freeBytes);
+        this(database, settings, CollectorSettings.DEFAULTS, database::sync, database::freeBytes, () -> 0);
     }
 
     /**
      * @param beforeRemoval makes what was written durable, before files are removed that it no longer needs
      * @param freeBytes of the disk
+     * @param nanoClock tells reads from the disk from those of the page cache
      */
     RocksDbLogStore(
             Database database,
             StorageSettings settings,
             CollectorSettings collection,
             Runnable beforeRemoval,
-            LongSupplier freeBytes) {
+            LongSupplier freeBytes,
+            LongSupplier nanoClock) {
         this.database = database;
         heads = new Heads(database);
-        data = new DataReader(database, MAX_BLOCKS);
+        data = new DataReader(database, MAX_BLOCKS, nanoClock);
         writer = new SerialWriter(database, heads);
         reader = new LogReader(database, heads, data, writer);
         GarbageCollector.Surroundings surroundings = new GarbageCollector.Surroundings(
@@ -86,18 +88,19 @@ public final class RocksDbLogStore implements LogStore {
      * @throws StorageFault if the database cannot be opened
      */
     public static RocksDbLogStore open(Path directory, StorageSettings settings, Consumer<StorageFault> onFault) {
-        return open(directory, settings, CollectorSettings.DEFAULTS, DirectWrites.disabled(), onFault);
+        return open(directory, settings, CollectorSettings.DEFAULTS, DirectWrites.disabled(), () -> 0, onFault);
     }
 
-    /** As {@link #open(Path, StorageSettings, Consumer)}, with settings for garbage collection and direct I/O. */
+    /** As {@link #open(Path, StorageSettings, Consumer)}, with garbage collection settings, direct I/O and a clock. */
     public static RocksDbLogStore open(
             Path directory,
             StorageSettings settings,
             CollectorSettings collection,
             DirectWrites direct,
+            LongSupplier nanoClock,
             Consumer<StorageFault> onFault) {
         Database database = new Database(directory, settings, direct, onFault);
-        return new RocksDbLogStore(database, settings, collection, database::sync, database::freeBytes);
+        return new RocksDbLogStore(database, settings, collection, database::sync, database::freeBytes, nanoClock);
     }
 
     /** Whether a directory holds a store, sound or not. */

@@ -34,7 +34,8 @@ record OpenStore(Path directory, Database database, RocksDbLogStore store, List<
         Database database = new Database(directory, settings, DirectWrites.disabled(), fault -> {
             throw new AssertionError(fault);
         });
-        RocksDbLogStore store = new RocksDbLogStore(database, settings, collection, database::sync, freeBytes);
+        RocksDbLogStore store =
+                new RocksDbLogStore(database, settings, collection, database::sync, freeBytes, System::nanoTime);
         try {
             return new OpenStore(directory, database, store, store.recover());
         } catch (RuntimeException e) {

@@ -78,7 +78,7 @@ class PowerCutAfterReclaimTest {
             lost.accept(log[0]);
         };
         try (RocksDbLogStore store =
-                new RocksDbLogStore(database, SMALL, CollectorSettings.DEFAULTS, sync, database::freeBytes)) {
+                new RocksDbLogStore(database, SMALL, CollectorSettings.DEFAULTS, sync, database::freeBytes, () -> 0)) {
             store.recover();
             log[0] = TestLog.existing(store, TestLog.ID);
             log[0].state(SYNCED_START, BATCHES, BATCHES);

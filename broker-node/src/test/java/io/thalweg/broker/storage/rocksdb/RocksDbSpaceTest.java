@@ -45,7 +45,8 @@ class RocksDbSpaceTest {
 
     private void open(long freeBytes) {
         database = new Database(folder, SMALL, DirectWrites.disabled(), RocksDbSpaceTest::unexpected);
-        store = new RocksDbLogStore(database, SMALL, CollectorSettings.DEFAULTS, database::sync, () -> freeBytes);
+        store = new RocksDbLogStore(
+                database, SMALL, CollectorSettings.DEFAULTS, database::sync, () -> freeBytes, () -> 0);
         store.recover();
     }
 
