@@ -110,6 +110,20 @@ final class FullDiskRuntimeTest {
     }
 
     @Test
+    void shouldLeadElsewhereOnRequestWithoutAnAppend() {
+        broker(1).disk().allow(false, true);
+
+        await().until(() -> {
+            broker(1).access().handOffFromFullDisk(PARTITION);
+            return !Objects.equals(partition().leader(), new BrokerId(1));
+        });
+
+        int leader = Objects.requireNonNull(partition().leader()).value();
+        awaitPositions(broker(leader).access(), PARTITION, now -> now.epochCommitted());
+        acknowledged(leader, "second");
+    }
+
+    @Test
     void shouldFindTheOneDiskWithRoomAndLeadThereForGood() {
         broker(1).disk().allow(false, true);
         broker(2).disk().allow(false, true);

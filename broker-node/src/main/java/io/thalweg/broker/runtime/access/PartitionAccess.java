@@ -129,6 +129,12 @@ public interface PartitionAccess {
     default void startLog(PartitionId partition, long offset) {}
 
     /**
+     * Asks the leader to hand off to a replica with disk space, as it does when its disk refuses an append. Under load
+     * the request may be dropped.
+     */
+    default void handOffFromFullDisk(PartitionId partition) {}
+
+    /**
      * Asks for a cleaning of a compacted log that a mirror writes. Repeat the call to learn when it has ended.
      *
      * @param logEnd where the log ended at the first call

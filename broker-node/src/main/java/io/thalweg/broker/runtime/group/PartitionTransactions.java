@@ -160,9 +160,13 @@ final class PartitionTransactions {
         }
     }
 
-    /** Runs a change, unless the disk would refuse its rows. That refusal would end the term. */
+    /**
+     * Runs a change, unless the disk would refuse its rows. That refusal would end the term. It would also move the
+     * leadership to a broker with space, so this method requests the move.
+     */
     void unlessDiskFull(Runnable change, Consumer<GroupRefusal> refused) {
         if (partition.isLeading() && partitions.disk().nearlyFull()) {
+            partitions.handOffFromFullDisk(partition.id());
             refused.accept(diskFull());
         } else {
             change.run();

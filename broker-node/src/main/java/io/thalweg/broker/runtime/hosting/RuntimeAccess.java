@@ -191,6 +191,14 @@ public final class RuntimeAccess implements PartitionAccess {
     }
 
     @Override
+    public void handOffFromFullDisk(PartitionId partition) {
+        HostedPartition found = hosted.get(partition);
+        if (found != null) {
+            found.loop().offer(found::leadWhereThereIsSpace);
+        }
+    }
+
+    @Override
     public boolean requestCleaning(PartitionId partition, long logEnd) {
         HostedPartition found = hosted.get(partition);
         return found != null && cleanings.request(found, logEnd);

@@ -195,7 +195,7 @@ public final class HostedPartition implements TurnMember {
     }
 
     /** Hands off only to a replica with disk space. Otherwise each new leader would fill its disk in turn. */
-    private void leadWhereThereIsSpace(Turn turn) {
+    public void leadWhereThereIsSpace(Turn turn) {
         List<BrokerId> withSpace =
                 replicas.stream().filter(environment.peerDisks()::haveSpace).toList();
         if (!withSpace.isEmpty()) {

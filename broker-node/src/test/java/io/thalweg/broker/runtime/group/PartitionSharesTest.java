@@ -109,6 +109,21 @@ final class PartitionSharesTest {
     }
 
     @Test
+    void shouldLookForALeaderWithDiskSpaceAsAnOffsetCommitDoes() {
+        ShareState owner = own();
+        assertThat(log.handOffRequests()).isZero();
+        log.nearlyFull(true);
+
+        assertFailed(write(owner, 1, page(1)), ShareError.DISK_FULL);
+        assertFailed(takeOver(), ShareError.DISK_FULL);
+        assertThat(log.handOffRequests()).isEqualTo(2);
+
+        coordinator.submit(ScriptedCoordinator.commit(1, 1, 7, 0));
+        assertThat(log.waiting()).as("stored offset commits").isZero();
+        assertThat(log.handOffRequests()).isEqualTo(3);
+    }
+
+    @Test
     void shouldKeepServingQueriesOfAllGroupsOnAFullDisk() {
         coordinator.submit(ScriptedCoordinator.commit(1, 1, 7, 0));
         ShareState owner = own();

@@ -50,6 +50,7 @@ final class ScriptedPartition implements PartitionAccess {
     private long keptBytes;
     private long committedBytes;
     private boolean nearlyFull;
+    private int handOffRequests;
     private Consumer<RecordBatch> onAppended = batch -> {};
     private Consumer<RecordBatch> onCommitted = batch -> {};
     private @Nullable GroupPartition applier;
@@ -72,6 +73,11 @@ final class ScriptedPartition implements PartitionAccess {
     /** A nearly full disk refuses appends at once, unless they may use the reserve. */
     void nearlyFull(boolean full) {
         nearlyFull = full;
+    }
+
+    /** How often the leader has looked for a replica with disk space. */
+    int handOffRequests() {
+        return handOffRequests;
     }
 
     long logStart() {
@@ -196,6 +202,7 @@ final class ScriptedPartition implements PartitionAccess {
     public void append(AppendRequest request, AppendListener listener) {
         assertThat(request.batch().length()).as("what followers take").isLessThan(16 << 20);
         if (nearlyFull && !request.mayUseReserve()) {
+            handOffRequests++;
             listener.refused(new Refusal.DiskFull(0));
             return;
         }
@@ -203,6 +210,11 @@ final class ScriptedPartition implements PartitionAccess {
         logEnd = request.batch().nextOffset();
         onAppended.accept(request.batch());
         log.add(new Waiting(request.batch(), request.predecessor(), listener));
+    }
+
+    @Override
+    public void handOffFromFullDisk(PartitionId partition) {
+        handOffRequests++;
     }
 
     @Override
