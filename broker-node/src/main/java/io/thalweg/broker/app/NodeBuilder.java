@@ -385,6 +385,7 @@ final class NodeBuilder {
                 new NodeQueues(sources, channels, statistics.listener(), dueClock, threads.timer("queue"), onFatal);
         queues.start(timer, metrics);
         NodeQueueAdmin.addMeters(sources, queues, statistics.seriesLimit(), metrics);
+        NodeQueueAdmin.startUpkeep(sources, queues, timer);
         return assembly.add("queues", queues, queues::close);
     }
 

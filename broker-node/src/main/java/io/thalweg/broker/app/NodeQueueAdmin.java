@@ -8,11 +8,14 @@ import io.thalweg.broker.metrics.named.QueueSample;
 import io.thalweg.broker.metrics.named.SeriesLimit;
 import io.thalweg.broker.rpc.queue.admin.QueueAdminEndpoint;
 import io.thalweg.broker.rpc.queue.admin.QueueCensus;
+import io.thalweg.broker.rpc.queue.admin.QueueUpkeep;
 import io.thalweg.metadata.model.BrokerId;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
-/** Puts together what operators see of queues: the admin service and the meters. */
+/** Puts together the administration of queues: the admin service, the meters and the periodic upkeep. */
 final class NodeQueueAdmin {
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(5);
 
@@ -32,6 +35,17 @@ final class NodeQueueAdmin {
                 limit,
                 NodeStatistics.SCRAPE_PATIENCE));
         metrics.bind(new ShareLeaderMeters(queues.shares()::snapshot));
+    }
+
+    static void startUpkeep(ClientServices.Sources sources, NodeQueues queues, ScheduledExecutorService timer) {
+        var upkeep = new QueueUpkeep(
+                sources.membership().self(),
+                sources.view()::image,
+                sources.coordinatorTopic().images()::next,
+                sources.groups().access().shares(),
+                census(sources, queues));
+        long interval = QueueUpkeep.INTERVAL_SECONDS;
+        timer.scheduleWithFixedDelay(upkeep::run, interval, interval, TimeUnit.SECONDS);
     }
 
     private static QueueCensus census(ClientServices.Sources sources, NodeQueues queues) {

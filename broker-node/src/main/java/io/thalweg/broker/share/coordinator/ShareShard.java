@@ -17,10 +17,12 @@ import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /**
  * The share groups of one coordinator partition, at its leader. It holds the committed rows plus what was decided
@@ -213,6 +215,36 @@ public final class ShareShard {
                 .toList();
     }
 
+    // ---- upkeep
+
+    /** The topics in which any group has a state. */
+    public Set<TopicId> topics() {
+        Set<TopicId> topics = new HashSet<>();
+        table.groups().forEach(group -> group.states.keySet().forEach(partition -> topics.add(partition.topic())));
+        return topics;
+    }
+
+    /**
+     * The states that may have pending dead letters, and that the partition's current leader has not taken over.
+     *
+     * @param leaderEpochs returns the current leader epoch of a partition, or -1 if it has no leader
+     */
+    public List<ShareKey> unattended(ToLongFunction<PartitionId> leaderEpochs) {
+        return table.groups().stream()
+                .filter(group -> group.settings().deadLetterTopic() != null)
+                .flatMap(group -> group.states.values().stream()
+                        .filter(state -> state.head.unfinished() > 0
+                                && state.head.leaderEpoch() < leaderEpochs.applyAsLong(state.partition))
+                        .map(state -> new ShareKey(group.id, state.partition)))
+                .toList();
+    }
+
+    /** As {@link #onTopics}, for topics whose deletion the coordinator has missed. */
+    public ShareDecision<Boolean> forgetTopics(Set<TopicId> deleted) {
+        removeTopics(deleted);
+        return table.decide(true);
+    }
+
     // ---- events
 
     /**
@@ -224,11 +256,7 @@ public final class ShareShard {
     public ShareDecision<Boolean> onTopics(List<TopicShape> topics, Set<TopicId> deleted) {
         deletedTopics = deleted;
         members.onCatalog(topics);
-        for (ShareGroup group : table.groups()) {
-            if (removeStates(group, deleted) && group.isUnused() && hasDefaultSettings(group)) {
-                table.remove(group);
-            }
-        }
+        removeTopics(deleted);
         added.onCatalog(topics);
         return table.decide(true);
     }
@@ -266,6 +294,14 @@ public final class ShareShard {
     private void fenceOwners(ShareGroup group) {
         long epoch = table.nextEpoch();
         group.states.values().forEach(state -> table.put(state, state.head.fenced(epoch)));
+    }
+
+    private void removeTopics(Set<TopicId> deleted) {
+        for (ShareGroup group : table.groups()) {
+            if (removeStates(group, deleted) && group.isUnused() && hasDefaultSettings(group)) {
+                table.remove(group);
+            }
+        }
     }
 
     /** Returns whether the group had a state in these topics. */

@@ -3,6 +3,7 @@ package io.thalweg.broker.runtime.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.group.GroupId;
+import io.thalweg.broker.group.TopicShape;
 import io.thalweg.broker.share.Acknowledgement;
 import io.thalweg.broker.share.LockClaim;
 import io.thalweg.broker.share.OffsetRange;
@@ -10,16 +11,21 @@ import io.thalweg.broker.share.ShareHeartbeat;
 import io.thalweg.broker.share.ShareKey;
 import io.thalweg.broker.share.ShareOutcome;
 import io.thalweg.broker.share.SharePartition;
+import io.thalweg.broker.share.ShareSettingCatalogue;
 import io.thalweg.broker.share.ShareState;
 import io.thalweg.broker.share.ShareTime;
 import io.thalweg.broker.share.ShareWrite;
 import io.thalweg.broker.share.ShareWriteResult;
 import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.TopicId;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -71,6 +77,41 @@ final class ShareBoundsTest {
         assertThat(last.readPosition()).hasValue(500 * minutes + 1);
         assertThat(new SharePartition(key(0), last, 0, time).peek(9, time)).containsExactly(new OffsetRange(0, 0));
         coordinator.assertThatANewReplicaGetsTheTable();
+    }
+
+    /** Each day also leaves a hundred groups behind that have read only that day's topic. */
+    @Test
+    void shouldStayBoundedForAMonthWithATopicThatIsDeletedDaily() {
+        run((shard, now) -> shard.create(MAIL, Map.of("order", "key"), now));
+        Set<TopicId> deleted = new HashSet<>();
+
+        for (int day = 0; day < 30; day++) {
+            var daily = new TopicShape(new TopicId(new UUID(3, day)), "daily", 1);
+            coordinator.partition().catalog(List.of(daily), Set.copyOf(deleted));
+            storePage(new ShareKey(MAIL, new PartitionId(daily.id(), 0)));
+            for (int number = 0; number < 100; number++) {
+                var group = new GroupId(day + "-" + number);
+                run((shard, now) -> shard.create(group, ShareSettingCatalogue.NATIVE_DEFAULTS, now));
+                storePage(new ShareKey(group, new PartitionId(daily.id(), 0)));
+            }
+            deleted.add(daily.id());
+            if (day % 2 == 0) {
+                coordinator.partition().catalog(List.of(), Set.copyOf(deleted));
+            } else {
+                coordinator.restart();
+                run((shard, now) -> shard.forgetTopics(Set.of(daily.id())));
+            }
+            coordinator.settle();
+
+            assertThat(log.table).as("the epoch counter and one group").hasSize(2);
+            assertThat(log.keptBytes()).isLessThanOrEqualTo(coordinator.maxLogBytes());
+        }
+        coordinator.assertThatANewReplicaGetsTheTable();
+    }
+
+    private void storePage(ShareKey key) {
+        ShareState state = run((shard, now) -> shard.takeOver(key, 1));
+        write(new ShareWrite(key, state.stateEpoch(), state.ownerEpoch(), 1, 9, 0, 9, Map.of(0L, new byte[100])));
     }
 
     /** Forty owners would each store 8 MiB, ten times the limit in total. Half of them ignore the limit. */
