@@ -199,7 +199,7 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
                     .exceptionallyCompose(
                             perhapsOutdated -> images.next().thenCompose(image -> resolve(image, request)))
                     .thenCompose(offsets -> groups.create(group, ShareSettingCatalogue.NATIVE_DEFAULTS)
-                            .thenCompose(exists -> requireNoLocks(group, offsets.keySet(), request.getForce()))
+                            .thenCompose(exists -> requireNoLocks(group, offsets::containsKey, request.getForce()))
                             .thenCompose(idle -> groups.reset(group, offsets)));
             return log.tell(reset, done -> "Queue " + group + ": offsets of " + topics + " reset")
                     .thenApply(done -> ResetQueueResponse.getDefaultInstance());
@@ -235,33 +235,45 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
     @Override
     public void deleteQueue(DeleteQueueRequest request, StreamObserver<DeleteQueueResponse> client) {
         respond(client, Operation.DELETE, request.getGroup(), (caller, group) -> {
-            CompletableFuture<Void> deleted = groups.describe(group)
-                    .thenCompose(
-                            found -> requireNoLocks(group, found.startOffsets().keySet(), request.getForce()))
+            CompletableFuture<Void> deleted = requireNoLocks(group, partition -> true, request.getForce())
                     .thenCompose(idle -> groups.delete(group));
             return log.tell(deleted, done -> "Queue " + group + " deleted")
                     .thenApply(done -> DeleteQueueResponse.getDefaultInstance());
         });
     }
 
-    /** Native workers are not members, so their locks are the only sign that a group is in use. */
-    private CompletableFuture<Void> requireNoLocks(GroupId group, Collection<PartitionId> partitions, boolean force) {
+    /**
+     * Native workers are not members, so their locks are the only sign that a group is in use. A partition without a
+     * stored start offset has delivered nothing.
+     */
+    private CompletableFuture<Void> requireNoLocks(GroupId group, Predicate<PartitionId> affected, boolean force) {
         if (force) {
             return CompletableFuture.allOf();
         }
-        return census.figures(
-                        partitions.stream().map(id -> new ShareKey(group, id)).toList())
-                .thenAccept(figures -> {
-                    long locked = figures.values().stream()
-                            .mapToLong(ShareFigures::inFlight)
-                            .sum();
-                    if (locked > 0) {
-                        throw new ShareException(
-                                ShareError.GROUP_NOT_EMPTY,
-                                "Workers of queue " + group + " hold locks on " + locked + " of its records; stop them"
-                                        + " and wait for the locks to end, or force the change (--force).");
-                    }
-                });
+        return groups.describe(group).thenCompose(found -> {
+            List<ShareKey> keys = found.startOffsets().keySet().stream()
+                    .filter(affected)
+                    .map(partition -> new ShareKey(group, partition))
+                    .toList();
+            return census.figures(keys)
+                    .thenAccept(figures -> requireNoLocks(group, figures.values(), keys.size() - figures.size()));
+        });
+    }
+
+    private static void requireNoLocks(GroupId group, Collection<ShareFigures> figures, int unknownPartitions) {
+        long locked = figures.stream().mapToLong(ShareFigures::inFlight).sum();
+        if (locked > 0) {
+            throw new ShareException(
+                    ShareError.GROUP_NOT_EMPTY,
+                    "Workers of queue " + group + " hold locks on " + locked + " of its records; stop them"
+                            + " and wait for the locks to end, or force the change (--force).");
+        }
+        if (unknownPartitions > 0) {
+            throw new ShareException(
+                    ShareError.NOT_LEADER,
+                    "Workers of queue " + group + " may hold locks, because no leader responded for "
+                            + unknownPartitions + " of its partitions; retry, or force the change (--force).");
+        }
     }
 
     /** This broker's image may be older than the coordinator topic, and would then list no groups. */

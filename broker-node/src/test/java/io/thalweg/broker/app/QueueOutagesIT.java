@@ -1,0 +1,112 @@
+package io.thalweg.broker.app;
+
+import static io.thalweg.broker.app.RawWorker.refusal;
+import static io.thalweg.broker.app.TestCluster.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.broker.share.ShareSettingCatalogue;
+import io.thalweg.metadata.model.TopicConfig;
+import io.thalweg.proto.v1.AckOutcome;
+import io.thalweg.proto.v1.AlterTopicRequest;
+import io.thalweg.proto.v1.DeleteQueueRequest;
+import io.thalweg.proto.v1.DescribeQueueRequest;
+import io.thalweg.proto.v1.QueueAdminServiceGrpc;
+import io.thalweg.proto.v1.ResetQueueRequest;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Queues on topics with one replica, whose broker stops. A topic and its group have the same name. */
+final class QueueOutagesIT {
+    @TempDir
+    private static Path folder;
+
+    private static TestCluster cluster;
+
+    @BeforeAll
+    static void start() {
+        cluster = TestCluster.start(folder, 3);
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void shouldWritePendingDeadLettersAfterARestartWithoutAWorker() {
+        int leader = createTopic("mails");
+        RawWorker worker = besides(leader, "mails");
+        worker.client().createTopic("dead", 1, 3, Map.of(TopicConfig.DEAD_LETTERS, "true"));
+        soon(() -> worker.createGroup(Map.of(ShareSettingCatalogue.DEAD_LETTER_TOPIC, "dead")));
+        // Through the leader, so that its image has the change.
+        acceptDeadLetters(leader, false);
+        worker.send("mails", "a");
+        assertThat(worker.acknowledge(worker.take("mails"), AckOutcome.REJECT)).isEmpty();
+
+        cluster.stop(leader);
+        soon(() -> acceptDeadLetters(other(leader), true));
+        cluster.startAgain(leader);
+
+        RawWorker operator = new RawWorker(worker.client(), "operator");
+        soon(() -> assertThat(operator.poll("dead")).hasSize(1));
+    }
+
+    @Test
+    void shouldNotResetOrDeleteWithoutForceWhileLocksCannotBeChecked() {
+        int leader = createTopic("jobs");
+        RawWorker worker = besides(leader, "jobs");
+        soon(() -> worker.createGroup(Map.of(ShareSettingCatalogue.ORDER, "key")));
+        worker.send("jobs", "a");
+        worker.take("jobs");
+        var admin =
+                QueueAdminServiceGrpc.newBlockingStub(worker.client().channel()).withDeadlineAfter(3, TimeUnit.MINUTES);
+        var delete = DeleteQueueRequest.newBuilder().setGroup("jobs");
+        var reset = ResetQueueRequest.newBuilder().setGroup("jobs");
+        reset.addOffsetsBuilder().setTopic("jobs").setOffset(1);
+        assertThat(refusal(() -> admin.deleteQueue(delete.build()))).isEqualTo("GROUP_NOT_EMPTY");
+        assertThat(refusal(() -> admin.resetQueue(reset.build()))).isEqualTo("GROUP_NOT_EMPTY");
+
+        cluster.stop(leader);
+        try {
+            soon(() -> admin.describeQueue(
+                    DescribeQueueRequest.newBuilder().setGroup("jobs").build()));
+
+            assertThat(refusal(() -> admin.resetQueue(reset.build()))).isEqualTo("NOT_LEADER");
+            assertThat(refusal(() -> admin.deleteQueue(delete.build()))).isEqualTo("NOT_LEADER");
+            soon(() -> admin.resetQueue(reset.clone().setGroup("unread").build()));
+            soon(() -> admin.deleteQueue(delete.setForce(true).build()));
+        } finally {
+            cluster.startAgain(leader);
+        }
+    }
+
+    /** Returns the broker that has the topic's only replica. */
+    private static int createTopic(String name) {
+        RawClient client = new RawClient(cluster.channel(1));
+        client.createTopic(name, 1, 1);
+        cluster.awaitServed(name);
+        return client.metadata(name).getTopics(0).getPartitions(0).getLeader();
+    }
+
+    private static RawWorker besides(int broker, String group) {
+        return new RawWorker(new RawClient(cluster.channel(other(broker))), group);
+    }
+
+    private static int other(int broker) {
+        return broker % 3 + 1;
+    }
+
+    private static void acceptDeadLetters(int broker, boolean accepts) {
+        new RawClient(cluster.channel(broker))
+                .admin()
+                .alterTopic(AlterTopicRequest.newBuilder()
+                        .setName("dead")
+                        .putConfig(TopicConfig.DEAD_LETTERS, String.valueOf(accepts))
+                        .build());
+    }
+}
