@@ -94,6 +94,18 @@ final class AckRouterTest {
     }
 
     @Test
+    void shouldSendEachAckToItsPartitionAndReturnItsResultInItsPlace() throws RejectedException {
+        shares.ackResult = io.thalweg.broker.share.AckResult.LOCK_LOST;
+        shares.failures.put(0, ShareError.DISK_FULL);
+        RecordAck.Builder local = ack(topic, 0, AckOutcome.ACCEPT);
+        RecordAck.Builder remote = ack(topic, 1, AckOutcome.ACCEPT);
+
+        assertThat(reasons(send(TwoBrokers.TIMEOUT, local, remote, local, remote)))
+                .containsExactly("DISK_FULL", "LOCK_LOST", "DISK_FULL", "LOCK_LOST");
+        assertThat(shares.ackCalls).hasValue(2);
+    }
+
+    @Test
     void shouldRefuseAReceiptWithAnyDamagedByte() {
         byte[] receipt = ack(topic, 0, AckOutcome.ACCEPT).getReceipt().toByteArray();
 

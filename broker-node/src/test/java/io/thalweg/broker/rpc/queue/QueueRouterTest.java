@@ -352,6 +352,18 @@ final class QueueRouterTest {
     }
 
     @Test
+    void shouldWatchANewLeaderWhileTheOldOneIsSilent() {
+        Topic topic = brokers.topic("jobs", 2);
+        waiting(topic);
+        soon(() -> assertThat(shares.watches).hasValue(2));
+
+        brokers.handOffFromSecond(new PartitionId(topic.id(), 1));
+        settle();
+
+        assertThat(shares.watches).hasValue(3);
+    }
+
+    @Test
     void shouldCreateADeletedGroupAgainUnlessTheCallForbidsIt() {
         Topic topic = brokers.topic("jobs", 1);
         receive(request(1), topic);

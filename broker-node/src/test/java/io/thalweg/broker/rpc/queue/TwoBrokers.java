@@ -20,15 +20,23 @@ import io.thalweg.broker.rpc.queue.leader.PartitionLeaders;
 import io.thalweg.broker.rpc.queue.leader.PeerQueueEndpoint;
 import io.thalweg.broker.rpc.queue.leader.QueueFailures;
 import io.thalweg.broker.runtime.access.AppendRequest;
+import io.thalweg.broker.runtime.share.AcquireRequest;
+import io.thalweg.broker.runtime.share.ShareAccess;
 import io.thalweg.broker.runtime.testing.DirectMetadata;
+import io.thalweg.broker.share.ShareError;
+import io.thalweg.broker.share.ShareException;
+import io.thalweg.broker.share.ShareKey;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
+import io.thalweg.metadata.command.HandOffProposal;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.BrokerRegistration;
 import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.RestartKind;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
@@ -36,6 +44,7 @@ import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.ProduceResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.HashMap;
@@ -58,7 +67,7 @@ import org.awaitility.core.ThrowingRunnable;
 
 /**
  * Broker 1, which clients call, and broker 2, joined by an in-process channel. Even partitions are led by broker 1, and
- * odd ones by broker 2. Both use the same scripted partitions.
+ * odd ones by broker 2. Both use the same scripted partitions, but each serves only those that it leads.
  */
 final class TwoBrokers implements AutoCloseable {
     static final GroupId GROUP = new GroupId("mail");
@@ -114,7 +123,20 @@ final class TwoBrokers implements AutoCloseable {
             appends.add(append);
             return append.outcome();
         };
-        return new LocalLeader(view, shares, local, thread);
+        return new LocalLeader(view, ledBy(new BrokerId(broker)), local, thread);
+    }
+
+    private ShareAccess ledBy(BrokerId broker) {
+        InvocationHandler calls = (proxy, method, arguments) -> {
+            ShareKey key = arguments[0] instanceof AcquireRequest request ? request.key() : (ShareKey) arguments[0];
+            Partition partition = view.image().partition(key.partition());
+            if (partition != null && !partition.ledBy(broker) && method.getReturnType() == CompletableFuture.class) {
+                return CompletableFuture.failedFuture(new ShareException(ShareError.NOT_LEADER, "misrouted"));
+            }
+            return method.invoke(shares, arguments);
+        };
+        return (ShareAccess)
+                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ShareAccess.class}, calls);
     }
 
     private ManagedChannel dial() {
@@ -173,6 +195,14 @@ final class TwoBrokers implements AutoCloseable {
 
     void fenceSecond() {
         metadata.apply(new Command.FenceBrokers(List.of(second)));
+    }
+
+    /** Moves a partition from broker 2, which keeps running, to broker 1. */
+    void handOffFromSecond(PartitionId id) {
+        Partition partition = Objects.requireNonNull(view.image().partition(id));
+        var first = Objects.requireNonNull(view.image().broker(new BrokerId(1))).identity();
+        var move = new HandOffProposal(partition.uid(), partition.leaderEpoch(), partition.version(), first);
+        metadata.apply(new Command.HandOff(second, List.of(move)));
     }
 
     static <T> T result(CompletableFuture<T> future) {

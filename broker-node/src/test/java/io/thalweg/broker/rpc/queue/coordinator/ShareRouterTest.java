@@ -76,7 +76,7 @@ final class ShareRouterTest {
     /** One shard whose decisions are committed at once. */
     private static final class Coordinator implements ShareCoordinators {
         final ShareShard shard = new ShareShard(ShardLimits.DEFAULT, group -> false, 1, 0);
-        final int index;
+        int index;
         boolean serving = true;
         boolean silent;
         int calls;
@@ -192,6 +192,20 @@ final class ShareRouterTest {
         assertThat(inTime).isCompletedWithValue(new ShareGroups.Creation(true, Map.of()));
     }
 
+    @Test
+    void shouldSendAWaitingRequestToTheNewCoordinator() {
+        registerBrokers(FeatureLevel.QUEUES);
+        other.serving = false;
+        CompletableFuture<ShareGroups.Creation> waiting = router.create(groupOf(1), Map.of());
+
+        own.index = 1;
+        metadata.apply(new Command.FenceBrokers(List.of(
+                Objects.requireNonNull(view.image().broker(new BrokerId(2))).identity())));
+
+        assertThat(waiting).isCompleted();
+        assertThat(own.shard.exists(groupOf(1))).isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void shouldNotRepeatARequestThatMayHaveTakenEffect(int shard) {
@@ -290,7 +304,7 @@ final class ShareRouterTest {
                 GroupCoordinators.TOPIC,
                 true,
                 Map.of("min.insync.replicas", "1"),
-                List.of(List.of(new BrokerId(1)), List.of(new BrokerId(2)))));
+                List.of(List.of(new BrokerId(1), new BrokerId(2)), List.of(new BrokerId(2), new BrokerId(1)))));
         return CompletableFuture.completedFuture(
                 Objects.requireNonNull(view.image().topic(GroupCoordinators.TOPIC)));
     }
