@@ -70,12 +70,33 @@ final class AnnotatedListeners
                     one.id(),
                     new IllegalArgumentException("another listener has the id " + one.id() + "; give each its own"));
         }
-        if (one.group().equals(other.group()) && !Collections.disjoint(one.topics(), other.topics())) {
-            throw ListenerFactory.wrong(
-                    one.id(),
-                    new IllegalArgumentException(other.id() + " reads the same topic in group " + one.group()
-                            + ", so each would miss the records of the other; give each its own group"));
+        if (!one.group().equals(other.group())) {
+            return;
         }
+        if (!Collections.disjoint(one.topics(), other.topics())) {
+            throw needsOwnGroup(
+                    one,
+                    other.id() + " reads the same topic in group " + one.group()
+                            + ", so each would miss the records of the other");
+        }
+        if (one.queue().isPresent() != other.queue().isPresent()) {
+            throw needsOwnGroup(
+                    one,
+                    other.id() + " also uses group " + one.group()
+                            + ", and a group cannot be both a queue and a consumer group");
+        }
+        if (!one.queue().equals(other.queue())) {
+            throw needsOwnGroup(
+                    one,
+                    other.id() + " also uses queue " + one.group()
+                            + ", but with other values for ordering, scheduled, deadLetters, attempts or backoff,"
+                            + " which apply to the whole queue");
+        }
+    }
+
+    private static IllegalStateException needsOwnGroup(Definition definition, String reason) {
+        return ListenerFactory.wrong(
+                definition.id(), new IllegalArgumentException(reason + "; give each its own group"));
     }
 
     @Override

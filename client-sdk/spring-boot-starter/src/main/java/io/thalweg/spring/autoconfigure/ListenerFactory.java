@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -41,8 +42,23 @@ record ListenerFactory(
      * A listener that can be started, also again.
      *
      * @param origin identifies the bean, the method and the annotation
+     * @param queue empty for a listener in a consumer group
      */
-    record Definition(String origin, String id, String group, List<String> topics, Supplier<Listener> starter) {}
+    record Definition(
+            String origin,
+            String id,
+            String group,
+            List<String> topics,
+            Optional<QueueOptions> queue,
+            Supplier<Listener> starter) {}
+
+    /** The options that become settings of a share group, and therefore apply to all its listeners. */
+    record QueueOptions(
+            Ordering ordering,
+            boolean scheduled,
+            Optional<String> deadLetters,
+            Optional<Integer> attempts,
+            Optional<Duration> backoff) {}
 
     static IllegalStateException wrong(String name, RuntimeException cause) {
         return new IllegalStateException("@ThalwegListener " + name + ": " + cause.getMessage(), cause);
@@ -72,13 +88,10 @@ record ListenerFactory(
         ListenerParameters parameters = handler.parameters();
         ListenerBuilder<Object, Object> builder =
                 client.listener(reader(parameters.keyType()), reader(parameters.valueType()));
-        applyDefaults(builder, id, attributes);
+        applyDefaults(builder);
         builder.group(group).topics(topics);
-        retry(annotation, attributes).ifPresent(builder::retry);
-        applyQueue(builder, annotation, attributes);
-        attributes.value("ordering", annotation.ordering(), Ordering.class).ifPresent(builder::ordered);
+        Optional<QueueOptions> queue = applyDelivery(builder, id, annotation, attributes);
         attributes.value("concurrency", annotation.concurrency(), Integer.class).ifPresent(builder::concurrency);
-        attributes.topic("deadLetters", annotation.deadLetters()).ifPresent(builder::deadLetters);
         Optional<Integer> size = Optional.ofNullable(
                         AnnotatedElementUtils.findMergedAnnotation(method, ThalwegBatch.class))
                 .flatMap(batch -> attributes.value("the batch size", batch.size(), Integer.class));
@@ -88,7 +101,7 @@ record ListenerFactory(
         Supplier<Listener> starter = parameters.isBatch()
                 ? () -> builder.startBatches(size.orElse(DEFAULT_BATCH_SIZE), handler::handle)
                 : () -> builder.start((record, out) -> handler.handle(List.of(record), out));
-        return new Definition(name + Arrays.toString(method.getParameterTypes()), id, group, topics, starter);
+        return new Definition(name + Arrays.toString(method.getParameterTypes()), id, group, topics, queue, starter);
     }
 
     ListenerMethod handler(
@@ -137,33 +150,52 @@ record ListenerFactory(
         return serde;
     }
 
-    private void applyDefaults(ListenerBuilder<?, ?> builder, String id, Attributes attributes) {
-        ifSet(defaults.ordering(), builder::ordered);
+    private void applyDefaults(ListenerBuilder<?, ?> builder) {
         ifSet(defaults.concurrency(), builder::concurrency);
         ifSet(defaults.maxInFlight(), builder::maxInFlight);
-        attributes
-                .topic("thalweg.listener.dead-letters", defaults.deadLetters())
-                .ifPresent(builder::deadLetters);
         ifSet(defaults.drain(), builder::drain);
-        ifSet(defaults.commitInterval(), builder::commitInterval);
         ifSet(defaults.reset(), builder::reset);
-        ifSet(defaults.sessionTimeout(), builder::sessionTimeout);
         if (defaults.exactlyOnce()) {
             builder.exactlyOnce();
         }
+    }
+
+    /** A queue has no use for these settings, and an annotation cannot unset them. */
+    private void applyConsumerGroupDefaults(ListenerBuilder<?, ?> builder, String id, Attributes attributes) {
+        ifSet(defaults.commitInterval(), builder::commitInterval);
+        ifSet(defaults.sessionTimeout(), builder::sessionTimeout);
         // Two listeners of one group and instance must not displace each other.
         attributes
                 .value("thalweg.listener.static-id", defaults.staticId(), String.class)
                 .ifPresent(instance -> builder.staticId(instance + "/" + id));
     }
 
-    private void applyQueue(ListenerBuilder<?, ?> builder, ThalwegListener annotation, Attributes attributes) {
-        if (attributes.value("queue", annotation.queue(), Boolean.class).orElse(defaults.queue())) {
-            builder.queue();
-        }
-        if (attributes.value("scheduled", annotation.scheduled(), Boolean.class).orElse(defaults.scheduled())) {
+    /** Sets the type of the group, the order and the handling of failures. Returns empty for a consumer group. */
+    private Optional<QueueOptions> applyDelivery(
+            ListenerBuilder<?, ?> builder, String id, ThalwegListener annotation, Attributes attributes) {
+        Ordering ordering = attributes
+                .value("ordering", annotation.ordering(), Ordering.class)
+                .orElse(Objects.requireNonNullElse(defaults.ordering(), Ordering.BY_KEY));
+        builder.ordered(ordering);
+        Optional<Retry> retry = retry(annotation, attributes);
+        retry.ifPresent(builder::retry);
+        Optional<String> defaultDeadLetters = attributes.topic("thalweg.listener.dead-letters", defaults.deadLetters());
+        Optional<String> deadLetters =
+                attributes.topic("deadLetters", annotation.deadLetters()).or(() -> defaultDeadLetters);
+        deadLetters.ifPresent(builder::deadLetters);
+        boolean scheduled = attributes
+                .value("scheduled", annotation.scheduled(), Boolean.class)
+                .orElse(defaults.scheduled());
+        if (scheduled) {
             builder.scheduled();
         }
+        if (!attributes.value("queue", annotation.queue(), Boolean.class).orElse(defaults.queue())) {
+            applyConsumerGroupDefaults(builder, id, attributes);
+            return Optional.empty();
+        }
+        builder.queue();
+        return Optional.of(new QueueOptions(
+                ordering, scheduled, deadLetters, retry.map(Retry::maxAttempts), retry.map(Retry::initialBackoff)));
     }
 
     /** Empty if nothing is configured, so that a queue follows the settings of its group. */

@@ -79,6 +79,61 @@ final class ListenerAttributesTest {
                 .run(context -> assertThat(context).hasNotFailed());
     }
 
+    static final class Mixed {
+        @ThalwegListener(topics = "mails", queue = "true")
+        void send(String mail) {}
+
+        @ThalwegListener(
+                topics = "orders",
+                group = "${group:}",
+                queue = "${queue:}",
+                ordering = "${ordering:}",
+                scheduled = "${scheduled:}",
+                attempts = "${attempts:}",
+                backoff = "${backoff:}",
+                deadLetters = "${dead:}",
+                concurrency = "2")
+        void bill(String order) {}
+    }
+
+    private ApplicationContextRunner mixed(String... settings) {
+        return application
+                .runner
+                .withBean("worker", Mixed.class)
+                .withPropertyValues("thalweg.listener.group=shop")
+                .withPropertyValues(settings);
+    }
+
+    @Test
+    void shouldApplyTheSettingsOfConsumerGroupsOnlyToThem() {
+        mixed(
+                        "group=billing",
+                        "thalweg.listener.session-timeout=20s",
+                        "thalweg.listener.commit-interval=1s",
+                        "thalweg.listener.static-id=pod-1")
+                .run(context -> assertThat(context).hasNotFailed());
+    }
+
+    @Test
+    void shouldNotRunAQueueWhereExactlyOnceIsRequired() {
+        assertStartFails(
+                mixed("group=billing", "thalweg.listener.exactly-once=true"), "a queue does not support exactlyOnce");
+    }
+
+    @Test
+    void shouldRejectAQueueAndAConsumerGroupWithOneName() {
+        assertStartFails(mixed(), "cannot be both a queue and a consumer group; give each its own group");
+    }
+
+    @Test
+    void shouldRejectListenersThatDisagreeOnTheSettingsOfTheirQueue() {
+        for (String option : List.of("ordering=none", "scheduled=true", "attempts=2", "backoff=1s", "dead=dead")) {
+            assertStartFails(mixed("queue=true", option), "also uses queue shop, but with other values");
+        }
+        mixed("queue=true", "ordering=by-key")
+                .run(context -> assertThat(context).hasNotFailed());
+    }
+
     private static void assertStartFails(ApplicationContextRunner runner, String reason) {
         runner.run(context -> assertThat(context).getFailure().rootCause().hasMessageContaining(reason));
     }
