@@ -96,8 +96,8 @@ public interface Admin {
     CompletableFuture<ClusterDescription> describeCluster();
 
     /**
-     * Describes the cluster and queries the health of every broker, which can take a few seconds. The default
-     * implementation uses only the metadata.
+     * Describes the cluster and queries the health of every broker, which can take a few seconds.
+     * {@link ClusterHealth#isHealthy} summarizes the result. The default implementation uses only the metadata.
      */
     default CompletableFuture<ClusterHealth> checkHealth() {
         return describeCluster().thenApply(cluster -> new ClusterHealth(cluster, List.of(), false));
