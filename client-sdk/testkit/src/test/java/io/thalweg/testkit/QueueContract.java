@@ -92,6 +92,19 @@ abstract class QueueContract {
     }
 
     @Test
+    void shouldReportAMissingTopicAndReadTheOthers() {
+        fill("a1");
+        String missing = topic + ".later";
+
+        Listener listener = queue().topics(topic, missing).start((record, out) -> {});
+
+        until(() -> listener.health().handled() == 1 && listener.health().state() == State.WAITING_FOR_TOPIC);
+        assertThat(listener.health().problem().orElseThrow()).hasMessageContaining(missing);
+        create(missing);
+        until(() -> listener.health().state() == State.RUNNING);
+    }
+
+    @Test
     void shouldBackOffAndHoldOnlyTheKeyUntilTheDeliveryLimit() {
         fill("a1", "a2", "b1");
         Queue<Instant> failures = new ConcurrentLinkedQueue<>();

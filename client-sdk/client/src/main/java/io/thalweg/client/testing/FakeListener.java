@@ -1,5 +1,6 @@
 package io.thalweg.client.testing;
 
+import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.listener.Listener;
 import io.thalweg.client.api.listener.ListenerHealth;
@@ -16,6 +17,7 @@ import io.thalweg.client.internal.runtime.port.QueueAck.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -62,7 +64,7 @@ final class FakeListener implements Listener {
 
     /** Processes one task. Returns false if there is none. */
     boolean step() {
-        if (health().state() != State.RUNNING) {
+        if (!isRunning()) {
             return false;
         }
         if (ready.isEmpty()) {
@@ -79,10 +81,29 @@ final class FakeListener implements Listener {
         return task != null;
     }
 
+    private synchronized boolean isRunning() {
+        return state == State.RUNNING;
+    }
+
     @Override
     public synchronized ListenerHealth health() {
+        ThalwegException problem = state == State.RUNNING || state == State.PAUSED ? missingTopic() : failure;
+        State shown = state == State.RUNNING && problem != null ? State.WAITING_FOR_TOPIC : state;
         return new HealthSnapshot(
-                state, since, failure, Set.of(), inFlight.get(), resends.size(), handled.get(), deadLetters.get());
+                shown, since, problem, Set.of(), inFlight.get(), resends.size(), handled.get(), deadLetters.get());
+    }
+
+    private @Nullable ThalwegException missingTopic() {
+        return settings.topics().stream()
+                .filter(queue::isMissing)
+                .sorted()
+                .findFirst()
+                .map(topic -> ThalwegException.of(
+                        ErrorReason.TOPIC_NOT_FOUND,
+                        "group " + settings.group() + " waits for topic " + topic + ", which does not exist",
+                        Map.of("topic", topic),
+                        null))
+                .orElse(null);
     }
 
     private synchronized boolean become(State next, @Nullable ThalwegException cause) {

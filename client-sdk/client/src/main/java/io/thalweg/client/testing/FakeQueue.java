@@ -59,6 +59,10 @@ final class FakeQueue {
         return rules;
     }
 
+    boolean isMissing(String topic) {
+        return topics.existingLogs(Set.of(topic)).isEmpty();
+    }
+
     /** Gives the group its start in the partitions of these topics that it has not read. */
     synchronized void start(Set<String> names) {
         topics.existingLogs(names).forEach(this::progressOf);
