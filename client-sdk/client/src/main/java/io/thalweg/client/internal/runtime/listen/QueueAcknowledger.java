@@ -29,7 +29,7 @@ final class QueueAcknowledger {
     private static final int MAX_MESSAGE_CHARS_PER_CALL = 200_000;
 
     /** Each call costs a replicated write, so outcomes that no record waits for are collected this long. */
-    private static final long LINGER_NANOS = 50_000_000;
+    static final long LINGER_NANOS = 50_000_000;
 
     private static final long RETRY_NANOS = 100_000_000;
 
@@ -68,9 +68,21 @@ final class QueueAcknowledger {
         final long sinceNanos;
         long notBeforeNanos;
 
+        /** Whether it has an outcome other than an accept, or a repeated one. */
+        boolean urgent;
+
         Backlog(long nowNanos) {
             sinceNanos = nowNanos;
             notBeforeNanos = nowNanos;
+        }
+
+        void add(Pending next) {
+            pending.add(next);
+            urgent |= next.repeated() || next.ack().outcome() != Outcome.ACCEPT;
+        }
+
+        boolean isDue(long nowNanos, long acceptLingerNanos) {
+            return nowNanos - sinceNanos >= (urgent ? LINGER_NANOS : acceptLingerNanos);
         }
     }
 
@@ -83,7 +95,7 @@ final class QueueAcknowledger {
     }
 
     void add(RecordLock lock, Outcome outcome, String message) {
-        backlogOf(lock).pending.add(new Pending(lock, new QueueAck(lock.delivery(), outcome, message), false));
+        backlogOf(lock).add(new Pending(lock, new QueueAck(lock.delivery(), outcome, message), false));
         unconfirmed++;
     }
 
@@ -110,8 +122,9 @@ final class QueueAcknowledger {
      * Starts the calls that are due.
      *
      * @param enough how many outcomes for one leader are sent without waiting for more
+     * @param acceptLingerNanos how long accepts wait for more
      */
-    void send(long nowNanos, int enough) {
+    void send(long nowNanos, int enough, long acceptLingerNanos) {
         Map<Integer, List<Backlog>> byLeader = new HashMap<>();
         backlogs.forEach((partition, backlog) -> {
             if (nowNanos - backlog.notBeforeNanos >= 0) {
@@ -122,7 +135,7 @@ final class QueueAcknowledger {
         byLeader.forEach((leader, ready) -> {
             boolean due =
                     ready.stream().mapToInt(backlog -> backlog.pending.size()).sum() >= enough
-                            || ready.stream().anyMatch(backlog -> nowNanos - backlog.sinceNanos >= LINGER_NANOS);
+                            || ready.stream().anyMatch(backlog -> backlog.isDue(nowNanos, acceptLingerNanos));
             if (due && callsByLeader.getOrDefault(leader, 0) < MAX_CALLS_PER_LEADER) {
                 call(leader, take(ready), nowNanos);
             }
@@ -178,7 +191,7 @@ final class QueueAcknowledger {
                 temporary = error;
                 repeating++;
                 Backlog backlog = backlogOf(each.lock());
-                backlog.pending.add(new Pending(each.lock(), each.ack(), true));
+                backlog.add(new Pending(each.lock(), each.ack(), true));
                 backlog.notBeforeNanos = now + RETRY_NANOS;
             } else {
                 unconfirmed--;

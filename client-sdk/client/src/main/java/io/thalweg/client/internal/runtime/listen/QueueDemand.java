@@ -4,12 +4,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Decides how many records a listener asks for. Not thread-safe.
+ * Decides how many records a listener asks for, and when. Not thread-safe.
  *
  * <p>It asks for one task for each free worker. To hide the round trip, it adds one for each task that a worker has
  * both started and ended in the last 100 ms. A listener with slow handlers therefore locks only what it can start at
- * once, and one with fast handlers is about 100 ms of work ahead. While workers are idle, the round trip may be longer
- * than that, so it adds three times as many.
+ * once, and one with fast handlers is about 100 ms of work ahead. At a high rate it adds twice as many, because busy
+ * CPUs delay the calls. While workers are idle, the round trip may be longer still, so it adds three times as many.
  */
 final class QueueDemand {
     static final long WINDOW_NANOS = 100_000_000;
@@ -19,7 +19,14 @@ final class QueueDemand {
 
     private static final int MAX_RECORDS_OF_PROTOCOL = 10_000;
 
+    private static final int BUSY_FACTOR = 2;
     private static final int IDLE_FACTOR = 3;
+
+    /** From this rate on, it pays to collect the work of the loop instead of waking for each record. */
+    private static final int BUSY_TASKS_PER_WINDOW = 200;
+
+    private static final long MIN_BUSY_PAUSE_NANOS = 1_000_000;
+    private static final long MAX_BUSY_PAUSE_NANOS = 10_000_000;
 
     private final int batchSize;
     private final int maxInFlight;
@@ -44,9 +51,22 @@ final class QueueDemand {
         ahead = fastTasks - samples.element().fastTasks();
     }
 
-    /** Returns how many tasks it would fetch ahead. */
-    long ahead() {
-        return ahead;
+    /** Whether tasks end at a high rate, and no worker waits for one. */
+    boolean isSaturated(int spareWorkers) {
+        return isBusy() && spareWorkers <= 0;
+    }
+
+    private boolean isBusy() {
+        return ahead >= BUSY_TASKS_PER_WINDOW;
+    }
+
+    /** Returns how long the loop may ignore its workers: about an eighth of the time that the waiting tasks take. */
+    long pauseNanos(int spareWorkers) {
+        if (!isBusy()) {
+            return 0;
+        }
+        long suppliedNanos = -spareWorkers * WINDOW_NANOS / ahead;
+        return Math.max(MIN_BUSY_PAUSE_NANOS, Math.min(MAX_BUSY_PAUSE_NANOS, suppliedNanos / 8));
     }
 
     /**
@@ -57,11 +77,12 @@ final class QueueDemand {
      * @param requested records that calls under way may return
      */
     int next(int spareWorkers, int held, int requested) {
-        long tasks = spareWorkers + ahead * (spareWorkers > 0 ? IDLE_FACTOR : 1);
+        long supply = ahead * (isBusy() ? BUSY_FACTOR : 1);
+        long tasks = spareWorkers + (spareWorkers > 0 ? ahead * IDLE_FACTOR : supply);
         long wanted = Math.min(tasks * batchSize, maxInFlight - held) - requested;
         // While workers are supplied, a few large calls cost less than many small ones.
         boolean starving = spareWorkers > 0 && requested == 0;
-        long worthACall = starving ? 1 : Math.min(maxRecordsPerCall, Math.min(ahead * batchSize, maxInFlight) / 4);
+        long worthACall = starving ? 1 : Math.min(maxRecordsPerCall, Math.min(supply * batchSize, maxInFlight) / 4);
         return wanted < Math.max(1, worthACall) ? 0 : (int) Math.min(wanted, maxRecordsPerCall);
     }
 }

@@ -21,10 +21,8 @@ final class QueueLoop implements ListenerEngine {
     private static final long ACK_CHECK_NANOS = 10_000_000;
     private static final int ACKS_PER_CALL = 2_000;
 
-    /** A busy loop collects outcomes for this long, instead of waking for each record. */
-    private static final long BUSY_PAUSE_NANOS = 1_000_000;
-
-    private static final int BUSY_TASKS_PER_WINDOW = 200;
+    /** At a high rate, replicated writes dominate the brokers' CPU time, so accepts are collected for longer. */
+    private static final long SATURATED_LINGER_NANOS = 400_000_000;
 
     /** With more unconfirmed outcomes than this, the listener receives no records. */
     private static final int MAX_UNCONFIRMED = 30_000;
@@ -41,7 +39,8 @@ final class QueueLoop implements ListenerEngine {
     private final QueueAcknowledger acknowledger;
     private final QueueProcessor<?, ?> processor;
     private volatile boolean started;
-    private long tickNanos = TICK_NANOS;
+    private long shortestLockNanos = Long.MAX_VALUE;
+    private int spareWorkers;
     private long lastTickNanos;
 
     QueueLoop(ClientCore core, ListenerSettings<?, ?> settings, Admin admin) {
@@ -69,7 +68,7 @@ final class QueueLoop implements ListenerEngine {
             } while (!isDrained() && !status.timeToEnd().isZero());
         } finally {
             held.abandon(acknowledger);
-            acknowledger.send(core.clocks().nowNanos(), 1);
+            acknowledger.send(core.clocks().nowNanos(), 1, 0);
         }
     }
 
@@ -86,25 +85,39 @@ final class QueueLoop implements ListenerEngine {
         for (QueueTask surplus : workers.reclaim(now)) {
             surplus.locks.forEach(lock -> held.finish(lock, Outcome.UNLOCK, "", acknowledger));
         }
+        QueueWorkers.Load load = workers.load();
+        spareWorkers = load.spareWorkers();
+        demand.observe(now, load.fastTasks());
         if (!stopping) {
             setup.advance(now);
             receive(now);
         } else if (status.isDrainOver()) {
             held.abandon(acknowledger);
         }
-        if (now - lastTickNanos >= tickNanos) {
+        if (now - lastTickNanos >= tickNanos()) {
             lastTickNanos = now;
             tick(now);
         }
         if (acknowledger.unconfirmed() > 0) {
-            acknowledger.send(now, stopping ? 1 : acksPerCall());
+            acknowledger.send(now, stopping ? 1 : acksPerCall(), acceptLingerNanos());
         }
+    }
+
+    private long tickNanos() {
+        return Math.min(TICK_NANOS, shortestLockNanos / 6);
     }
 
     /** With order, the next record of a key waits for the outcome. Short locks could end while their outcomes wait. */
     private int acksPerCall() {
         QueueRules rules = setup.rules();
-        return rules.orderedByKey() || tickNanos < TICK_NANOS ? 1 : Math.min(ACKS_PER_CALL, rules.maxLocks() / 5);
+        return rules.orderedByKey() || tickNanos() < TICK_NANOS ? 1 : Math.min(ACKS_PER_CALL, rules.maxLocks() / 5);
+    }
+
+    /** An idle worker may be waiting for the locks that the collected accepts would free. */
+    private long acceptLingerNanos() {
+        return demand.isSaturated(spareWorkers)
+                ? Math.min(SATURATED_LINGER_NANOS, shortestLockNanos / 12)
+                : QueueAcknowledger.LINGER_NANOS;
     }
 
     private void receive(long nowNanos) {
@@ -114,14 +127,12 @@ final class QueueLoop implements ListenerEngine {
         if (!started && (workers.isPaused() || receiver.hasStarted())) {
             started = true;
         }
-        QueueWorkers.Load load = workers.load();
-        demand.observe(nowNanos, load.fastTasks());
         if (workers.isPaused() || held.isFull() || acknowledger.unconfirmed() > MAX_UNCONFIRMED) {
             return;
         }
         int wanted;
         do {
-            wanted = demand.next(load.spareWorkers(), held.count(), receiver.requested(nowNanos));
+            wanted = demand.next(spareWorkers, held.count(), receiver.requested(nowNanos));
         } while (wanted > 0 && receiver.ask(wanted, nowNanos, this::received));
     }
 
@@ -130,8 +141,8 @@ final class QueueLoop implements ListenerEngine {
             return;
         }
         long now = core.clocks().nowNanos();
-        tickNanos =
-                Math.min(tickNanos, TimeUnit.MILLISECONDS.toNanos(records.get(0).lockMillis()) / 6);
+        shortestLockNanos = Math.min(
+                shortestLockNanos, TimeUnit.MILLISECONDS.toNanos(records.get(0).lockMillis()));
         List<RecordLock> locks =
                 records.stream().map(record -> new RecordLock(record, now)).toList();
         held.add(locks);
@@ -151,11 +162,12 @@ final class QueueLoop implements ListenerEngine {
     }
 
     private void sleep() {
-        if (demand.ahead() >= BUSY_TASKS_PER_WINDOW) {
-            LockSupport.parkNanos(BUSY_PAUSE_NANOS);
+        long pauseNanos = demand.pauseNanos(spareWorkers);
+        if (pauseNanos > 0) {
+            LockSupport.parkNanos(pauseNanos);
         }
         try {
-            mailbox.await(acknowledger.unconfirmed() > 0 ? ACK_CHECK_NANOS : tickNanos);
+            mailbox.await(acknowledger.unconfirmed() > 0 ? ACK_CHECK_NANOS : tickNanos());
         } catch (InterruptedException e) {
             status.stop();
         }
