@@ -316,8 +316,9 @@ public final class SharePartition {
             results.add(locks.acknowledge(acknowledgement, readPosition, settings, now));
         }
         // A repeated accept changes nothing, but the write of the first one may be unconfirmed. A renewal must prove
-        // that no other owner has started the lock again. Both therefore wait for a write too.
-        return new AckResults(results, results.contains(AckResult.APPLIED) ? writes.request() : 0);
+        // that no other owner has started the lock again, and a refusal that no other owner would apply the outcome.
+        // Every result therefore waits for a write.
+        return new AckResults(results, results.isEmpty() ? 0 : writes.request());
     }
 
     /**

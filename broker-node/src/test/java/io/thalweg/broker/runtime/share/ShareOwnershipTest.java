@@ -14,6 +14,7 @@ import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.share.AckResult;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareKey;
+import io.thalweg.broker.share.ShareOutcome;
 import io.thalweg.broker.share.ShareWrite;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -278,6 +279,35 @@ final class ShareOwnershipTest {
         rig.coordinator.shard.takeOver(KEY, rig.log.leaderEpoch + 1);
 
         assertThat(rig.errorOf(rig.report(KEY, acquired, ACCEPT))).isEqualTo(ShareError.NOT_LEADER);
+    }
+
+    @Test
+    void shouldNotCallTheLockOfALaterLeaderLost() {
+        LeaderRig rig = new LeaderRig();
+        rig.produce("a");
+        Acquired own = rig.receive(1);
+        rig.coordinator.shard.takeOver(KEY, rig.log.leaderEpoch + 1);
+        var later = new Acquired(
+                own.stateEpoch(), own.ownerEpoch() + 1, own.leaderEpoch() + 1, own.lockMillis(), own.parts());
+
+        assertThat(rig.errorOf(rig.report(KEY, later, ACCEPT))).isEqualTo(ShareError.NOT_LEADER);
+    }
+
+    @Test
+    void shouldNotCallALockLostThatALaterLeaderHasInherited() {
+        LeaderRig rig = new LeaderRig(ORDER, "key");
+        rig.produce("a");
+        Acquired acquired = rig.receive(1);
+        rig.coordinator.holding = true;
+        rig.advance(acquired.lockMillis());
+        rig.coordinator.shard.takeOver(KEY, rig.log.leaderEpoch + 1);
+
+        CompletableFuture<List<AckResult>> response = rig.report(KEY, acquired, ShareOutcome.RENEW);
+        rig.run();
+        rig.coordinator.holding = false;
+        rig.coordinator.release();
+
+        assertThat(rig.errorOf(response)).isEqualTo(ShareError.NOT_LEADER);
     }
 
     @Test
