@@ -26,6 +26,8 @@ export class RejectRecord extends Error {
 const WAIT_MILLIS = 1_000;
 const MAX_RECORDS = 1_000;
 const RENEWALS_PER_LOCK = 3;
+/** A suspect record spends at most a tenth of its lock waiting for the others to be unlocked. */
+const UNLOCK_WAITS_PER_LOCK = 10;
 const CREDENTIAL_BACKOFF_MILLIS = 500;
 
 /** Receives as many records as it has free handlers, renews their locks, and acknowledges them. */
@@ -56,7 +58,7 @@ export class QueueWorker {
     while (!this.#stopping.aborted) {
       const free = this.#concurrency - this.#running.size;
       if (free === 0) await new Promise<void>((resolve) => (this.#onFreeHandler = resolve));
-      else for (const record of await this.#receive(Math.min(free, MAX_RECORDS))) this.#start(record);
+      else await this.#dispatch(await this.#receive(Math.min(free, MAX_RECORDS)));
     }
     await Promise.all(this.#running);
     this.#failed.signal.throwIfAborted();
@@ -90,14 +92,33 @@ export class QueueWorker {
     return this.#hasReceived && hasReason(error, 'UNAUTHENTICATED');
   }
 
-  #start(record: QueueRecord): void {
-    const work: Promise<void> = (this.#stopping.aborted ? this.#settle(record, 'unlock') : this.#process(record))
+  /**
+   * A crash fails every record that the process holds, so the worker holds one suspect record at a time. It waits for
+   * that record for one lock duration at most, so that a stuck handler does not stop the worker.
+   */
+  async #dispatch(records: QueueRecord[]): Promise<void> {
+    for (const record of records) if (!record.suspect) void this.#start(record);
+    const [suspect, ...others] = records.filter((record) => record.suspect);
+    if (!suspect) return;
+    const unlocked = Promise.all(others.map((other) => this.#track(this.#settle(other, 'unlock'))));
+    await waitAtMost(unlocked, suspect.lockMillis / UNLOCK_WAITS_PER_LOCK);
+    await waitAtMost(this.#start(suspect), suspect.lockMillis);
+  }
+
+  #start(record: QueueRecord): Promise<void> {
+    return this.#track(this.#stopping.aborted ? this.#settle(record, 'unlock') : this.#process(record));
+  }
+
+  /** The result never rejects. */
+  #track(task: Promise<void>): Promise<void> {
+    const work: Promise<void> = task
       .catch((error) => this.#failed.abort(error))
       .finally(() => {
         this.#running.delete(work);
         this.#onFreeHandler();
       });
     this.#running.add(work);
+    return work;
   }
 
   async #process(record: QueueRecord): Promise<void> {
@@ -158,6 +179,16 @@ export class QueueWorker {
       this.#report(error, record);
     }
   }
+}
+
+function waitAtMost(work: Promise<unknown>, millis: number): Promise<void> {
+  return new Promise((resolve) => {
+    const timer = setTimeout(resolve, millis);
+    void work.then(() => {
+      clearTimeout(timer);
+      resolve();
+    });
+  });
 }
 
 /** A handler can throw any value. `String` hides the fields of an object, and fails if it has no prototype. */

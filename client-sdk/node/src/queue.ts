@@ -31,6 +31,8 @@ export interface QueueRecord extends ConsumerRecord {
   readonly deliveryCount: number;
   /** 1 plus the number of failed deliveries. */
   readonly attempt: number;
+  /** The record may have crashed its earlier workers. */
+  readonly suspect: boolean;
   readonly lockMillis: number;
   readonly receipt: Buffer;
 }
@@ -94,7 +96,7 @@ function requireInt32(options: Record<string, number | undefined>): void {
 }
 
 function toQueueRecord(group: string, record: Received): QueueRecord {
-  const { topic, partition, headers, deliveryCount, attempt, lockMillis, receipt } = record;
+  const { topic, partition, headers, deliveryCount, attempt, suspect, lockMillis, receipt } = record;
   return {
     topic,
     partition,
@@ -106,6 +108,7 @@ function toQueueRecord(group: string, record: Received): QueueRecord {
     group,
     deliveryCount,
     attempt,
+    suspect,
     lockMillis,
     receipt,
   };

@@ -128,6 +128,26 @@ describe('queues', { concurrency: true }, () => {
     assert.deepEqual(reasons, ['LOCK_LOST', 'LOCK_LOST']);
   });
 
+  test('handles records that may have crashed their workers one at a time', async (t) => {
+    const client = open(t);
+    const values = ['a', 'b', 'c', 'd'];
+    await Promise.all(values.map((value) => client.send({ topic: 'suspects', value })));
+    // With a delivery limit of 2, one expired lock makes a record suspect.
+    const crashed = { ...queue('suspects'), lockMillis: 3_000, waitMillis: 60_000 };
+    for (let left = values.length; left > 0;) left -= (await client.receive({ ...crashed, maxRecords: left })).length;
+    const done: string[] = [];
+    let [running, maxRunning] = [0, 0];
+
+    await client.work(queue('suspects'), async (record) => {
+      maxRunning = Math.max(maxRunning, ++running);
+      await sleep(300);
+      running--;
+      if (done.push(record.suspect ? String(record.value) : '') === values.length) void client.close(Infinity);
+    });
+
+    assert.deepEqual([done.sort(), maxRunning], [values, 1]);
+  });
+
   test('reports a lost lock that the handler ignores', async (t) => {
     const client = open(t);
     await client.send({ topic: 'ignored', value: 'job' });

@@ -14,6 +14,7 @@ public record LockGrant(List<Locked> ranges, int lockMillis, long ticket) {
      * Consecutive records with the same counts, from {@code first} to {@code last}, inclusive.
      *
      * @param attempt the failed deliveries plus one
+     * @param suspect whether the record may have crashed its workers; the grant then has no other record
      */
-    public record Locked(long first, long last, int deliveryCount, int attempt) {}
+    public record Locked(long first, long last, int deliveryCount, int attempt, boolean suspect) {}
 }

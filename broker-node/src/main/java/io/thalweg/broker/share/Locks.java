@@ -65,7 +65,7 @@ final class Locks {
         return chosen;
     }
 
-    private static void append(List<LockGrant.Locked> granted, UnfinishedRange range) {
+    private void append(List<LockGrant.Locked> granted, UnfinishedRange range) {
         long first = range.first;
         int attempt = Math.min(range.failures, Integer.MAX_VALUE - 1) + 1;
         if (!granted.isEmpty()) {
@@ -76,7 +76,7 @@ final class Locks {
                 first = granted.remove(granted.size() - 1).first();
             }
         }
-        granted.add(new LockGrant.Locked(first, range.last, range.deliveries, attempt));
+        granted.add(new LockGrant.Locked(first, range.last, range.deliveries, attempt, failures.needsIsolation(range)));
     }
 
     List<LockGrant.Locked> deliver(LockGrant grant, ShareTime now) {

@@ -40,7 +40,8 @@ final class SharePartitionLocksTest {
 
         LockGrant grant = queue.partition.acquire(List.of(new OffsetRange(1, Long.MAX_VALUE)), null, 0, queue.now());
 
-        assertThat(grant.ranges()).containsExactly(new LockGrant.Locked(1, 1, 1, 1), new LockGrant.Locked(4, 5, 1, 1));
+        assertThat(grant.ranges())
+                .containsExactly(new LockGrant.Locked(1, 1, 1, 1, false), new LockGrant.Locked(4, 5, 1, 1, false));
         assertThat(queue.partition.available()).isZero();
         assertThat(queue.partition.wantsRecords(100)).isFalse();
     }
@@ -104,7 +105,8 @@ final class SharePartitionLocksTest {
                         queue.ack(0, 0, new LockClaim.Member("stranger"), ACCEPT)))
                 .containsOnly(AckResult.LOCK_LOST);
         assertThat(queue.partition.unfinished()).isEqualTo(3);
-        assertThat(queue.partition.needsWrite()).isFalse();
+        assertThat(queue.partition.inFlight()).isOne();
+        assertThat(queue.partition.needsWrite()).isTrue();
     }
 
     @Test
@@ -147,7 +149,7 @@ final class SharePartitionLocksTest {
 
         LockGrant second = queue.partition.acquire(queue.partition.peek(1, queue.now()), null, 0, queue.now());
 
-        assertThat(second.ranges()).containsExactly(new LockGrant.Locked(0, 0, 2, 1));
+        assertThat(second.ranges()).containsExactly(new LockGrant.Locked(0, 0, 2, 1, false));
         assertThat(queue.ack(first, UNLOCK)).isEqualTo(AckResult.LOCK_LOST);
     }
 
@@ -190,7 +192,8 @@ final class SharePartitionLocksTest {
 
         assertThatThrownBy(() -> queue.partition.deliver(grant, queue.now())).isInstanceOf(IllegalStateException.class);
         queue.writeOnce();
-        assertThat(queue.partition.deliver(grant, queue.now())).containsExactly(new LockGrant.Locked(1, 1, 1, 1));
+        assertThat(queue.partition.deliver(grant, queue.now()))
+                .containsExactly(new LockGrant.Locked(1, 1, 1, 1, false));
     }
 
     @Test

@@ -8,6 +8,7 @@ import static io.thalweg.proto.v1.AckOutcome.RENEW;
 import static io.thalweg.proto.v1.AckOutcome.UNLOCK;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.listener.Listener;
 import io.thalweg.client.api.listener.ListenerHealth.State;
@@ -17,8 +18,11 @@ import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.client.fake.FakeCluster;
 import io.thalweg.client.fake.FakeQueues;
 import io.thalweg.client.testing.FakeProducer;
+import io.thalweg.proto.v1.ReceivedRecord;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -80,6 +84,34 @@ final class QueueListenerLocksTest {
         assertThat(queue.with(ACCEPT)).hasSizeGreaterThan(1_000);
         assertThat(queue.with(UNLOCK)).isNotEmpty();
         assertThat(queue.acknowledgeCalls()).isLessThan(queue.applied().size() / 2);
+    }
+
+    private void offerSuspect(String value) {
+        queue.offer(ReceivedRecord.newBuilder().setSuspect(true).setValue(ByteString.copyFromUtf8(value)));
+    }
+
+    @Test
+    void shouldHoldNoOtherSuspectWhileASuspectRuns() {
+        IntStream.range(0, 10).forEach(index -> offerSuspect("suspect" + index));
+        List<Integer> lockedDuringHandlers = new CopyOnWriteArrayList<>();
+
+        rig.queue().ordered(Ordering.NONE).start((record, out) -> lockedDuringHandlers.add(queue.locked()));
+
+        until(() -> queue.with(ACCEPT).size() == 10);
+        assertThat(lockedDuringHandlers).hasSize(10).containsOnly(1);
+    }
+
+    @Test
+    void shouldReceiveAgainWhenASuspectOutlastsItsLockDuration() {
+        queue.lockMillis(3_000);
+        offerSuspect("slow");
+        rig.queue().start(this::handle);
+        until(() -> rig.seen.size() == 1);
+
+        queue.offer("fast");
+
+        until(() -> queue.with(ACCEPT).equals(List.of("fast")));
+        assertThat(queue.applied().get(0).getOutcome()).isEqualTo(RENEW);
     }
 
     @Test

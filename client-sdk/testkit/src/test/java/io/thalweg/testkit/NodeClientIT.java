@@ -118,7 +118,7 @@ final class NodeClientIT {
 
     private static void createQueues(ThalwegCluster cluster) {
         createTopics(cluster, "released", "retried", "slow", "lost", "unrenewed", "rejected", "kept");
-        createTopics(cluster, "outage", "ignored", "abandoned", "thrown", "unlogged");
+        createTopics(cluster, "outage", "ignored", "abandoned", "thrown", "unlogged", "suspects");
         Admin admin = cluster.client().admin();
         for (String name : List.of("rejected.dead", "thrown.dead")) {
             admin.createTopic(NewTopic.named(name).config(QueueAdmin.ACCEPTS_DEAD_LETTERS, "true"))
@@ -131,6 +131,9 @@ final class NodeClientIT {
                 .join();
         admin.queues()
                 .create("rejected", Map.of(QueueAdmin.DEAD_LETTER_TOPIC, "rejected.dead"))
+                .join();
+        admin.queues()
+                .create("suspects", Map.of("share.delivery.count.limit", "2"))
                 .join();
         admin.queues()
                 .create("unrenewed", Map.of("share.renew.acknowledge.enable", "false"))

@@ -18,11 +18,13 @@ public record Acquired(long stateEpoch, long ownerEpoch, long leaderEpoch, int l
      * One record. Its time is the timestamp that a consumer sees.
      *
      * @param attempt the number of failed deliveries plus one
+     * @param suspect whether the record may have crashed its workers
      */
-    public record Single(long offset, int deliveryCount, int attempt, PlainRecord record) implements Part {
+    public record Single(long offset, int deliveryCount, int attempt, boolean suspect, PlainRecord record)
+            implements Part {
         /** A record whose earlier deliveries have all failed. */
         public Single(long offset, int deliveryCount, PlainRecord record) {
-            this(offset, deliveryCount, deliveryCount, record);
+            this(offset, deliveryCount, deliveryCount, false, record);
         }
     }
 

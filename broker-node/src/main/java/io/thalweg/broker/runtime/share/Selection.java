@@ -193,7 +193,8 @@ final class Selection {
             return;
         }
         for (long offset = first; offset < end; offset++) {
-            parts.add(new Acquired.Single(offset, lock.deliveryCount(), lock.attempt(), piece.recordAt(offset)));
+            parts.add(new Acquired.Single(
+                    offset, lock.deliveryCount(), lock.attempt(), lock.suspect(), piece.recordAt(offset)));
         }
     }
 }

@@ -59,7 +59,7 @@ final class ScriptedShares implements ShareAccess {
     synchronized void add(Topic topic, int index, int count, PlainRecord record) {
         PartitionId partition = new PartitionId(topic.id(), index);
         for (int i = 0; i < count; i++) {
-            records(partition).add(new Acquired.Single(nextOffset++, 1, 1, record));
+            records(partition).add(new Acquired.Single(nextOffset++, 1, record));
         }
         List<Runnable> woken = wakes ? waiters.remove(partition) : null;
         if (woken != null) {

@@ -91,7 +91,7 @@ final class FakeQueue {
                     entry.locked = true;
                     entry.deliveries++;
                     received.add(new LockedRecord(
-                            entry.record, entry.deliveries, ByteBuffer.allocate(0), Integer.MAX_VALUE));
+                            entry.record, entry.deliveries, false, ByteBuffer.allocate(0), Integer.MAX_VALUE));
                 }
             }
         }

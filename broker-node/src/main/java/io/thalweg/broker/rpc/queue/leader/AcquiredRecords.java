@@ -77,6 +77,7 @@ public final class AcquiredRecords {
                     .setOffset(single.offset())
                     .setDeliveryCount(single.deliveryCount())
                     .setAttempt(single.attempt())
+                    .setSuspect(single.suspect())
                     .setReceipt(receipt.encode(key.group()))
                     .setLockMillis(acquired.lockMillis())
                     .build();

@@ -112,6 +112,7 @@ final class GrpcQueueCalls implements QueueCalls {
             records.add(new LockedRecord(
                     record,
                     received.getAttempt(),
+                    received.getSuspect(),
                     received.getReceipt().asReadOnlyByteBuffer(),
                     received.getLockMillis()));
         }

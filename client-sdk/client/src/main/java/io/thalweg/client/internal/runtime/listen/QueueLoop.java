@@ -7,6 +7,7 @@ import io.thalweg.client.api.consumer.ConsumerRecords;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.port.LockedRecord;
 import io.thalweg.client.internal.runtime.port.QueueAck.Outcome;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +31,7 @@ final class QueueLoop implements ListenerEngine {
     private final ClientCore core;
     private final ListenerSettings<?, ?> settings;
     private final Mailbox mailbox = new Mailbox();
+    private final QueueSuspects suspects = new QueueSuspects();
     private final QueueWorkers workers;
     private final ListenerStatus status;
     private final QueueSetup setup;
@@ -82,6 +84,9 @@ final class QueueLoop implements ListenerEngine {
     private void round() {
         long now = core.clocks().nowNanos();
         boolean stopping = status.isStopping();
+        if (suspects.isWaiting()) {
+            startSuspect(now, stopping);
+        }
         for (QueueTask surplus : workers.reclaim(now)) {
             surplus.locks.forEach(lock -> held.finish(lock, Outcome.UNLOCK, "", acknowledger));
         }
@@ -99,7 +104,16 @@ final class QueueLoop implements ListenerEngine {
             tick(now);
         }
         if (acknowledger.unconfirmed() > 0) {
-            acknowledger.send(now, stopping ? 1 : acksPerCall(), acceptLingerNanos());
+            acknowledger.send(now, stopping || suspects.isWaiting() ? 1 : acksPerCall(), acceptLingerNanos());
+        }
+    }
+
+    /** The workers of a stopping listener return the task without starting it. */
+    private void startSuspect(long nowNanos, boolean stopping) {
+        boolean quiet = acknowledger.unconfirmed() == 0 && receiver.requested(nowNanos) == 0;
+        RecordLock suspect = suspects.takeIfDue(nowNanos, quiet || stopping);
+        if (suspect != null) {
+            workers.add(QueueTask.of(List.of(suspect), 1), nowNanos);
         }
     }
 
@@ -127,7 +141,7 @@ final class QueueLoop implements ListenerEngine {
         if (!started && (workers.isPaused() || receiver.hasStarted())) {
             started = true;
         }
-        if (workers.isPaused() || held.isFull() || acknowledger.unconfirmed() > MAX_UNCONFIRMED) {
+        if (workers.isPaused() || suspects.blocksReceiving(nowNanos) || held.isFull() || acknowledger.unconfirmed() > MAX_UNCONFIRMED) {
             return;
         }
         int wanted;
@@ -151,7 +165,15 @@ final class QueueLoop implements ListenerEngine {
                     .received(ConsumerRecords.of(
                             records.stream().map(LockedRecord::record).toList()));
         }
-        workers.add(QueueTask.of(locks, settings.batchSize()), now);
+        List<RecordLock> ordinary = new ArrayList<>(locks.size());
+        for (RecordLock lock : locks) {
+            if (!lock.delivery().suspect()) {
+                ordinary.add(lock);
+            } else if (!suspects.admit(lock, now)) {
+                held.finish(lock, Outcome.UNLOCK, "", acknowledger);
+            }
+        }
+        workers.add(QueueTask.of(ordinary, settings.batchSize()), now);
     }
 
     private void tick(long nowNanos) {
