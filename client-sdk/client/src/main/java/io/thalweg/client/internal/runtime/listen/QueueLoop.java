@@ -127,9 +127,9 @@ final class QueueLoop implements ListenerEngine {
         return rules.orderedByKey() || tickNanos() < TICK_NANOS ? 1 : Math.min(ACKS_PER_CALL, rules.maxLocks() / 5);
     }
 
-    /** An idle worker may be waiting for the locks that the collected accepts would free. */
+    /** Idle workers and short responses may be due to the limit on locks, which accepts would free. */
     private long acceptLingerNanos() {
-        return demand.isSaturated(spareWorkers)
+        return demand.isSaturated(spareWorkers) && receiver.wasFilled()
                 ? Math.min(SATURATED_LINGER_NANOS, shortestLockNanos / 12)
                 : QueueAcknowledger.LINGER_NANOS;
     }
@@ -141,7 +141,10 @@ final class QueueLoop implements ListenerEngine {
         if (!started && (workers.isPaused() || receiver.hasStarted())) {
             started = true;
         }
-        if (workers.isPaused() || suspects.blocksReceiving(nowNanos) || held.isFull() || acknowledger.unconfirmed() > MAX_UNCONFIRMED) {
+        if (workers.isPaused()
+                || suspects.blocksReceiving(nowNanos)
+                || held.isFull()
+                || acknowledger.unconfirmed() > MAX_UNCONFIRMED) {
             return;
         }
         int wanted;

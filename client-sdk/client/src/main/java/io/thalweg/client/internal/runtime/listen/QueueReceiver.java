@@ -40,6 +40,7 @@ final class QueueReceiver {
     private long notBeforeNanos;
     private boolean idle = true;
     private boolean responded;
+    private boolean filled;
 
     private record Call(BrokerAddress broker, int maxRecords, long sentNanos) {}
 
@@ -63,6 +64,11 @@ final class QueueReceiver {
     /** Whether the group has its start in the partitions, or there are no partitions. */
     boolean hasStarted() {
         return responded || existingTopics().isEmpty();
+    }
+
+    /** Whether the last response had all the records that were requested. */
+    boolean wasFilled() {
+        return filled;
     }
 
     /** Returns how many records the calls under way may return. */
@@ -110,7 +116,7 @@ final class QueueReceiver {
                                 brokers.usesAllLeaders()),
                 records -> {
                     calls.remove(number);
-                    received(call, records.isEmpty());
+                    received(call, records.size());
                     onRecords.accept(records);
                 },
                 error -> {
@@ -125,7 +131,9 @@ final class QueueReceiver {
         return topics.stream().filter(topic -> !view.isMissing(topic)).toList();
     }
 
-    private void received(Call call, boolean empty) {
+    private void received(Call call, int count) {
+        boolean empty = count == 0;
+        filled = count >= call.maxRecords();
         retries.succeeded();
         if (empty && responded) {
             notBeforeNanos = call.sentNanos() + MIN_EMPTY_CALL_NANOS;

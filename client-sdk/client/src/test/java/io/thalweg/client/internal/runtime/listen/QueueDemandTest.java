@@ -24,12 +24,32 @@ final class QueueDemandTest {
 
     @Test
     void shouldStayAheadOfFastHandlersOnlyWhileTheyAreFast() {
-        QueueDemand demand = after(1_000, 1);
-        assertThat(demand.next(-400, 416, 0)).isEqualTo(600);
+        QueueDemand demand = after(100, 1);
+        assertThat(demand.next(-40, 56, 0)).isEqualTo(60);
 
-        demand.observe(150 * MILLIS, 1_000);
+        demand.observe(150 * MILLIS, 100);
 
-        assertThat(demand.next(-400, 416, 0)).isZero();
+        assertThat(demand.next(-40, 56, 0)).isZero();
+    }
+
+    @Test
+    void shouldStayTwiceAsFarAheadAtAHighRate() {
+        assertThat(after(1_000, 1).next(-400, 416, 0)).isEqualTo(1_600);
+    }
+
+    @Test
+    void shouldBeSaturatedOnlyAtAHighRateWithoutIdleWorkers() {
+        assertThat(after(1_000, 1).isSaturated(0)).isTrue();
+        assertThat(after(1_000, 1).isSaturated(1)).isFalse();
+        assertThat(after(100, 1).isSaturated(-50)).isFalse();
+    }
+
+    @Test
+    void shouldPauseOnlyAtAHighRateAndForMuchLessThanTheWaitingTasksTake() {
+        assertThat(after(100, 1).pauseNanos(-100)).isZero();
+        assertThat(after(1_000, 1).pauseNanos(16)).isEqualTo(MILLIS);
+        assertThat(after(1_000, 1).pauseNanos(-400)).isEqualTo(5 * MILLIS);
+        assertThat(after(1_000, 1).pauseNanos(-9_000)).isEqualTo(10 * MILLIS);
     }
 
     @Test
@@ -41,7 +61,7 @@ final class QueueDemandTest {
     void shouldAvoidSmallCallsUnlessAWorkerHasNothingToWaitFor() {
         QueueDemand demand = after(1_000, 1);
 
-        assertThat(demand.next(-990, 1_006, 0)).isZero();
+        assertThat(demand.next(-1_990, 2_006, 0)).isZero();
         assertThat(demand.next(16, 9_999, 0)).isOne();
     }
 
