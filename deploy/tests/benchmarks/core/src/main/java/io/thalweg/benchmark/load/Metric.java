@@ -7,6 +7,8 @@ public enum Metric {
     RECORDS_PER_SECOND("records/s", true),
     MEGABYTES_PER_SECOND("MB/s", true),
     TRANSACTIONS_PER_SECOND("transactions/s", true),
+    /** The rate of a queue's workers, divided by that of the same number of threads that only do the work. */
+    SHARE_OF_CEILING("share of the rate without a broker", true),
     /** Of all brokers and the load generator. */
     CPU_SECONDS_PER_GIGABYTE("CPU-s/GB", false),
     RECORDS_PER_CPU_SECOND("records per CPU-s", true),

@@ -3,9 +3,12 @@ package io.thalweg.benchmark.load;
 import io.thalweg.benchmark.driver.Driver;
 import io.thalweg.benchmark.driver.LoadLoop;
 import io.thalweg.benchmark.driver.WorkerSpec;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Fills a topic with a backlog, and lets the workers of a share group process it. If the backlog ends early, a new
@@ -15,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 record QueueRun(Driver driver, Workload workload, ProcessSet processes, int workMillis) {
     private static final int MAX_START_SECONDS = 120;
     private static final int MAX_LEAD_IN_SECONDS = 6;
+    private static final int CEILING_SECONDS = 4;
 
     Map<Metric, Double> run() throws InterruptedException {
         long backlog = Backlog.write(driver, workload);
@@ -40,7 +44,33 @@ record QueueRun(Driver driver, Workload workload, ProcessSet processes, int work
         Map<Metric, Double> results =
                 new EnumMap<>(Throughput.of(records, workload.records().bytes(), used));
         results.put(Metric.BUSY_CORES, used.cpuSeconds() / used.seconds());
+        if (workMillis > 0) {
+            results.put(Metric.SHARE_OF_CEILING, records / used.seconds() / ceiling());
+        }
         return results;
+    }
+
+    /** Returns the records per second of workers that need no broker. Waking their threads costs CPU time too. */
+    private double ceiling() throws InterruptedException {
+        WorkerSpec spec = new WorkerSpec("", "", workload.records().producers(), workMillis);
+        long begin = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+        long end = begin + TimeUnit.SECONDS.toNanos(CEILING_SECONDS);
+        LongAdder records = new LongAdder();
+        List<Thread> threads = new ArrayList<>();
+        for (int index = 0; index < spec.workers(); index++) {
+            Thread thread = new Thread(() -> {
+                for (long now = System.nanoTime(); now - end < 0; now = System.nanoTime()) {
+                    spec.work();
+                    records.add(now - begin >= 0 ? 1 : 0);
+                }
+            });
+            thread.start();
+            threads.add(thread);
+        }
+        for (Thread thread : threads) {
+            thread.join();
+        }
+        return records.doubleValue() / CEILING_SECONDS;
     }
 
     /** Returns whether the workers have processed so many records in time. */

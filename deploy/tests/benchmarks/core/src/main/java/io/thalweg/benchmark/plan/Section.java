@@ -71,7 +71,12 @@ public enum Section {
                 List.of(Metric.BROKER_CPU_MILLIS, Metric.CLIENT_CPU_MILLIS, Metric.NETWORK_BYTES, Metric.CREATE_TOPIC);
             case TRANSACTIONS ->
                 List.of(Metric.TRANSACTIONS_PER_SECOND, Metric.RECORDS_PER_SECOND, Metric.RECORDS_PER_CPU_SECOND);
-            case QUEUES -> List.of(Metric.RECORDS_PER_SECOND, Metric.RECORDS_PER_CPU_SECOND, Metric.BUSY_CORES);
+            case QUEUES ->
+                List.of(
+                        Metric.RECORDS_PER_SECOND,
+                        Metric.SHARE_OF_CEILING,
+                        Metric.RECORDS_PER_CPU_SECOND,
+                        Metric.BUSY_CORES);
             case DAY ->
                 List.of(
                         Metric.FIRST_PART,
