@@ -28,6 +28,7 @@ const MAX_RECORDS = 1_000;
 const RENEWALS_PER_LOCK = 3;
 /** A suspect record spends at most a tenth of its lock waiting for the others to be unlocked. */
 const UNLOCK_WAITS_PER_LOCK = 10;
+const MAX_SUSPECT_MILLIS = 60_000;
 const CREDENTIAL_BACKOFF_MILLIS = 500;
 
 /** Receives as many records as it has free handlers, renews their locks, and acknowledges them. */
@@ -94,19 +95,20 @@ export class QueueWorker {
 
   /**
    * A crash fails every record that the process holds, so the worker holds one suspect record at a time. It waits for
-   * that record for one lock duration at most, so that a stuck handler does not stop the worker.
+   * that record only for a while, so that a stuck handler does not stop the worker.
    */
   async #dispatch(records: QueueRecord[]): Promise<void> {
-    for (const record of records) if (!record.suspect) void this.#start(record);
+    const received = performance.now();
+    for (const record of records) if (!record.suspect) void this.#start(record, received);
     const [suspect, ...others] = records.filter((record) => record.suspect);
     if (!suspect) return;
     const unlocked = Promise.all(others.map((other) => this.#track(this.#settle(other, 'unlock'))));
     await waitAtMost(unlocked, suspect.lockMillis / UNLOCK_WAITS_PER_LOCK);
-    await waitAtMost(this.#start(suspect), suspect.lockMillis);
+    await waitAtMost(this.#start(suspect, received), Math.min(suspect.lockMillis, MAX_SUSPECT_MILLIS));
   }
 
-  #start(record: QueueRecord): Promise<void> {
-    return this.#track(this.#stopping.aborted ? this.#settle(record, 'unlock') : this.#process(record));
+  #start(record: QueueRecord, received: number): Promise<void> {
+    return this.#track(this.#stopping.aborted ? this.#settle(record, 'unlock') : this.#process(record, received));
   }
 
   /** The result never rejects. */
@@ -121,10 +123,10 @@ export class QueueWorker {
     return work;
   }
 
-  async #process(record: QueueRecord): Promise<void> {
+  async #process(record: QueueRecord, received: number): Promise<void> {
     const [handled, lockLost] = [new AbortController(), new AbortController()];
     this.#locks.add(lockLost);
-    void this.#renew(record, handled.signal, lockLost);
+    void this.#renew(record, received, handled.signal, lockLost);
     let failure: { error: unknown } | undefined;
     try {
       await this.handler(record, lockLost.signal);
@@ -149,10 +151,10 @@ export class QueueWorker {
   }
 
   /** The lock also expires while no broker can be reached, and if the group forbids renewals. */
-  async #renew(record: QueueRecord, handled: AbortSignal, lockLost: AbortController): Promise<void> {
+  async #renew(record: QueueRecord, received: number, handled: AbortSignal, lockLost: AbortController): Promise<void> {
     const expire = () => lockLost.abort(new ThalwegError('LOCK_LOST', 'the lock expired before it was renewed'));
     const ended = AbortSignal.any([handled, lockLost.signal]);
-    let expiry = setTimeout(expire, record.lockMillis);
+    let expiry = setTimeout(expire, Math.max(0, received + record.lockMillis - performance.now()));
     for (const end of [handled, lockLost.signal]) end.addEventListener('abort', () => clearTimeout(expiry));
     while (!ended.aborted) {
       try {
@@ -183,7 +185,7 @@ export class QueueWorker {
 
 function waitAtMost(work: Promise<unknown>, millis: number): Promise<void> {
   return new Promise((resolve) => {
-    const timer = setTimeout(resolve, millis);
+    const timer = setTimeout(resolve, millis).unref();
     void work.then(() => {
       clearTimeout(timer);
       resolve();

@@ -115,6 +115,20 @@ final class QueueListenerLocksTest {
     }
 
     @Test
+    void shouldKeepASuspectThatWaitsBehindASlowBatch() {
+        queue.lockMillis(3_000);
+        offerSuspect("suspect");
+        queue.offer("slow");
+
+        rig.queue().concurrency(1).startBatches(100, (records, out) -> handle(records.get(0), out));
+
+        until(() -> !queue.with(RENEW).isEmpty());
+        assertThat(queue.with(UNLOCK)).isEmpty();
+        proceed.countDown();
+        until(() -> queue.with(ACCEPT).size() == 2);
+    }
+
+    @Test
     void shouldHoldNoMoreThanMaxInFlight() {
         FakeProducer<String, String> invoices = FakeProducer.of(Serdes.string(), Serdes.string());
         invoices.hold();

@@ -31,6 +31,7 @@ import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareFigures;
 import io.thalweg.broker.share.ShareKey;
+import io.thalweg.broker.share.ShareOutcome;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,6 +51,19 @@ final class ShareDeadLettersTest {
 
     private static <T> CompletableFuture<T> failure(ShareError error) {
         return CompletableFuture.failedFuture(new ShareException(error, "The topic said " + error + "."));
+    }
+
+    @Test
+    void shouldMarkARecordAsSuspectOnlyIfItsWorkerReportedNoOutcome() {
+        LeaderRig rig = new LeaderRig(DELIVERY_LIMIT, "2");
+        rig.produce("a", "b");
+        Acquired first = rig.receive(2);
+        rig.ack(first, ShareOutcome.RELEASE, 1);
+        rig.advance(2L * first.lockMillis());
+
+        assertThat(LeaderRig.singles(first)).noneMatch(Acquired.Single::suspect);
+        assertThat(LeaderRig.singles(rig.receive(2))).singleElement().returns(true, Acquired.Single::suspect);
+        assertThat(LeaderRig.singles(rig.receive(2))).singleElement().returns(false, Acquired.Single::suspect);
     }
 
     @Test

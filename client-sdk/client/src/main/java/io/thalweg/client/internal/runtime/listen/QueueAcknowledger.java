@@ -60,10 +60,10 @@ final class QueueAcknowledger {
     }
 
     /** @param repeated whether an earlier attempt has failed; it may have been applied */
-    private record Pending(RecordLock lock, QueueAck ack, boolean repeated) {}
+    record Pending(RecordLock lock, QueueAck ack, boolean repeated) {}
 
     /** The unsent outcomes of one partition. */
-    private static final class Backlog {
+    static final class Backlog {
         final Deque<Pending> pending = new ArrayDeque<>();
         final long sinceNanos;
         long notBeforeNanos;

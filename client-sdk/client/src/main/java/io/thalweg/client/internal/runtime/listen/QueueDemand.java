@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Decides how many records a listener asks for, and when. Not thread-safe.
+ * Decides how many records a listener asks for, and how often it calls. Not thread-safe.
  *
  * <p>It asks for one task for each free worker. To hide the round trip, it adds one for each task that a worker has
  * both started and ended in the last 100 ms. A listener with slow handlers therefore locks only what it can start at
@@ -24,6 +24,9 @@ final class QueueDemand {
 
     /** From this rate on, it pays to collect the work of the loop instead of waking for each record. */
     private static final int BUSY_TASKS_PER_WINDOW = 200;
+
+    /** At a high rate, replicated writes dominate the brokers' CPU time, so accepts are collected for longer. */
+    private static final long SATURATED_LINGER_NANOS = 400_000_000;
 
     private static final long MIN_BUSY_PAUSE_NANOS = 1_000_000;
     private static final long MAX_BUSY_PAUSE_NANOS = 10_000_000;
@@ -51,9 +54,15 @@ final class QueueDemand {
         ahead = fastTasks - samples.element().fastTasks();
     }
 
-    /** Whether tasks end at a high rate, and no worker waits for one. */
-    boolean isSaturated(int spareWorkers) {
-        return isBusy() && spareWorkers <= 0;
+    /**
+     * Returns how long accepts may be collected. Idle workers and short responses may be due to the limit on locks,
+     * which the accepts would free.
+     *
+     * @param filled whether the last response had all the records that were requested
+     */
+    long acceptLingerNanos(int spareWorkers, boolean filled, long lockNanos) {
+        boolean saturated = isBusy() && spareWorkers <= 0 && filled;
+        return saturated ? Math.min(SATURATED_LINGER_NANOS, lockNanos / 12) : QueueAcknowledger.LINGER_NANOS;
     }
 
     private boolean isBusy() {

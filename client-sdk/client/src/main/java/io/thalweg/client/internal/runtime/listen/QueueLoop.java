@@ -12,18 +12,18 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The listener of a share group. Its main thread receives records, keeps their locks and sends their outcomes. Workers
  * and the network report to that thread through a mailbox.
  */
 final class QueueLoop implements ListenerEngine {
+    private static final Logger LOG = LoggerFactory.getLogger(QueueLoop.class);
     private static final long TICK_NANOS = 100_000_000;
     private static final long ACK_CHECK_NANOS = 10_000_000;
     private static final int ACKS_PER_CALL = 2_000;
-
-    /** At a high rate, replicated writes dominate the brokers' CPU time, so accepts are collected for longer. */
-    private static final long SATURATED_LINGER_NANOS = 400_000_000;
 
     /** With more unconfirmed outcomes than this, the listener receives no records. */
     private static final int MAX_UNCONFIRMED = 30_000;
@@ -104,7 +104,8 @@ final class QueueLoop implements ListenerEngine {
             tick(now);
         }
         if (acknowledger.unconfirmed() > 0) {
-            acknowledger.send(now, stopping || suspects.isWaiting() ? 1 : acksPerCall(), acceptLingerNanos());
+            long lingerNanos = demand.acceptLingerNanos(spareWorkers, receiver.wasFilled(), shortestLockNanos);
+            acknowledger.send(now, stopping || suspects.isWaiting() ? 1 : acksPerCall(), lingerNanos);
         }
     }
 
@@ -113,7 +114,10 @@ final class QueueLoop implements ListenerEngine {
         boolean quiet = acknowledger.unconfirmed() == 0 && receiver.requested(nowNanos) == 0;
         RecordLock suspect = suspects.takeIfDue(nowNanos, quiet || stopping);
         if (suspect != null) {
-            workers.add(QueueTask.of(List.of(suspect), 1), nowNanos);
+            LOG.info(
+                    "{} may have crashed earlier workers; the listener receives no records while it runs",
+                    Failures.describe(settings.group(), suspect.record()));
+            workers.addFirst(new QueueTask(List.of(suspect)));
         }
     }
 
@@ -125,13 +129,6 @@ final class QueueLoop implements ListenerEngine {
     private int acksPerCall() {
         QueueRules rules = setup.rules();
         return rules.orderedByKey() || tickNanos() < TICK_NANOS ? 1 : Math.min(ACKS_PER_CALL, rules.maxLocks() / 5);
-    }
-
-    /** Idle workers and short responses may be due to the limit on locks, which accepts would free. */
-    private long acceptLingerNanos() {
-        return demand.isSaturated(spareWorkers) && receiver.wasFilled()
-                ? Math.min(SATURATED_LINGER_NANOS, shortestLockNanos / 12)
-                : QueueAcknowledger.LINGER_NANOS;
     }
 
     private void receive(long nowNanos) {
@@ -246,7 +243,7 @@ final class QueueLoop implements ListenerEngine {
 
         @Override
         public void split(QueueTask single) {
-            workers.split(single);
+            workers.addFirst(single);
         }
 
         @Override

@@ -12,6 +12,8 @@ final class QueueSuspects {
     /** How long a suspect waits for the listener's calls to end. */
     private static final long MAX_WAIT_NANOS = 3_000_000_000L;
 
+    private static final long MAX_BLOCK_NANOS = 60_000_000_000L;
+
     private @Nullable RecordLock current;
     private boolean started;
     private long sinceNanos;
@@ -27,9 +29,9 @@ final class QueueSuspects {
         return true;
     }
 
-    /** A running suspect blocks for one lock duration at most, so that a stuck handler does not stop the listener. */
+    /** A running suspect blocks only for a while, so that a stuck handler does not stop the listener. */
     boolean blocksReceiving(long nowNanos) {
-        if (current != null && (current.finished || (started && nowNanos - sinceNanos >= lockNanos(current)))) {
+        if (current != null && (current.finished || (started && nowNanos - sinceNanos >= blockNanos(current)))) {
             current = null;
         }
         return current != null;
@@ -49,12 +51,16 @@ final class QueueSuspects {
         if (current == null || started || current.finished) {
             return null;
         }
-        if (!quiet && nowNanos - sinceNanos < Math.min(MAX_WAIT_NANOS, lockNanos(current))) {
+        if (!quiet && nowNanos - sinceNanos < Math.min(MAX_WAIT_NANOS, lockNanos(current) / 10)) {
             return null;
         }
         started = true;
         sinceNanos = nowNanos;
         return current;
+    }
+
+    private static long blockNanos(RecordLock lock) {
+        return Math.min(MAX_BLOCK_NANOS, lockNanos(lock));
     }
 
     private static long lockNanos(RecordLock lock) {

@@ -28,7 +28,7 @@ final class QueueWorkers implements Dispatcher {
     private final Condition workable = lock.newCondition();
 
     private final Deque<QueueTask> received = new ArrayDeque<>();
-    private final Deque<QueueTask> split = new ArrayDeque<>();
+    private final Deque<QueueTask> urgent = new ArrayDeque<>();
     private final Deque<QueueTask> resends = new ArrayDeque<>();
 
     private final Map<Thread, QueueTask> running = new HashMap<>();
@@ -77,8 +77,9 @@ final class QueueWorkers implements Dispatcher {
         change(() -> received.addAll(tasks));
     }
 
-    void split(QueueTask single) {
-        change(() -> split.add(single));
+    /** Adds a task that precedes the received ones, and that is not returned for having waited too long. */
+    void addFirst(QueueTask single) {
+        change(() -> urgent.add(single));
         wakeLoop.run();
     }
 
@@ -150,8 +151,8 @@ final class QueueWorkers implements Dispatcher {
             return resends;
         } else if (paused) {
             return null;
-        } else if (!split.isEmpty()) {
-            return split;
+        } else if (!urgent.isEmpty()) {
+            return urgent;
         }
         return received.isEmpty() ? null : received;
     }
@@ -165,8 +166,8 @@ final class QueueWorkers implements Dispatcher {
                 surplus.add(received.remove());
             }
             if (all) {
-                surplus.addAll(split);
-                split.clear();
+                surplus.addAll(urgent);
+                urgent.clear();
             }
             if (stopped) {
                 surplus.addAll(resends);
@@ -186,7 +187,7 @@ final class QueueWorkers implements Dispatcher {
     }
 
     Load load() {
-        return ask(() -> new Load(concurrency - running.size() - received.size() - split.size(), fastTasks));
+        return ask(() -> new Load(concurrency - running.size() - received.size() - urgent.size(), fastTasks));
     }
 
     int resending() {

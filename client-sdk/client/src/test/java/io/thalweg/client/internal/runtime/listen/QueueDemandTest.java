@@ -38,10 +38,15 @@ final class QueueDemandTest {
     }
 
     @Test
-    void shouldBeSaturatedOnlyAtAHighRateWithoutIdleWorkers() {
-        assertThat(after(1_000, 1).isSaturated(0)).isTrue();
-        assertThat(after(1_000, 1).isSaturated(1)).isFalse();
-        assertThat(after(100, 1).isSaturated(-50)).isFalse();
+    void shouldCollectAcceptsLongerOnlyAtAHighRateWithEnoughRecordsAndLongLocks() {
+        long lock = 30_000 * MILLIS;
+        QueueDemand busy = after(1_000, 1);
+
+        assertThat(busy.acceptLingerNanos(0, true, lock)).isEqualTo(400 * MILLIS);
+        assertThat(busy.acceptLingerNanos(0, true, 1_200 * MILLIS)).isEqualTo(100 * MILLIS);
+        assertThat(busy.acceptLingerNanos(1, true, lock)).isEqualTo(50 * MILLIS);
+        assertThat(busy.acceptLingerNanos(0, false, lock)).isEqualTo(50 * MILLIS);
+        assertThat(after(100, 1).acceptLingerNanos(-50, true, lock)).isEqualTo(50 * MILLIS);
     }
 
     @Test
