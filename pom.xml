@@ -6,7 +6,7 @@
 
   <groupId>io.thalweg</groupId>
   <artifactId>thalweg</artifactId>
-  <version>0.3.0-SNAPSHOT</version>
+  <version>0.4.0-SNAPSHOT</version>
   <packaging>pom</packaging>
 
   <name>Thalweg</name>

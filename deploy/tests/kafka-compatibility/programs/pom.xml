@@ -11,7 +11,7 @@
 
   <groupId>io.thalweg</groupId>
   <artifactId>thalweg-kafka-programs</artifactId>
-  <version>0.3.0-SNAPSHOT</version>
+  <version>0.4.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>The jars of Kafka's programs</name>
 

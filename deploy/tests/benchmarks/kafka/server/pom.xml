@@ -11,7 +11,7 @@
 
   <groupId>io.thalweg</groupId>
   <artifactId>thalweg-benchmarks-kafka-server</artifactId>
-  <version>0.3.0-SNAPSHOT</version>
+  <version>0.4.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>The jars of Apache Kafka's server</name>
 

@@ -226,7 +226,7 @@ final class SecureOverlaysTest {
 
         assertThat(Files.readString(PAGE))
                 .contains(page.settings(1).node().clusterId().toString());
-        assertThat(page.container().getImage()).isEqualTo("registry.example.com/thalweg:0.3.0-SNAPSHOT");
+        assertThat(page.container().getImage()).isEqualTo("registry.example.com/thalweg:0.4.0-SNAPSHOT");
     }
 
     private static List<String> sources(JsonNode policy, int port) {
