@@ -50,7 +50,7 @@ final class ClientServices {
      * @param appends bounds what producers may have under way
      * @param rewrites where batches wait that must be encoded again
      * @param membership the way to the metadata leader and to other brokers
-     * @param blocks blocks of producer ids
+     * @param producerIds shared with the transaction coordinators
      * @param groups coordinators of consumer groups
      * @param coordinatorReplicas how many replicas the coordinator topic gets
      * @param metadataLeader broker id of the metadata leader, 0 when unknown
@@ -62,7 +62,7 @@ final class ClientServices {
             AppendBudget appends,
             RewriteQueues rewrites,
             NodeMembership membership,
-            ProducerBlocks blocks,
+            ProducerIds producerIds,
             NodeGroups groups,
             IntSupplier coordinatorReplicas,
             IntSupplier metadataLeader,
@@ -81,7 +81,6 @@ final class ClientServices {
     private final Sources sources;
     private final TransactionCoordinators coordinators;
     private final NodeQueues queues;
-    private final ProducerIds producerIds;
     private final NodeAuthorization authorization;
     private final SecurityCensus census;
     private final NodeStatistics statistics;
@@ -105,7 +104,6 @@ final class ClientServices {
         this.sources = sources;
         this.coordinators = coordinators;
         this.queues = queues;
-        this.producerIds = new ProducerIds(sources.blocks());
         this.authorization = authorization;
         this.census = census;
         this.statistics = statistics;
@@ -147,7 +145,7 @@ final class ClientServices {
         return new KafkaParts(
                 self(),
                 new KafkaParts.DataPath(
-                        sources.produceParts(name, listener), producerIds, coordinators, sources.memory()),
+                        sources.produceParts(name, listener), sources.producerIds(), coordinators, sources.memory()),
                 sources.groups().access(),
                 new NativeCalls(services, gate, handlers, timer),
                 new FreshImages(new MetadataChanges(sources.membership().proposer(), sources.view())),
@@ -175,7 +173,7 @@ final class ClientServices {
 
     private BindableService produce(String listenerName) {
         ProduceParts parts = sources.produceParts(listenerName, listener);
-        return new ProduceEndpoint(parts, queues.forwarder(), producerIds, clock.wallMillis(), clock.nanos());
+        return new ProduceEndpoint(parts, queues.forwarder(), sources.producerIds(), clock.wallMillis(), clock.nanos());
     }
 
     private BindableService fetch(String listenerName) {

@@ -137,13 +137,13 @@ final class NodeBuilder {
 
         // The data plane.
         NodeGroups groups = new NodeGroups(view, clock);
-        ProducerBlocks blocks = new ProducerBlocks(self, membership.proposer());
-        NodeTransactions transactions = startTransactions(membership, groups, peerChannels, blocks, timer);
+        ProducerIds producerIds = new ProducerIds(self, membership.proposer());
+        NodeTransactions transactions = startTransactions(membership, groups, peerChannels, producerIds, timer);
         BrokerRuntime runtime = startRuntime(membership, peers, events, groups, transactions, timer);
         AppendBudget appends = startAppendBudget(timer);
 
         // The services and their ports.
-        var sources = serviceSources(runtime, appends, membership, blocks, groups, events, listeners);
+        var sources = serviceSources(runtime, appends, membership, producerIds, groups, events, listeners);
         SecurityCensus census = createSecurityCensus(membership);
         NodeStatistics statistics = startStatistics(groups, runtime, listeners);
         NodeQueues queues = startQueues(sources, runtime, peerChannels, statistics, timer);
@@ -158,7 +158,7 @@ final class NodeBuilder {
 
         // The session starts last, because it tells the cluster where this broker listens.
         MetadataSession session = createSession(membership, runtime, events, registration(listeners, bound, voter));
-        events.connect(session, blocks);
+        events.connect(session, producerIds);
         admitClientsWhenServing(clientPort);
         membership.startUpkeep(state, view, events, voter);
         startSession(session, voter);
@@ -267,11 +267,11 @@ final class NodeBuilder {
             NodeMembership membership,
             NodeGroups groups,
             PeerChannels channels,
-            ProducerBlocks blocks,
+            ProducerIds producerIds,
             ScheduledExecutorService timer) {
         var metadata = new MetadataChanges(membership.proposer(), view);
         NodeTransactions transactions = new NodeTransactions(settings, metadata, groups, channels, clock);
-        transactions.start(new ProducerIds(blocks), timer, metrics);
+        transactions.start(producerIds, timer, metrics);
         return assembly.add("transactions", transactions, transactions::close);
     }
 
@@ -343,7 +343,7 @@ final class NodeBuilder {
             BrokerRuntime runtime,
             AppendBudget appends,
             NodeMembership membership,
-            ProducerBlocks blocks,
+            ProducerIds producerIds,
             NodeGroups groups,
             SessionEvents events,
             Listeners listeners) {
@@ -354,7 +354,7 @@ final class NodeBuilder {
                 new RewriteQueues(
                         threads.pool("rewrite", Math.max(1, Runtime.getRuntime().availableProcessors() / 2))),
                 membership,
-                blocks,
+                producerIds,
                 groups,
                 () -> coordinatorReplicas(events),
                 events::metadataLeader,

@@ -4,6 +4,7 @@ import io.thalweg.broker.membership.MembershipListener;
 import io.thalweg.broker.membership.MetadataSession;
 import io.thalweg.broker.membership.VoterRefusal;
 import io.thalweg.broker.rpc.ImageView;
+import io.thalweg.broker.rpc.produce.ProducerIds;
 import io.thalweg.broker.runtime.BrokerRuntime;
 import io.thalweg.metadata.app.MetadataNode;
 import io.thalweg.metadata.image.ClusterImage;
@@ -30,7 +31,7 @@ final class SessionEvents implements MembershipListener {
 
     private volatile @Nullable BrokerRuntime runtime;
     private volatile @Nullable MetadataSession session;
-    private volatile @Nullable ProducerBlocks blocks;
+    private volatile @Nullable ProducerIds producerIds;
     private volatile VoterSet knownVoters = VoterSet.UNKNOWN;
 
     SessionEvents(
@@ -48,15 +49,15 @@ final class SessionEvents implements MembershipListener {
     }
 
     /** The session exists; called before it starts. */
-    void connect(MetadataSession newSession, ProducerBlocks newBlocks) {
+    void connect(MetadataSession newSession, ProducerIds newProducerIds) {
         session = newSession;
-        blocks = newBlocks;
+        producerIds = newProducerIds;
     }
 
     @Override
     public void onRegistered(BrokerEpoch epoch) {
         storage.onRegistered(epoch);
-        ProducerBlocks ids = blocks;
+        ProducerIds ids = producerIds;
         if (ids != null) {
             ids.onRegistered(epoch);
         }
