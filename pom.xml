@@ -46,12 +46,13 @@
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
     <!--
-      Every javac lint is an error, but for:
+      With -Plint, every javac lint is an error, but for:
         processing  javac reports each annotation without a processor, which is all of them
         serial      we never serialise; exceptions need no serialVersionUID
         classfile   complains about annotations missing from the class path of libraries
     -->
     <thalweg.lint>-Xlint:all,-processing,-serial,-classfile</thalweg.lint>
+    <thalweg.doclint>none</thalweg.doclint>
     <thalweg.errorprone.checks>-XepDisableWarningsInGeneratedCode ${thalweg.errorprone.choice} ${thalweg.nullaway}</thalweg.errorprone.checks>
     <!--
       Every Error Prone warning is an error as well, but for:
@@ -728,10 +729,7 @@
           <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
-            <showWarnings>true</showWarnings>
-            <failOnWarning>true</failOnWarning>
             <compilerArgs>
-              <arg>${thalweg.lint}</arg>
               <!-- Otherwise each place that joins strings makes classes when it first runs, often in the middle of a failover. -->
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
@@ -896,9 +894,15 @@
         <module>deploy/tests/benchmarks/jmh</module>
       </modules>
     </profile>
-    <!-- Error Prone, NullAway, format, file size and declared dependencies, for sources and tests alike. -->
+    <!--
+      Compiler warnings, Error Prone, NullAway, format, file size and declared dependencies, for sources and tests alike.
+      Only this profile treats warnings as errors, so that a new JDK cannot break a user's build with a new warning.
+    -->
     <profile>
       <id>lint</id>
+      <properties>
+        <thalweg.doclint>all,-missing</thalweg.doclint>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>
@@ -906,7 +910,9 @@
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
+                <failOnWarning>true</failOnWarning>
                 <compilerArgs combine.children="append">
+                  <arg>${thalweg.lint}</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-Xplugin:ErrorProne ${thalweg.errorprone.checks}</arg>
@@ -1114,13 +1120,21 @@
     </profile>
     <!-- Chosen by the JDK that runs Maven. The same checks, except for what only the newer compiler reports. -->
     <profile>
+      <id>jdk-21-and-later</id>
+      <activation>
+        <jdk>[21,)</jdk>
+      </activation>
+      <properties>
+        <!-- Also left out: the warning about constructors that let `this` escape, which 17 does not know. -->
+        <thalweg.lint>-Xlint:all,-processing,-serial,-classfile,-this-escape</thalweg.lint>
+      </properties>
+    </profile>
+    <profile>
       <id>jdk-24-and-later</id>
       <activation>
         <jdk>[24,)</jdk>
       </activation>
       <properties>
-        <!-- Also left out: the warning about constructors that let `this` escape, which 17 does not know. -->
-        <thalweg.lint>-Xlint:all,-processing,-serial,-classfile,-this-escape</thalweg.lint>
         <thalweg.test.jvm.access>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</thalweg.test.jvm.access>
       </properties>
     </profile>

@@ -155,7 +155,7 @@
             <configuration>
               <skip>${thalweg.internal}</skip>
               <excludePackageNames>io.thalweg.client.internal:io.thalweg.client.internal.*</excludePackageNames>
-              <doclint>all,-missing</doclint>
+              <doclint>${thalweg.doclint}</doclint>
               <detectOfflineLinks>false</detectOfflineLinks>
               <legacyMode>true</legacyMode>
               <quiet>true</quiet>

@@ -23,7 +23,7 @@ maven() { # DIRECTORY ARGUMENTS
 }
 
 case "$*" in
-  '') maven "$home" -DskipTests install ;;
+  '') maven "$home" -DskipTests -Dthalweg.doclint=all,-missing install ;;
   --installed) ;;
   *) fail "usage: outside.sh [--installed]" ;;
 esac

@@ -285,18 +285,16 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>${java.home}/bin/java</executable>
+              <!-- The archive is optional, and some JDKs cannot create one. The launcher prints the cause. -->
+              <executable>bash</executable>
               <arguments>
-                <argument>-XX:+IgnoreUnrecognizedVMOptions</argument>
-                <argument>-XX:ArchiveClassesAtExit=${project.build.directory}/thalweg/classes.jsa</argument>
-                <argument>-Xlog:disable</argument>
-                <argument>-Xmx512m</argument>
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>-cp</argument>
-                <argument>${project.build.directory}/thalweg/lib/*</argument>
-                <argument>io.thalweg.cli.StartupTraining</argument>
+                <argument>-c</argument>
+                <argument>bash ../../deploy/bin/thalweg archive-classes >/dev/null || echo '[WARNING] The build continues without a class archive.'</argument>
               </arguments>
-              <outputFile>${project.build.directory}/thalweg/training.log</outputFile>
+              <environmentVariables>
+                <THALWEG_JAVA_HOME>${java.home}</THALWEG_JAVA_HOME>
+                <THALWEG_LIB>${project.build.directory}/thalweg/lib</THALWEG_LIB>
+              </environmentVariables>
             </configuration>
           </execution>
           <execution>
