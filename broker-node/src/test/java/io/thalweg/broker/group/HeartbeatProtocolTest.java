@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.thalweg.broker.group.HeartbeatRequest.Changes;
+import io.thalweg.harness.Slow;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import java.util.List;
@@ -257,6 +258,7 @@ class HeartbeatProtocolTest {
         assertThat(commit("a", former, Set.of(new PartitionId(CLICKS.id(), 0)))).isEqualTo(HeartbeatError.NONE);
     }
 
+    @Slow
     @Test
     void shouldBoundTheSubscriptionsOfAGroupAndOfAShardButLeaveRoomForThoseThatAreThere() {
         var topics = new TreeSet<String>();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.thalweg.broker.replication.ReplicationRules;
+import io.thalweg.harness.Slow;
 import io.thalweg.metadata.model.BrokerId;
 import java.util.EnumSet;
 import java.util.Set;
@@ -56,6 +57,7 @@ final class ClusterSimulationTest {
     }
 
     /** Whoever leads without followers takes no writes, and the metadata cannot see it. */
+    @Slow
     @Test
     void shouldNotLeaveAPartitionToALeaderThatNobodyCanFollow() {
         for (long seed = 1; seed <= 100; seed++) {

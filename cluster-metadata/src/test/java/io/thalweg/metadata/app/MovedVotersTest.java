@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Voters that are elsewhere than the Raft data, or some of the settings, say. */
 @Timeout(180)
+@Slow
 final class MovedVotersTest {
 
     @TempDir
@@ -57,7 +58,6 @@ final class MovedVotersTest {
         moveOneAndRestart(restarts);
     }
 
-    @Slow
     @ParameterizedTest
     @MethodSource("otherOrders")
     void shouldReachAVoterThatMovedAloneInOtherOrdersOfRestarts(List<Integer> restarts) throws IOException {

@@ -8,6 +8,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
+import io.thalweg.harness.Slow;
 import io.thalweg.metadata.codec.CommandCodec;
 import io.thalweg.metadata.codec.ReplyCodec;
 import io.thalweg.metadata.command.Command;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
+@Slow
 final class VoterChangesTest {
 
     @TempDir

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * with the square of the partitions. Figures go to {@code target/apply-cost-*.txt}. They are worth reading with
  * {@code -Dthalweg.apply.tries=100 -Dthalweg.test.jvm=-Xmx1g}.
  */
+@Slow
 final class LargeCommandsTest {
 
     private static final int TRIES = Integer.getInteger("thalweg.apply.tries", 2);
@@ -101,7 +102,6 @@ final class LargeCommandsTest {
     }
 
     @Test
-    @Slow
     void shouldKeepIndexesAndDigestAsIfTheImageWereBuiltAnew() throws MalformedImageException {
         for (Large large : new LargeCommands(10).all()) {
             Applied applied = large.apply();

@@ -3,6 +3,7 @@ package io.thalweg.metadata.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.thalweg.harness.Slow;
 import io.thalweg.metadata.Concurrently;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.model.VoterPeer;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
+@Slow
 final class MembershipTest {
 
     private static final Command TICK = new Command.Tick(1_000, List.of());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
+import io.thalweg.harness.Slow;
 import io.thalweg.metadata.Concurrently;
 import io.thalweg.metadata.FreePorts;
 import io.thalweg.metadata.command.Command;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 final class RaftVoterTest {
 
     private static final Command TICK = new Command.Tick(1_000, List.of());

@@ -3,6 +3,7 @@ package io.thalweg.metadata.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.thalweg.harness.Slow;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.quorum.PortProbe;
 import io.thalweg.metadata.quorum.ProposalOutcome;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three voters that keep their first leader through all tests. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Slow
 final class StableLeaderTest {
     private static final Command TICK = new Command.Tick(1_000, List.of());
 

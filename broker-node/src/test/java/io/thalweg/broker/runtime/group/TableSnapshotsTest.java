@@ -5,6 +5,7 @@ import static io.thalweg.broker.runtime.group.ScriptedCoordinator.delete;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.replication.action.Rejection;
+import io.thalweg.harness.Slow;
 import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,7 @@ final class TableSnapshotsTest {
         return LongStream.rangeClosed(1, 12);
     }
 
+    @Slow
     @ParameterizedTest
     @MethodSource("seeds")
     void shouldKeepEveryDecisionUnderFaults(long seed) {
@@ -55,6 +57,7 @@ final class TableSnapshotsTest {
         coordinator.assertThatANewReplicaGetsTheTable();
     }
 
+    @Slow
     @Test
     void shouldWriteAtMostTwiceTheDecisionsOfVeryManyGroups() {
         // given

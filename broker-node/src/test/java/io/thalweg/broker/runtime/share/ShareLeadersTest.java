@@ -17,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.thalweg.broker.runtime.loop.LoopClock;
 import io.thalweg.broker.share.AckResult;
 import io.thalweg.broker.share.ShareError;
+import io.thalweg.harness.Slow;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +37,7 @@ final class ShareLeadersTest {
     private static final int KEYS = 7;
     private static final int RECORDS = 400;
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"none", "key"})
     void shouldFinishEveryRecordUnderRandomFaults(String order) {

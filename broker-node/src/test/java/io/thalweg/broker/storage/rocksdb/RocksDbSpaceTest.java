@@ -7,6 +7,7 @@ import io.thalweg.broker.log.StorageFault;
 import io.thalweg.broker.log.testing.TestLog;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.storage.journal.DirectWrites;
+import io.thalweg.harness.Slow;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -86,6 +87,7 @@ class RocksDbSpaceTest {
         assertThat(store.read(QUIET, 0, 10, 1 << 20).nextOffset()).isEqualTo(10);
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldKeepALogWhoseTablesAreCollectedOnANearlyFullDisk(boolean restarts) {

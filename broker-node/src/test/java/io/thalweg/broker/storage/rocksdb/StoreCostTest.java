@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The costs of the store as rules: space, writes and reads, at a 64th of the usual sizes. */
+@Slow
 class StoreCostTest {
     private static final long MEBIBYTE = OpenStore.MEBIBYTE;
     private static final long LARGE_DISK = 1L << 40;
@@ -70,7 +71,6 @@ class StoreCostTest {
         }
     }
 
-    @Slow
     @Test
     void shouldKeepAcceptingWritesWith85PercentOfTheDiskLive() {
         long disk = 128 * MEBIBYTE;
@@ -179,7 +179,6 @@ class StoreCostTest {
     }
 
     /** A busy, a quiet and an idle log, with daily erasure and a restart every week. */
-    @Slow
     @Test
     void shouldCostTheSameAfterAMonth() {
         long passMillis = Duration.ofMinutes(5).toMillis();

@@ -3,10 +3,10 @@ package io.thalweg.broker.storage.rocksdb;
 import io.thalweg.harness.Slow;
 import java.nio.file.Path;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@link StoreModel}. */
 class StoreModelTest {
@@ -15,10 +15,9 @@ class StoreModelTest {
     @TempDir
     Path directory;
 
-    @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2, 3})
-    void shouldMatchTheModel(long seed) {
-        run(seed);
+    @Test
+    void shouldMatchTheModel() {
+        run(1);
     }
 
     @Slow
@@ -29,7 +28,7 @@ class StoreModelTest {
     }
 
     static LongStream moreSeeds() {
-        return LongStream.rangeClosed(4, 13);
+        return LongStream.rangeClosed(2, 13);
     }
 
     private void run(long seed) {

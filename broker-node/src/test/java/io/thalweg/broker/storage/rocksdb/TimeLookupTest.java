@@ -3,6 +3,7 @@ package io.thalweg.broker.storage.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.log.testing.TestLog;
+import io.thalweg.harness.Slow;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,6 +85,7 @@ class TimeLookupTest {
         assertFindsAsAWalk(5_000);
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldNotWalkTheIndex(boolean writtenByAnOlderVersion) {
