@@ -112,6 +112,8 @@
     <jib.skip>true</jib.skip>
     <!-- Only for fuzzing by hand, profile fuzz. -->
     <jazzer.version>0.30.0</jazzer.version>
+    <!-- The terminal library of the progress bar. -->
+    <jline.version>4.6.0</jline.version>
     <!-- Benchmarks of the inner pieces, profile benchmark. -->
     <jmh.version>1.37</jmh.version>
     <!-- The client of another rival of the benchmarks, profile benchmark. -->
@@ -141,7 +143,8 @@
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
-    <preact.version>10.27.2</preact.version>
+    <!-- CVE-2026-22028 begins with 10.26.5. Update only to a WebJar with the fix: 10.26.10, 10.27.3, 10.28.2 or later. -->
+    <preact.version>10.26.4</preact.version>
     <progressbar.version>0.10.2</progressbar.version>
     <!-- The one that Micrometer brings. -->
     <prometheus.version>1.10.0</prometheus.version>
@@ -151,7 +154,7 @@
     <re2j.version>1.9</re2j.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <snappy.version>1.1.10.12</snappy.version>
     <!-- For the starter. The examples in client-sdk/spring-boot-examples name the same as their parents. -->
     <spring-boot3.version>3.5.16</spring-boot3.version>
@@ -508,6 +511,11 @@
         <groupId>me.tongfei</groupId>
         <artifactId>progressbar</artifactId>
         <version>${progressbar.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jline</groupId>
+        <artifactId>jline-terminal</artifactId>
+        <version>${jline.version}</version>
       </dependency>
       <dependency>
         <groupId>tools.jackson</groupId>
