@@ -153,6 +153,41 @@ final class ExactlyOnceListenerTest {
         assertInvoices(2, "a1", "a2");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldContinueIfAnInputTopicIsDeletedWhileACommitIsInDoubt(boolean committed) {
+        rig.cluster.createTopic("refunds", 1);
+        // The revocation of the deleted topic waits for the request timeout.
+        try (ThalwegClient client =
+                rig.cluster.client().requestTimeout(Duration.ofSeconds(1)).connect()) {
+            var producer = client.producer(Serdes.string(), Serdes.string()).build();
+            coordinator.stall(true);
+            rig.send(1, "z");
+            client.listener(Serdes.string(), Serdes.string())
+                    .group("billing")
+                    .topics("orders", "refunds")
+                    .exactlyOnce()
+                    .commitInterval(ListenerRig.NEVER)
+                    .start((record, out) -> {
+                        out.send(producer, "invoices", record.key(), record.value());
+                        rig.note(record, out);
+                    });
+            until(() -> coordinator.calls(Call.COMMIT) > 0);
+            rig.producer.send("refunds", "r", "r1").join();
+            rig.send(0, "a1");
+            until(() -> rig.seen.containsAll(List.of("r1", "a1")));
+
+            coordinator.deleteDuringCommit("refunds", committed);
+            coordinator.stall(false);
+            until(coordinator::hasDeletedTopic);
+            rig.cluster.moveCoordinator(1); // The fake group reassigns when its members rejoin.
+            rig.send(0, "a2");
+
+            until(() -> rig.committed(0) == 2);
+            assertThat(invoices()).filteredOn(invoice -> !invoice.equals("r1")).containsExactly("z", "a1", "a2");
+        }
+    }
+
     @Test
     void shouldShrinkTransactionsThatTimeOut() {
         coordinator.timeOutAbove(2);

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** The transaction coordinator of the fake cluster. Fetches ignore it; tests ask it what has committed. */
 public final class FakeTransactions {
     private final FakeCluster cluster;
+    private final Map<String, Boolean> deletions = new HashMap<>();
     private final Map<String, Owner> owners = new HashMap<>();
     private final List<Value> committed = new ArrayList<>();
     private final Map<Call, Queue<ErrorReason>> refusals = new EnumMap<>(Call.class);
@@ -84,6 +85,15 @@ public final class FakeTransactions {
     /** The next commit takes effect, then the action runs, and the response is lost. */
     public synchronized void loseNextCommitResponse(Runnable action) {
         afterLostCommit.add(action);
+    }
+
+    /** The next commit with an offset of this topic times out, and the topic is deleted before the retry. */
+    public synchronized void deleteDuringCommit(String topic, boolean takesEffect) {
+        deletions.put(topic, takesEffect);
+    }
+
+    public synchronized boolean hasDeletedTopic() {
+        return deletions.isEmpty();
     }
 
     /** While this is on, commits and aborts fail with OVERLOADED. */
@@ -216,6 +226,18 @@ public final class FakeTransactions {
 
     synchronized TransactionRef end(EndTransactionRequest request) throws Refused {
         receive(request.getCommit() ? Call.COMMIT : Call.ABORT);
+        // A broker checks the topics before it recognizes a repeated request.
+        for (var offset : request.getOffsetsList()) {
+            String topic = cluster.topic("", offset.getTopicId()).name();
+            Boolean takesEffect = deletions.remove(topic);
+            if (takesEffect != null) {
+                if (takesEffect) {
+                    end(request);
+                }
+                cluster.deleteTopic(topic);
+                throw new Refused(ErrorReason.ERROR_REASON_TIMED_OUT, "timed out by the test");
+            }
+        }
         Owner owner = ownerOf(request.getTransaction().getProducerId());
         if (request.equals(owner.lastEnd)) {
             return owner.current;

@@ -34,6 +34,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -302,21 +303,27 @@ final class TransactionCommitter implements Committer {
             try {
                 await(coordinator.begin(), () -> false);
                 Map<TopicPartition, CommittedOffset> stored =
-                        await(control.offsets().committed(selection.offsets().keySet()), () -> false);
-                return queue.ask(tasks -> selection.tasks().stream()
-                        .filter(task -> !task.isAbandoned())
-                        .map(task -> task.record().topicPartition())
-                        .anyMatch(partition ->
-                                Objects.equals(selection.offsets().get(partition), stored.get(partition))));
+                        await(control.offsets().committed(ownedPartitions(selection)), () -> false);
+                return ownedPartitions(selection).stream()
+                        .anyMatch(
+                                partition -> Objects.equals(selection.offsets().get(partition), stored.get(partition)));
             } catch (ThalwegException e) {
                 requireMember();
-                if (queue.ask(tasks -> selection.tasks().stream().allMatch(Task::isAbandoned))) {
+                if (ownedPartitions(selection).isEmpty()) {
                     return false;
                 }
                 status.committed(e);
                 isDoneWithin(closed, backoff.nextMillis());
             }
         }
+    }
+
+    /** Returns the partitions of the tasks that are not abandoned. The other partitions may no longer exist. */
+    private Set<TopicPartition> ownedPartitions(Selection<Delivery> selection) {
+        return queue.ask(tasks -> selection.tasks().stream()
+                .filter(task -> !task.isAbandoned())
+                .map(task -> task.record().topicPartition())
+                .collect(Collectors.toSet()));
     }
 
     /** Halves the next transaction if this one may have exceeded its timeout or a limit. Returns the failure. */

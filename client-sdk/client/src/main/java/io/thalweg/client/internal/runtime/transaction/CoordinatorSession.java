@@ -206,7 +206,10 @@ public final class CoordinatorSession {
             outcome.completeExceptionally(inDoubt ? unknown(cause) : definite(cause));
             // After a rejected credential, for example, the coordinator has not seen the repetition.
             boolean decided = !inDoubt || endsTransaction(cause.reason()) || cause instanceof PartitionsLostException;
-            return decided ? proceed(() -> sendAbort(transaction)) : CompletableFuture.failedFuture(cause);
+            // Offsets may be rejected permanently, for example if their topic was deleted. An abort carries no
+            // offsets, and cannot undo a commit.
+            boolean aborts = decided || !offsets.offsets().isEmpty();
+            return aborts ? proceed(() -> sendAbort(transaction)) : CompletableFuture.failedFuture(cause);
         }
 
         private ThalwegException unknown(ThalwegException cause) {
