@@ -1,5 +1,6 @@
 package io.thalweg.client.fake;
 
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.thalweg.proto.v1.ClusterServiceGrpc;
 import io.thalweg.proto.v1.MetadataRequest;
@@ -43,6 +44,13 @@ final class FakeClusterService extends ClusterServiceGrpc.ClusterServiceImplBase
             @Override
             public void onNext(MetadataRequest request) {
                 watched.addAll(request.getTopicsList());
+                if (watched.size() > 10_000
+                        || watched.stream().mapToInt(String::length).sum() > 1 << 20) {
+                    out.onError(Status.INVALID_ARGUMENT
+                            .withDescription("too many topics")
+                            .asException());
+                    return;
+                }
                 if (broker.answersWatchesLate()) {
                     return;
                 }

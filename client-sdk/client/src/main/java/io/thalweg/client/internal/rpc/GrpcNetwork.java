@@ -83,13 +83,11 @@ public final class GrpcNetwork implements Network {
         OutStream<MetadataRequest, MetadataUpdate> stream = new OutStream<>(
                 update -> listener.onUpdate(ClusterMapping.toUpdate(update)), () -> {}, listener::onClosed);
         ClusterServiceGrpc.newStub(channels.to(broker)).watchMetadata(stream);
+        WatchRequests requests = new WatchRequests();
         return new MetadataStream() {
             @Override
             public void watch(Collection<String> topics, long atLeastIndex) {
-                stream.send(MetadataRequest.newBuilder()
-                        .addAllTopics(topics)
-                        .setAtLeastIndex(atLeastIndex)
-                        .build());
+                stream.send(requests.next(topics, atLeastIndex));
             }
 
             @Override
