@@ -72,7 +72,8 @@ public final class Credentials {
     /**
      * Authenticates with tokens from a supplier, such as the client of an identity provider. The supplier runs on a
      * library thread and may block. A token is cached for one minute, and is refreshed immediately if a broker rejects
-     * it. While the supplier fails, the last token remains in use.
+     * it. While the supplier fails, the last token remains in use. The supplier needs its own timeout, because it is
+     * not called again until it has returned.
      */
     public static Credentials tokenSupplier(Supplier<String> tokens) {
         Objects.requireNonNull(tokens, "the token supplier must not be null");
