@@ -39,6 +39,7 @@ public final class FakeBroker {
     private final int port;
     private final List<StreamObserver<?>> streams = new CopyOnWriteArrayList<>();
     private final AtomicInteger refusals = new AtomicInteger();
+    private final AtomicInteger lookupRefusals = new AtomicInteger();
     private final AtomicInteger requests = new AtomicInteger();
     private final AtomicInteger appends = new AtomicInteger();
     private volatile ErrorReason refusal = ErrorReason.ERROR_REASON_NOT_ENOUGH_REPLICAS;
@@ -92,6 +93,11 @@ public final class FakeBroker {
     /** The metadata shows it as fenced, and its fetch streams stay open and silent. */
     public void fence() {
         fenced = true;
+        cluster.changed();
+    }
+
+    public void unfence() {
+        fenced = false;
         cluster.changed();
     }
 
@@ -176,6 +182,18 @@ public final class FakeBroker {
         refusals.set(count);
     }
 
+    /** The next offset lookups are rejected. */
+    public void refuseLookups(int count, ErrorReason reason) {
+        refusal = reason;
+        lookupRefusals.set(count);
+    }
+
+    void receiveLookup() throws Refused {
+        if (lookupRefusals.getAndDecrement() > 0) {
+            throw new Refused(refusal, "refused by the test");
+        }
+    }
+
     /** Appends are stored, but no answer is sent. */
     public void swallowAnswers(boolean on) {
         swallowing = on;
@@ -197,8 +215,9 @@ public final class FakeBroker {
 
     /** Returns whether the command is answered. */
     boolean receive(MemberCommand command) {
+        boolean answered = command.getCommandCase() != ignoredCommand;
         memberCommands.add(command.getCommandCase());
-        return command.getCommandCase() != ignoredCommand;
+        return answered;
     }
 
     /** Breaks all streams; the server goes on. */

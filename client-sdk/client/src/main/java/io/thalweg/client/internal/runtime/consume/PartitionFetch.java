@@ -36,6 +36,9 @@ final class PartitionFetch {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionFetch.class);
     private static final long UNKNOWN = -1;
 
+    /** gRPC reports some broken connections as internal errors. A persistent internal error reaches the poll. */
+    private static final int MAX_INTERNAL_RETRIES = 5;
+
     private final FetchSession session;
     private final TopicPartition partition;
     private final int generation;
@@ -54,6 +57,7 @@ final class PartitionFetch {
     private @Nullable BatchSeed seed;
     private int subscription;
     private int begins;
+    private int internalErrors;
     private boolean warning;
     private boolean toldOfTls;
     private boolean pausing;
@@ -174,7 +178,8 @@ final class PartitionFetch {
             }
             ThalwegException cause = ThalwegException.from(failure);
             warnOfTls(BrokerError.from(cause));
-            if (cause.reason() != ErrorReason.INTERNAL && isTemporary(BrokerError.from(cause))) {
+            internalErrors = cause.reason() == ErrorReason.INTERNAL ? internalErrors + 1 : 0;
+            if (internalErrors <= MAX_INTERNAL_RETRIES && isTemporary(BrokerError.from(cause))) {
                 session.loop().after(backoff.nextMillis(), () -> {
                     if (mine == begins) {
                         begin();
@@ -318,6 +323,7 @@ final class PartitionFetch {
             return;
         }
         backoff.reset();
+        internalErrors = 0;
         try {
             int at = data.offset();
             long next = nextOffset;
@@ -393,6 +399,8 @@ final class PartitionFetch {
             return;
         }
         if (error.reason() == ErrorReason.OFFSET_OUT_OF_RANGE) {
+            // If the lookup fails, the fetch begins again here, and not at the original start.
+            start = new StartAt.Offset(nextOffset, positionEpoch, topicId);
             nextOffset = UNKNOWN;
             reset(error.message(), false);
             return;

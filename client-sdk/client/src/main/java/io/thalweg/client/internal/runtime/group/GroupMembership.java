@@ -169,6 +169,16 @@ public final class GroupMembership {
         if (!awaits(silent, awaitedAnswer)) {
             return;
         }
+        long silentNanos = core.clocks().nowNanos() - silent.lastHeard;
+        // The request may be lost although the coordinator is alive and has not moved.
+        if (silentNanos > Clocks.nanosOf(request.settings().sessionTimeout())
+                && silentNanos > Clocks.nanosOf(core.settings().requestTimeout())) {
+            BrokerError timeout = BrokerError.of(ErrorReason.TIMED_OUT, silent.coordinator + " did not respond");
+            warn(timeout);
+            silent.stream.close();
+            ended(silent, timeout);
+            return;
+        }
         route.findBeside(silent.coordinator)
                 .thenAccept(named -> core.loop().execute(() -> {
                     if (awaits(silent, awaitedAnswer) && !named.equals(silent.coordinator)) {
