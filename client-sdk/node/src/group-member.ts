@@ -28,6 +28,9 @@ export type Handler = (record: ConsumerRecord) => unknown;
 
 type Stream = ClientDuplexStream<MemberCommand, MemberEvent>;
 
+const DEFAULT_SESSION_MILLIS = 10_000;
+/** Leaves the broker time to reject a session timeout that is too short. */
+const MIN_JOIN_MILLIS = 2_000;
 const LEAVE_MILLIS = 5_000;
 const CREDENTIAL_BACKOFF_MILLIS = 500;
 
@@ -90,8 +93,12 @@ export class GroupMember {
     const stream = (this.#stream = coordinator.track(coordinator.group.membership()));
     const send = (command: MemberCommand) => stream === this.#stream && stream.writable && stream.write(command);
     let heartbeats: NodeJS.Timeout | undefined;
+    // The stream has no deadline, and keepalives detect neither a lost join nor a token function that hangs.
+    const joinMillis = Math.max(MIN_JOIN_MILLIS, sessionTimeoutMillis || DEFAULT_SESSION_MILLIS);
+    const joinTimeout = setTimeout(() => stream.cancel(), joinMillis);
     stream.on('data', ({ joined, assignment }: MemberEvent) => {
       if (joined) {
+        clearTimeout(joinTimeout);
         if (!this.#hasJoined) void this.#warnOfMissingTopics();
         this.#hasJoined = true;
         this.#memberId = joined.memberId;
@@ -112,6 +119,7 @@ export class GroupMember {
       );
     });
     stream.removeAllListeners('data');
+    clearTimeout(joinTimeout);
     clearInterval(heartbeats);
     this.#stream = undefined;
     if (!heartbeats || !(end.retriable || end.reason === 'UNAUTHENTICATED')) throw end;
