@@ -59,13 +59,18 @@ public final class Dialler {
             Supplier<Connection> handler,
             Consumer<Channel> connecting,
             Consumer<Throwable> failed) {
-        lookups.execute(() -> {
+        Runnable lookup = () -> {
             try {
                 new Attempt(addresses.lookUp(), encryption, handler, connecting, failed).connect(0);
             } catch (UnknownHostException | RuntimeException e) {
                 failed.accept(e);
             }
-        });
+        };
+        try {
+            lookups.execute(lookup);
+        } catch (OutOfMemoryError e) {
+            failed.accept(e); // The process has reached its thread limit, which may be temporary.
+        }
     }
 
     private final class Attempt {
