@@ -8,28 +8,44 @@ import org.slf4j.LoggerFactory;
 final class RenewedFiles implements Supplier<TlsMaterial> {
     private static final Logger LOG = LoggerFactory.getLogger(RenewedFiles.class);
 
-    private final TlsFiles files;
+    private final Supplier<String> fingerprints;
+    private final Loader loader;
     private volatile Reading last;
+    private volatile String warnedFingerprint = "";
 
     private record Reading(String fingerprint, TlsMaterial material) {}
 
+    /** Reads and checks the files. */
+    interface Loader {
+        TlsMaterial read() throws TlsFileException;
+    }
+
     RenewedFiles(TlsFiles files) throws TlsFileException {
-        this.files = files;
-        this.last = new Reading(files.fingerprint(), files.read());
+        this(files::fingerprint, files::read);
+    }
+
+    RenewedFiles(Supplier<String> fingerprints, Loader loader) throws TlsFileException {
+        this.fingerprints = fingerprints;
+        this.loader = loader;
+        this.last = new Reading(fingerprints.get(), loader.read());
     }
 
     @Override
     public TlsMaterial get() {
         Reading before = last;
-        String fingerprint = files.fingerprint();
+        String fingerprint = fingerprints.get();
         TlsMaterial material = before.material();
         if (!fingerprint.equals(before.fingerprint())) {
             try {
-                material = files.read();
+                material = loader.read();
+                last = new Reading(fingerprint, material);
             } catch (TlsFileException e) {
-                LOG.warn("The TLS files have changed and cannot be used; the old ones stay. {}", e.getMessage());
+                // The next call reads again, because the cause may be temporary, such as a lack of file descriptors.
+                if (!fingerprint.equals(warnedFingerprint)) {
+                    warnedFingerprint = fingerprint;
+                    LOG.warn("The TLS files have changed and cannot be used; the old ones stay. {}", e.getMessage());
+                }
             }
-            last = new Reading(fingerprint, material);
         }
         return material;
     }
