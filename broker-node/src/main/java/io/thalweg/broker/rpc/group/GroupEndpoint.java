@@ -51,7 +51,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -64,7 +63,6 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
     private final Supplier<UUID> ids;
     private final CoordinatorCalls calls;
     private final ExistingPartitions existing;
-    private final AtomicLong connections = new AtomicLong();
 
     /**
      * @param self this broker
@@ -100,7 +98,7 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
         // Without a handler an event for a member that has just gone would fail the coordinator that sends it.
         var member = (ServerCallStreamObserver<MemberEvent>) client;
         member.setOnCancelHandler(() -> {});
-        var connection = new MemberConnection(connections.incrementAndGet());
+        MemberConnection connection = groups.newConnection();
         Caller caller = Caller.current();
         var stream = new MembershipStream(groups, new StreamContext(caller), connection, member);
         caller.onAccessChange(stream::checkRights);

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * answers come when what they rest on is committed.
  */
 public interface GroupAccess {
+    /** Names a new member stream. The name is unique across all listeners of this broker. */
+    MemberConnection newConnection();
+
     /** A member joins or comes back. Its stream is told everything from here on, refusals too. */
     void join(JoinRequest request, MemberConnection connection, MemberStream stream);
 

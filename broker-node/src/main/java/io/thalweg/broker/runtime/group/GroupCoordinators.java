@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.function.LongSupplier;
@@ -51,6 +52,7 @@ public final class GroupCoordinators implements GroupAccess {
 
     private final Map<PartitionId, GroupPartition> hosted = new ConcurrentHashMap<>();
     private final DeletedTopics deleted = new DeletedTopics();
+    private final AtomicLong connections = new AtomicLong();
     private final Supplier<ClusterImage> image;
     private final LongSupplier clockMillis;
     private final ReadRights rights;
@@ -138,6 +140,11 @@ public final class GroupCoordinators implements GroupAccess {
                 .map(topic -> new TopicShape(
                         topic.id(), topic.name(), topic.partitions().size()))
                 .toList();
+    }
+
+    @Override
+    public MemberConnection newConnection() {
+        return new MemberConnection(connections.incrementAndGet());
     }
 
     @Override
