@@ -4,9 +4,10 @@ package io.thalweg.broker.runtime.link;
 @FunctionalInterface
 public interface PartitionMailbox {
     /**
-     * Runs a short task on the loop, after everything posted before it.
+     * Runs a short task on the loop, after everything posted before it. An accepted task also runs if the replica has
+     * stopped or was removed; the applier no longer leads then.
      *
-     * @return false if the mailbox is full or the partition is gone; the task will not run then
+     * @return false if the mailbox is full; the task will not run then
      */
     boolean offer(Runnable task);
 }

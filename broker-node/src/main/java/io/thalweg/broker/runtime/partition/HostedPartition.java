@@ -279,8 +279,16 @@ public final class HostedPartition implements TurnMember {
         }
     }
 
-    /** Runs a task of the applier's services in the partition's turn. */
+    /** Runs a task of the applier's services in the partition's turn. An inactive applier must still refuse it. */
     void run(Turn turn, Runnable task) {
+        if (gone || resources.isStopped()) {
+            try {
+                task.run();
+            } catch (RuntimeException bug) {
+                LOG.error("Failed to refuse a request to partition {}.", name.text(), bug);
+            }
+            return;
+        }
         call(turn, () -> {
             task.run();
             turn.touch(this);
