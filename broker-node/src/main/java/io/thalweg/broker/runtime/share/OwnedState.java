@@ -48,6 +48,10 @@ final class OwnedState {
         outcomes = new Outcomes(context, partition, source);
         deadLetters = new DeadLetterRelay(context, key, partition, source, changed);
         reported = partition.figures(0, OptionalLong.empty(), context.now());
+        if (partition.unfinished() > 0 && partition.settings().deadLetterTopic() != null) {
+            // The coordinator asks for such a state to be loaded until its owner has written it.
+            partition.requestWrite();
+        }
     }
 
     StateWriter writer() {

@@ -225,7 +225,8 @@ public final class ShareShard {
     }
 
     /**
-     * The states that may have pending dead letters, and that the partition's current leader has not taken over.
+     * The states that may have pending dead letters, and that the partition's current leader has not written. A
+     * take-over proves nothing, because its response may be lost.
      *
      * @param leaderEpochs returns the current leader epoch of a partition, or -1 if it has no leader
      */
@@ -234,7 +235,7 @@ public final class ShareShard {
                 .filter(group -> group.settings().deadLetterTopic() != null)
                 .flatMap(group -> group.states.values().stream()
                         .filter(state -> state.head.unfinished() > 0
-                                && state.head.leaderEpoch() < leaderEpochs.applyAsLong(state.partition))
+                                && !state.head.isWrittenSince(leaderEpochs.applyAsLong(state.partition)))
                         .map(state -> new ShareKey(group.id, state.partition)))
                 .toList();
     }

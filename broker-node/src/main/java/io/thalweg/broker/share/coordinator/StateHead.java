@@ -28,6 +28,11 @@ record StateHead(
         return readPosition != NO_POSITION;
     }
 
+    /** Whether the owner has this leader epoch and has written the state, or has a later epoch. */
+    boolean isWrittenSince(long epoch) {
+        return leaderEpoch > epoch || (leaderEpoch == epoch && sequence > 0);
+    }
+
     StateHead takenOver(long newOwnerEpoch, long newLeaderEpoch) {
         return new StateHead(stateEpoch, newOwnerEpoch, newLeaderEpoch, 0, readPosition, startOffset, unfinished);
     }

@@ -54,6 +54,19 @@ final class ShareDeadLettersTest {
     }
 
     @Test
+    void shouldWriteAnIdleStateOnceSoThatTheCoordinatorStopsAskingForIt() {
+        LeaderRig rig = new LeaderRig(DEAD_LETTER_TOPIC, "dead");
+        rig.produce("a");
+        rig.ack(rig.receive(1), ShareOutcome.RELEASE);
+        rig.failOver();
+        assertThat(rig.coordinator.shard.unattended(id -> rig.log.leaderEpoch)).hasSize(1);
+
+        rig.figures();
+
+        assertThat(rig.coordinator.shard.unattended(id -> rig.log.leaderEpoch)).isEmpty();
+    }
+
+    @Test
     void shouldMarkARecordAsSuspectOnlyIfItsWorkerReportedNoOutcome() {
         LeaderRig rig = new LeaderRig(DELIVERY_LIMIT, "2");
         rig.produce("a", "b");

@@ -94,6 +94,18 @@ final class QueueUpkeepTest {
     }
 
     @Test
+    void shouldMakeALeaderLoadAStateWhoseTakeOverWasStoredButNotAnswered() {
+        ShareKey pending = store("pending", DEAD_LETTERS, createTopic("jobs"), 1);
+        metadata.catchUp();
+        takeOver(pending);
+
+        upkeep.run();
+        upkeep.run();
+
+        assertThat(loaded).containsExactly(pending);
+    }
+
+    @Test
     void shouldKeepNothingOfADailyTopicWhoseDeletionsTheCoordinatorMisses() {
         PartitionId kept = createTopic("kept");
         GroupId lasting = store("lasting", Map.of(), kept, 1).group();
@@ -136,7 +148,7 @@ final class QueueUpkeepTest {
         if (!leaderResponds) {
             return CompletableFuture.failedFuture(new ShareException(ShareError.NOT_LEADER, "starting"));
         }
-        takeOver(key);
+        write(key, takeOver(key), 1);
         loaded.add(key);
         return CompletableFuture.completedFuture(ShareFigures.NONE);
     }
@@ -144,10 +156,13 @@ final class QueueUpkeepTest {
     private ShareKey store(String group, Map<String, String> settings, PartitionId partition, long unfinished) {
         var key = new ShareKey(new GroupId(group), partition);
         shard.create(key.group(), settings, 0);
-        ShareState owner = takeOver(key);
+        write(key, takeOver(key), unfinished);
+        return key;
+    }
+
+    private void write(ShareKey key, ShareState owner, long unfinished) {
         shard.write(List.of(
                 new ShareWrite(key, owner.stateEpoch(), owner.ownerEpoch(), 1, unfinished, 0, unfinished, Map.of())));
-        return key;
     }
 
     private ShareState takeOver(ShareKey key) {
