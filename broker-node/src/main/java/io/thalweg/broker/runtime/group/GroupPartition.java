@@ -105,7 +105,7 @@ final class GroupPartition implements CommittedApplier {
         this.appender = new RowAppender(partitions, partition);
         this.snapshots = new TableSnapshots(
                 partition, partitions, rows, appender, clockMillis, maySnapshot, this::onChunkRefused);
-        this.markers = new ResolutionMarkers(appender);
+        this.markers = new ResolutionMarkers(partition.index(), appender);
         this.clockMillis = clockMillis;
         this.mailbox = mailbox;
         this.rights = rights;
