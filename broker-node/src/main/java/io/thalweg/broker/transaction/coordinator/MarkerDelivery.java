@@ -14,6 +14,8 @@ final class MarkerDelivery {
     /** Further markers wait for a response, so that a large transaction does not flood the mailboxes of its leaders. */
     static final int MAX_IN_FLIGHT = 2_000;
 
+    private static final long LOG_INTERVAL_MILLIS = 60_000;
+
     private record Attempt(Transaction transaction, PartitionId participant, long backoffMillis, long dueMillis) {}
 
     private final CoordinatorHost host;
@@ -22,6 +24,7 @@ final class MarkerDelivery {
     private final Deque<Attempt> ready = new ArrayDeque<>();
     private List<Attempt> failed = new ArrayList<>();
     private int inFlight;
+    private long logAtMillis = Long.MIN_VALUE;
 
     /** @param stored is told once of each participant that has its marker */
     MarkerDelivery(CoordinatorHost host, CoordinatorRules rules, BiConsumer<Transaction, PartitionId> stored) {
@@ -69,6 +72,11 @@ final class MarkerDelivery {
         if (done || !rules.keeps(CoordinatorRules.Rule.KEEP_UNTIL_MARKED)) {
             stored.accept(attempt.transaction(), attempt.participant());
         } else {
+            if (attempt.backoffMillis() == MAX_BACKOFF_MILLIS && host.steadyMillis() >= logAtMillis) {
+                logAtMillis = host.steadyMillis() + LOG_INTERVAL_MILLIS;
+                host.note("The transaction of " + attempt.transaction().owner.id + " cannot end until partition "
+                        + attempt.participant() + " stores its marker; see `thalweg transaction describe`");
+            }
             long backoff = Math.max(MIN_BACKOFF_MILLIS, Math.min(MAX_BACKOFF_MILLIS, 2 * attempt.backoffMillis()));
             failed.add(
                     new Attempt(attempt.transaction(), attempt.participant(), backoff, host.steadyMillis() + backoff));

@@ -89,6 +89,7 @@ final class EndProtocolTest {
         }
 
         assertThat(attempts).as("in a minute").isBetween(60, 66);
+        assertThat(coordinator.host.notes).singleElement().asString().contains("billing", A.toString());
         assertThat(coordinator.describe().state()).isEqualTo(TransactionState.COMMITTING);
         assertThat(coordinator.describe().partitions()).containsExactly(A);
         coordinator.pass(MarkerDelivery.MAX_BACKOFF_MILLIS);

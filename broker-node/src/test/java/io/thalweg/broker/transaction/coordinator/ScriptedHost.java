@@ -5,6 +5,7 @@ import io.thalweg.broker.transaction.EnlistResponse;
 import io.thalweg.broker.transaction.Enlistment;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
@@ -25,6 +26,7 @@ public final class ScriptedHost implements CoordinatorHost {
 
     public final Deque<SentMarker> markers = new ArrayDeque<>();
     public final Deque<SentEnlistment> enlistments = new ArrayDeque<>();
+    final List<String> notes = new ArrayList<>();
     public long nowMillis = 1_000;
     public long wallOffsetMillis = 1_700_000_000_000L;
     public int writes;
@@ -66,6 +68,11 @@ public final class ScriptedHost implements CoordinatorHost {
         uncommitted.clear();
         markers.clear();
         enlistments.clear();
+    }
+
+    @Override
+    public void note(String line) {
+        notes.add(line);
     }
 
     @Override
