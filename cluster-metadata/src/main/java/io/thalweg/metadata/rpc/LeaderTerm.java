@@ -125,7 +125,7 @@ final class LeaderTerm {
                 new BrokerIdentity(new BrokerId(request.getRegistration().getBrokerId()), epoch);
         SessionStream before = streams.put(broker.id(), stream);
         if (before != null) {
-            before.fail(StatusMapper.replaced());
+            before.fail(broker.equals(before.broker()) ? StatusMapper.reopened() : StatusMapper.replaced());
         }
         duties.opened(broker, now());
         VoterSet voters = quorum.voters();

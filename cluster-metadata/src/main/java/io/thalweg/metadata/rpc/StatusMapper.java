@@ -50,6 +50,15 @@ final class StatusMapper {
         return toException(RejectionReason.STALE_BROKER_EPOCH, "the broker opened another session", Map.of());
     }
 
+    /**
+     * The same process has opened another session. That request may be a late one that the broker has abandoned, so
+     * this error is retriable; {@link #replaced} stops the broker.
+     */
+    static StatusRuntimeException reopened() {
+        return toException(
+                RejectionReason.BROKER_NOT_READY, "another request of this process replaced the session", Map.of());
+    }
+
     static StatusRuntimeException invalid(String message) {
         return toException(RejectionReason.INVALID_REQUEST, message, Map.of());
     }

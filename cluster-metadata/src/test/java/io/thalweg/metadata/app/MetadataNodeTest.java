@@ -75,6 +75,22 @@ final class MetadataNodeTest {
     }
 
     @Test
+    void shouldStopABrokerOnlyIfAnotherProcessReplacesItsSession() throws IOException {
+        try (MetadataCluster cluster = MetadataCluster.started(directory, 1);
+                SessionProbe broker = new SessionProbe(cluster, 11).open(cluster.leader());
+                SessionProbe lateRequest = new SessionProbe(cluster, 11).inProcessOf(broker);
+                SessionProbe otherProcess = new SessionProbe(cluster, 11)) {
+            broker.awaitActive();
+
+            lateRequest.open(cluster.leader());
+            assertThat(broker.awaitEnd().getReason()).isEqualTo("BROKER_NOT_READY");
+
+            otherProcess.open(cluster.leader());
+            assertThat(lateRequest.awaitEnd().getReason()).isEqualTo("STALE_BROKER_EPOCH");
+        }
+    }
+
+    @Test
     void shouldAnswerAProposalWhenTheLeadersServe() throws Exception {
         try (MetadataCluster cluster = MetadataCluster.started(directory, 1);
                 SessionProbe broker = new SessionProbe(cluster, 11).open(cluster.leader())) {

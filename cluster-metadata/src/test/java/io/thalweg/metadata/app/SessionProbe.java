@@ -52,7 +52,7 @@ final class SessionProbe implements AutoCloseable {
 
     private final MetadataCluster cluster;
     private final int brokerId;
-    private final UUID incarnation;
+    private UUID incarnation;
     private final ServerSocket peerPort;
     private final int advertised;
     private final int raftPort;
@@ -81,6 +81,12 @@ final class SessionProbe implements AutoCloseable {
         this.peerPort = new ServerSocket(FreePorts.find(1).get(0), 50, InetAddress.getLoopbackAddress());
         this.advertised = advertised;
         this.raftPort = cluster.raftPort(brokerId);
+    }
+
+    /** Registers as the same process as the other probe. */
+    SessionProbe inProcessOf(SessionProbe other) {
+        incarnation = other.incarnation;
+        return this;
     }
 
     /** Opens a session with that voter; begins with the image that this broker has. */
