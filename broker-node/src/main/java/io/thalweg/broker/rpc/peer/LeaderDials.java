@@ -1,23 +1,30 @@
 package io.thalweg.broker.rpc.peer;
 
+import io.grpc.Status;
 import io.thalweg.broker.replication.message.Lane;
 import io.thalweg.broker.replication.message.PeerStream;
 import io.thalweg.broker.runtime.link.PeerListener;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Endpoint;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Dials the leaders that are wanted: at most one stream or attempt for each and lane. Only for the streams' own thread.
  */
 final class LeaderDials {
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderDials.class);
+
     private final PeerSettings settings;
     private final ScheduledExecutorService thread;
     private final LongSupplier nanoClock;
@@ -41,6 +48,9 @@ final class LeaderDials {
         private boolean waiting;
         private boolean announcing;
         private @Nullable DialedStream stream;
+
+        /** The kinds of failure that were logged since the last successful attempt. */
+        private final Set<Status.Code> logged = EnumSet.noneOf(Status.Code.class);
 
         Dial(DialBackoff backoff) {
             this.backoff = backoff;
@@ -69,7 +79,7 @@ final class LeaderDials {
         if (stream != null && stream.id() != null) {
             if (!dial.announcing) {
                 dial.announcing = true;
-                thread.execute(() -> announce(dial));
+                thread.execute(() -> announce(target, dial));
             }
         } else {
             dial.wanted = true;
@@ -100,17 +110,39 @@ final class LeaderDials {
         PeerStream id = stream.id();
         if (dial != null && dial.stream == stream && id != null) {
             dial.wanted = false;
+            dial.logged.clear();
             listener.leaderConnected(id);
         }
     }
 
-    void ended(DialedStream stream) {
+    void ended(DialedStream stream, Status status) {
         Target target = targetOf(stream);
         Dial dial = dials.get(target);
         if (dial == null || dial.stream != stream) {
             return;
         }
         dial.stream = null;
+        backOff(target, dial);
+        PeerStream id = stream.id();
+        if (id != null) {
+            listener.disconnected(id);
+        } else {
+            logFailure(target, dial, status);
+        }
+    }
+
+    private static void logFailure(Target target, Dial dial, Status status) {
+        if (dial.logged.add(status.getCode())) {
+            LOG.info(
+                    "Cannot open a replication stream to broker {} for {}; retrying: {}{}",
+                    target.leader(),
+                    target.lane(),
+                    status.asException().getMessage(),
+                    status.getCause() == null ? "" : " (" + status.getCause().getMessage() + ")");
+        }
+    }
+
+    private void backOff(Target target, Dial dial) {
         dial.waiting = true;
         long wait = dial.backoff.ended(nanoClock.getAsLong());
         thread.schedule(
@@ -120,10 +152,6 @@ final class LeaderDials {
                 },
                 wait,
                 TimeUnit.NANOSECONDS);
-        PeerStream id = stream.id();
-        if (id != null) {
-            listener.disconnected(id);
-        }
     }
 
     /** Every stream and attempt there is. */
@@ -134,12 +162,15 @@ final class LeaderDials {
                 .toList();
     }
 
-    private void announce(Dial dial) {
+    private void announce(Target target, Dial dial) {
         dial.announcing = false;
         DialedStream stream = dial.stream;
         PeerStream id = stream == null ? null : stream.id();
         if (id != null) {
             listener.leaderConnected(id);
+        } else {
+            // The stream ended after the request. A replica that never had the stream does not ask again.
+            want(target);
         }
     }
 
@@ -154,6 +185,11 @@ final class LeaderDials {
             return;
         }
         dial.backoff.started(nanoClock.getAsLong());
-        dial.stream = dialer.dial(target, endpoint, known);
+        try {
+            dial.stream = dialer.dial(target, endpoint, known);
+        } catch (RuntimeException e) {
+            logFailure(target, dial, Status.INTERNAL.withDescription(e.toString()));
+            backOff(target, dial);
+        }
     }
 }

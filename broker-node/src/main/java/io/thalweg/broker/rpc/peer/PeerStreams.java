@@ -285,7 +285,7 @@ public final class PeerStreams implements PeerLinks {
             dialed.remove(id);
             LOG.info("Stream to leader {} for {} ended: {}", stream.leader(), stream.lane(), status);
         }
-        started().dials().ended(stream);
+        started().dials().ended(stream, status);
     }
 
     /** Pings all peers and catches every exception: the executor cancels a periodic task that throws. */

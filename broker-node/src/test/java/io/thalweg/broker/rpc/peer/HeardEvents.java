@@ -11,6 +11,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** Writes down what streams tell. */
 final class HeardEvents implements PeerListener {
     private final List<String> heard = new CopyOnWriteArrayList<>();
+    private volatile Runnable onNextLeader = () -> {};
+
+    /** Runs the action once, on the streams' thread, when the next leader is connected. */
+    void onNextLeader(Runnable action) {
+        onNextLeader = action;
+    }
 
     List<String> heard() {
         return heard;
@@ -18,7 +24,10 @@ final class HeardEvents implements PeerListener {
 
     @Override
     public void leaderConnected(PeerStream stream) {
+        Runnable action = onNextLeader;
+        onNextLeader = () -> {};
         heard.add("leader " + stream.peer().value() + " connected");
+        action.run();
     }
 
     @Override

@@ -244,7 +244,7 @@ final class PeerStreamsTest {
         assertThat(opened).containsOnly(new Endpoint("host-2", 7100));
     }
 
-    private static BrokerIdentity register(DirectMetadata metadata, int id) {
+    static BrokerIdentity register(DirectMetadata metadata, int id) {
         BrokerId broker = new BrokerId(id);
         CommandReply reply = metadata.apply(new Command.RegisterBroker(new BrokerRegistration(
                 broker,
