@@ -6,12 +6,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The newest image that this broker has acted on, for services. One thread publishes; every method may be called from
  * any thread. Listeners run on the publishing thread and must not block.
  */
 public final class ImageView {
+    private static final Logger LOG = LoggerFactory.getLogger(ImageView.class);
 
     /** Hears of each new image. */
     @FunctionalInterface
@@ -47,7 +50,14 @@ public final class ImageView {
     /** Makes {@code next} the newest image and tells the listeners. */
     public void publish(ClusterImage next, ImageChanges changes) {
         image = next;
-        listeners.forEach(listener -> listener.onImage(next, changes));
+        for (Listener listener : listeners) {
+            try {
+                listener.onImage(next, changes);
+            } catch (RuntimeException e) {
+                // Changes are published only once, so the remaining listeners must still receive them.
+                LOG.error("A listener failed to process the metadata at index {}. This is a bug.", next.index(), e);
+            }
+        }
         releaseWaiting(next);
     }
 

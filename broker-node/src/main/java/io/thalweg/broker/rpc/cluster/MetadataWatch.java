@@ -15,7 +15,6 @@ import java.util.HashSet;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -36,7 +35,7 @@ final class MetadataWatch implements StreamObserver<MetadataRequest> {
     private final Queue<MetadataRequest> requests = new ConcurrentLinkedQueue<>();
     private final Queue<Touched> changes = new ConcurrentLinkedQueue<>();
     private final SerialTask task = SerialTask.inline(this::update);
-    private final AtomicBoolean over = new AtomicBoolean();
+    private volatile boolean halfClosed;
     private volatile boolean ended;
 
     // Of the working thread:
@@ -73,14 +72,13 @@ final class MetadataWatch implements StreamObserver<MetadataRequest> {
 
     @Override
     public void onCompleted() {
-        if (over.compareAndSet(false, true)) {
-            end();
-            client.onCompleted();
-        }
+        // Another thread may be about to send an update, which would throw on a completed stream.
+        halfClosed = true;
+        task.signal();
     }
 
     private void refuse(Failure failure) {
-        if (over.compareAndSet(false, true)) {
+        if (!ended) {
             end();
             client.onError(StatusMapper.exception(failure));
         }
@@ -98,8 +96,13 @@ final class MetadataWatch implements StreamObserver<MetadataRequest> {
     }
 
     private void update() {
+        boolean last = halfClosed;
         collect();
         send();
+        if (last && !ended) {
+            end();
+            client.onCompleted();
+        }
     }
 
     private void collect() {
