@@ -154,7 +154,7 @@ final class LoopHosting {
         } catch (RuntimeException e) {
             LOG.error("Partition {} cannot be hosted: its log is unusable.", image.nameOf(partition.id()), e);
             broken.add(partition.uid());
-            factory.reportFault(partition, self, String.valueOf(e.getMessage()));
+            factory.reportFault(partition, self, String.valueOf(e.getMessage()), hosted::image);
             return null;
         }
     }

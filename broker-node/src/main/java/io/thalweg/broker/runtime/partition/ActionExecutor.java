@@ -116,6 +116,7 @@ final class ActionExecutor implements ReplicaAction.Handler {
         long highWatermark = action.highWatermark();
         resources.storeApplied(highWatermark, changes());
         changes().state(log(), new LogState(action.logStart(), highWatermark, highWatermark, action.watermarkEpoch()));
+        partition.followerReads().onLogStart(action.logStart());
     }
 
     @Override

@@ -34,6 +34,9 @@ final class FollowerReads implements SendingPartition {
     /** The new replicas of a throttled move that are no holders yet. */
     private Map<BrokerId, ThrottledCopy> copies = Map.of();
 
+    /** The last read for each follower that met damage. The replica still waits for its result. */
+    private Map<BrokerId, SendRequest> unreadable = Map.of();
+
     FollowerReads(HostedPartition partition, PartitionEnvironment environment, PartitionResources resources) {
         this.partition = partition;
         this.environment = environment;
@@ -121,11 +124,42 @@ final class FollowerReads implements SendingPartition {
             List<ByteBuffer> pieces = slice.isEmpty() ? List.of() : List.of(slice.batches());
             loop.post(turn -> deliver(turn, grant, pieces, end, false));
         } catch (LogDamage damage) {
-            loop.post(turn -> partition.onDamage(turn, damage));
+            loop.post(turn -> {
+                abandon(turn, grant);
+                unreadable = unreadable.isEmpty() ? new HashMap<>() : unreadable;
+                unreadable.put(grant.request().stream().peer(), grant.request());
+                onLogStart(partition.replica().positions().logStart());
+                partition.onDamage(turn, damage);
+            });
         } catch (StorageFault fault) {
             throw fault;
         } catch (RuntimeException bug) {
-            loop.post(turn -> partition.fail(turn, bug));
+            loop.post(turn -> {
+                abandon(turn, grant);
+                partition.fail(turn, bug);
+            });
+        }
+    }
+
+    /** Returns the credit of a failed read to the other partitions of the stream. */
+    private void abandon(Turn turn, SendGrant grant) {
+        finish(grant, List.of());
+        turn.atEnd(() -> environment.senders().pump(grant.request().stream(), turn));
+    }
+
+    /**
+     * Ends the failed reads that the log start has passed, so that their followers begin again there. A leader keeps
+     * its damaged log while no other replica can lead.
+     */
+    void onLogStart(long logStart) {
+        if (unreadable.isEmpty()) {
+            return;
+        }
+        for (SendRequest request : List.copyOf(unreadable.values())) {
+            if (request.fromOffset() < logStart) {
+                unreadable.remove(request.stream().peer());
+                partition.loop().post(turn -> partition.onBatchesRead(turn, request, List.of()));
+            }
         }
     }
 

@@ -12,9 +12,11 @@ import io.thalweg.broker.runtime.link.PartitionMailbox;
 import io.thalweg.broker.runtime.link.TableReader;
 import io.thalweg.broker.runtime.loop.PartitionLoop;
 import io.thalweg.broker.runtime.loop.Turn;
+import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.Partition;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Makes hosted partitions on one loop. Only for the loop; it may read from the disk. */
@@ -65,9 +67,10 @@ public final class PartitionFactory {
         return hosted;
     }
 
-    /** A log that is here cannot be hosted: its replica must not count. */
-    public void reportFault(Partition partition, BrokerIdentity self, String cause) {
-        proposals.fault(self, partition.uid(), 0, cause);
+    /** A log that is here cannot be hosted: its replica must not count. Reports that until the image shows it. */
+    public void reportFault(
+            Partition partition, BrokerIdentity self, String cause, Supplier<@Nullable ClusterImage> images) {
+        loop.add(new UnhostedReplica(partition.uid(), self, new FaultReport(cause), loop, proposals, images));
         environment.listener().faulted(partition.id(), cause);
     }
 

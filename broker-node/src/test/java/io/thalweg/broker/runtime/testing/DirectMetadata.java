@@ -24,6 +24,7 @@ public final class DirectMetadata {
     private final List<Command> proposed = new ArrayList<>();
     private ClusterImage image;
     private Consumer<Command> beforeProposal = command -> {};
+    private int faultReportsToLose;
 
     /** Hears of images in order. */
     @FunctionalInterface
@@ -68,6 +69,11 @@ public final class DirectMetadata {
         beforeProposal = action;
     }
 
+    /** The next reports of a replica's fault fail without effect. */
+    public synchronized void loseFaultReports(int count) {
+        faultReportsToLose = count;
+    }
+
     /** The broker hears of the whole image now and of every change from here on. */
     public synchronized void connect(int broker, Follower follower) {
         followers.put(broker, follower);
@@ -81,6 +87,10 @@ public final class DirectMetadata {
 
     private synchronized @Nullable CommandReply proposeFrom(int broker, Command command) {
         beforeProposal.accept(command);
+        if (command instanceof Command.ReportFault && faultReportsToLose > 0) {
+            faultReportsToLose--;
+            return null;
+        }
         return followers.containsKey(broker) ? propose(command) : null;
     }
 
