@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.proto.v1.InitProducerRequest;
 import io.thalweg.proto.v1.InitProducerResponse;
-import io.thalweg.proto.v1.ProduceServiceGrpc;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -51,7 +51,8 @@ final class ProducerIdsIT {
     }
 
     private static Future<InitProducerResponse> init(TestCluster cluster, int broker) {
-        return ProduceServiceGrpc.newFutureStub(cluster.channel(broker))
-                .initProducer(InitProducerRequest.getDefaultInstance());
+        var stub = new RawClient(cluster.channel(broker)).produces();
+        return CompletableFuture.supplyAsync(
+                () -> stub.initProducer(InitProducerRequest.getDefaultInstance()), call -> new Thread(call).start());
     }
 }
