@@ -13,8 +13,8 @@ import java.util.stream.DoubleStream;
 /** Medians and extremes of all tries, as a table for people. */
 final class Report {
     private static final String HEAD = """
-            | Fault | Tries | Median | Highest | Goal | Return, median | Return, highest |
-            |---|---:|---:|---:|---:|---:|---:|
+            | Fault | Tries | Pause | Goal | Return |
+            |---|---:|---:|---:|---:|
             """;
 
     private final Duration session;
@@ -34,29 +34,28 @@ final class Report {
             List<Trial> tries = each.getValue();
             table.append(String.format(
                     Locale.ROOT,
-                    "| %s | %d | %.0f | %.0f | %d | %.0f | %.0f |%n",
+                    "| %s | %d | %s | %d | %s |%n",
                     each.getKey().title(),
                     tries.size(),
-                    median(tries, Trial::worstOutage),
-                    highest(tries, Trial::worstOutage),
+                    figure(tries, Trial::worstOutage),
                     each.getKey().goalMillis(session),
-                    median(tries, Trial::worstReturn),
-                    highest(tries, Trial::worstReturn)));
+                    figure(tries, Trial::worstReturn)));
         }
         return table.toString();
     }
 
-    private static double median(List<Trial> tries, ToDoubleFunction<Trial> value) {
-        return median(tries.stream().mapToDouble(value));
+    /** Returns the median and, for more than one try, the range. */
+    private static String figure(List<Trial> tries, ToDoubleFunction<Trial> value) {
+        double[] sorted = tries.stream().mapToDouble(value).sorted().toArray();
+        String median = String.format(Locale.ROOT, "%.0f", median(DoubleStream.of(sorted)));
+        return sorted.length == 1
+                ? median
+                : String.format(Locale.ROOT, "%s (%.0f–%.0f)", median, sorted[0], sorted[sorted.length - 1]);
     }
 
     static double median(DoubleStream values) {
         double[] sorted = values.sorted().toArray();
         int middle = sorted.length / 2;
         return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
-    }
-
-    private static double highest(List<Trial> tries, ToDoubleFunction<Trial> value) {
-        return tries.stream().mapToDouble(value).max().orElse(0);
     }
 }

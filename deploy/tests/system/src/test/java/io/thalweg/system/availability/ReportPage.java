@@ -18,6 +18,8 @@ final class ReportPage {
 
     private static final String NOTES = """
 
+            - A figure from one try is an example, not a bound. A figure with a range is the median, minimum and
+              maximum of several tries.
             - A pause is the longest time between two acknowledgements of a partition, about 12 ms in normal
               operation. The result of a try is the longest pause of any partition.
             - *Return* covers the time from the end of the fault until all replicas are in sync and all

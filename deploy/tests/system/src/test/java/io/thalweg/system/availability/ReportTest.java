@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Test;
 
 final class ReportTest {
     @Test
-    void shouldGiveMedianAndHighestOfTheWorstPartitions() {
+    void shouldGiveMedianAndRangeOfTheWorstPartitions() {
         Report report = new Report(Duration.ofSeconds(6));
         report.add(new Trial(Fault.PAUSE_LEADER, List.of(1.0, 100.0), List.of(7.0, 3.0)));
         report.add(new Trial(Fault.PAUSE_LEADER, List.of(300.0, 2.0), List.of(9.0)));
         report.add(new Trial(Fault.PAUSE_LEADER, List.of(200.0), List.of(8.0)));
 
-        assertThat(report.table()).endsWith("| SIGSTOP of a partition leader | 3 | 200 | 300 | 6500 | 8 | 9 |\n");
+        assertThat(report.table()).endsWith("| SIGSTOP of a partition leader | 3 | 200 (100–300) | 6500 | 8 (7–9) |\n");
     }
 
     @Test
@@ -36,7 +36,7 @@ final class ReportTest {
 
         assertThat(text)
                 .contains(
-                        "| kill -9 of a partition leader | 1 | 1 | 1 | 500 | 7 | 7 |\n",
+                        "| kill -9 of a partition leader | 1 | 1 | 500 | 7 |\n",
                         "After 20 s",
                         "| 3 | 199 ms | 25 ms |\n");
         assertThat(text.lines()).allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(100));

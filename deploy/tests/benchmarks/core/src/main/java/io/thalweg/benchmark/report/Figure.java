@@ -1,5 +1,7 @@
 package io.thalweg.benchmark.report;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.Locale;
 import java.util.function.Function;
 
@@ -26,6 +28,12 @@ final class Figure {
     /** The same with three decimal places, so that a difference of one percent is visible. */
     static String ratio(Spread spread) {
         return withRange(spread, value -> String.format(Locale.ROOT, "%.3f", value));
+    }
+
+    /** Returns a factor of at least 1 with two significant digits. */
+    static String factor(double value) {
+        double rounded = BigDecimal.valueOf(value).round(new MathContext(2)).doubleValue();
+        return String.format(Locale.ROOT, rounded >= ONE_DIGIT ? "%,.0f" : "%.1f", rounded);
     }
 
     private static String withRange(Spread spread, Function<Double, String> format) {

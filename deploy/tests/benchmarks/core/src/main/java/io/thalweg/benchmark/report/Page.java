@@ -1,6 +1,5 @@
 package io.thalweg.benchmark.report;
 
-import io.thalweg.benchmark.load.Metric;
 import io.thalweg.benchmark.plan.Scenario;
 import io.thalweg.benchmark.report.Results.Note;
 import java.io.IOException;
@@ -8,14 +7,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The generated sections of the performance page and the README, and the data file. */
 public final class Page {
     private static final String RANGES = """
             A figure with a range is the median, minimum and maximum of up to %d tries. Any other figure comes from one try.""";
+
+    private static final String RATIOS = """
+            A ratio appears only if both systems have at least three tries, and their ranges do not overlap. The
+            comparison with 256 KB batches is unconfirmed: Kafka's rate varied by a factor of almost two, and a
+            repeat showed no clear difference.""";
+
+    private static final String CONDITIONS = """
+            The data file also lists the CPU use of JIT compilers, waiting systems and other processes during the
+            measurements.""";
 
     private static final String INTRODUCTION = """
             Each system ran three brokers on the same machine. Records have 1 KB, and topics have 12 partitions with
@@ -28,7 +33,8 @@ public final class Page {
             "*Lagging consumer*: a consumer stays 3 s behind a saturated producer. CPU time includes the writes.",
             "*Cold reads* follow a drop of the page cache. The test with 1,000 partitions has just written 500 KB to"
                     + " each, in 16 KB batches, and reports the mean of five partitions.",
-            "The *write pause* is that of the slowest partition, at 1,000 records/s.");
+            "The *write pause* is that of the slowest partition, at 1,000 records/s."
+                    + " [Availability](#availability) measures it in a separate run, with a different setup.");
 
     private static final String KAFKA_CLIENT = """
             Kafka's Java client ran against the [Kafka port](kafka.md) and against Kafka, in the same run as the
@@ -37,17 +43,21 @@ public final class Page {
 
     private static final String TRANSACTIONS = """
             Each loop reads ten records of 100 bytes, writes them back, and commits them with their offsets. The
-            method is that of the [benchmarks](#benchmarks).""";
+            method is that of the [benchmarks](#benchmarks).
+            These figures do not show which system is faster: with one loop, Kafka was mostly waiting, possibly for
+            its retry back-offs, which were not tuned.""";
 
     private static final String LISTENER = """
             The next table compares Thalweg's [listener](listener.md) with Kafka's client on Kafka. In the first two
             rows, the listener is limited to ten records per transaction. By default, it puts all finished records
-            into each transaction.""";
+            into each transaction.
+            Single tries are too noisy to show the cost of exactly-once processing.""";
 
     private static final String README = """
             These figures compare Thalweg with Apache Kafka. Each system ran three brokers with three replicas on the
             same machine. With its defaults, Thalweg syncs a record to disk before it acknowledges it, whereas Kafka
-            acknowledges from the page cache.""";
+            acknowledges from the page cache.
+            The brokers and the client shared the CPUs, and most measurements last only seconds.""";
 
     private static final String README_LINK = "[Performance](docs/performance.md) has the method and more results.";
 
@@ -91,17 +101,19 @@ public final class Page {
                         "## Performance",
                         Markdown.paragraph(README),
                         table(PageTable.README),
+                        Markdown.paragraph(RATIOS),
                         Markdown.paragraph(String.join(" ", notes(Note.MACHINE), tries(), README_LINK))));
     }
 
     private String benchmarks(String figures, String caveat) {
         List<String> method = new ArrayList<>(results.notes(Note.METHOD));
-        method.addAll(conditions());
+        method.add(CONDITIONS);
         method.addAll(results.notes(Note.PROBLEM));
         return Markdown.blocks(
                 "## Benchmarks",
                 Markdown.paragraph(INTRODUCTION),
                 Markdown.paragraph(String.join(" ", notes(Note.MACHINE), notes(Note.DISK), tries(), caveat)),
+                Markdown.paragraph(RATIOS),
                 table(PageTable.HEADLINE),
                 "In the next table, saturated producers use 256 KB batches.",
                 table(PageTable.MORE),
@@ -126,28 +138,5 @@ public final class Page {
     private String tries() {
         int tries = results.maxTries();
         return tries > 1 ? RANGES.formatted(tries) : "Each figure comes from one try.";
-    }
-
-    /** Returns the evidence of how warm the JVMs were, and how idle the rest of the machine was. */
-    private List<String> conditions() {
-        return Stream.of(
-                        condition("JIT compilers", Metric.COMPILER_CORES),
-                        condition("the waiting systems", Metric.STANDBY_CORES),
-                        condition("other processes and the kernel's threads", Metric.FOREIGN_CORES))
-                .flatMap(Optional::stream)
-                .toList();
-    }
-
-    private Optional<String> condition(String user, Metric metric) {
-        String medians = results.systems().stream()
-                .flatMap(system ->
-                        results
-                                .spread(system, metric)
-                                .map(spread -> Figure.of(spread.median()) + " for " + system)
-                                .stream())
-                .collect(Collectors.joining(", "));
-        return medians.isEmpty()
-                ? Optional.empty()
-                : Optional.of("CPUs used by " + user + " in the median measurement: " + medians + ".");
     }
 }

@@ -4,6 +4,7 @@ import io.thalweg.benchmark.load.Metric;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -19,7 +20,9 @@ record PageTable(List<Column> columns, List<Row> rows) {
     private static final Column NATS = new Column("NATS", "NATS");
 
     /** A smaller factor is reported as no difference. */
-    private static final double MIN_FACTOR = 1.03;
+    private static final double MIN_FACTOR = 1.05;
+
+    private static final int MIN_TRIES = 3;
 
     private static final String SMALL = "produce-1kb-12p";
     private static final String LARGE = "large-1kb-12p";
@@ -28,18 +31,22 @@ record PageTable(List<Column> columns, List<Row> rows) {
     private static final Metric COST = Metric.CPU_SECONDS_PER_GIGABYTE;
     private static final Metric EFFICIENCY = Metric.RECORDS_PER_CPU_SECOND;
 
+    /** Scenarios without a ratio, however clear one run is. The text of {@link Page} gives the reason for each. */
+    private static final Set<String> UNCONFIRMED = Set.of(LARGE, "transactions-1", "transactions-32");
+
     private static final Row SMALL_RATE = new Row("Writes with 16 KB batches, records/s", SMALL, RATE);
     private static final Row LARGE_RATE = new Row("Writes with 256 KB batches, records/s", LARGE, RATE);
     private static final Row LARGE_COST = new Row("Writes with 256 KB batches, CPU seconds per GB", LARGE, COST);
-    private static final Row LARGE_P99 =
-            new Row("Writes with 256 KB batches, p99 latency in ms", LARGE, Metric.ACK_P99);
+    private static final Row SUSTAINED = new Row("Writes, the last GB of 20, records/s", "day-20gb", Metric.LAST_PART);
+    private static final Row PACED_P50 =
+            new Row("Writes at 1,000 records/s, median latency in ms", "latency-1000", Metric.ACK_P50);
     private static final Row PACED_P99 =
             new Row("Writes at 1,000 records/s, p99 latency in ms", "latency-1000", Metric.ACK_P99);
     private static final Row HOT_RATE = new Row("Cached reads, records/s", HOT, RATE);
     private static final Row HOT_COST = new Row("Cached reads, records per CPU second", HOT, EFFICIENCY);
 
     static final PageTable README = new PageTable(
-            List.of(THALWEG, KAFKA), List.of(SMALL_RATE, LARGE_RATE, LARGE_COST, LARGE_P99, PACED_P99, HOT_COST));
+            List.of(THALWEG, KAFKA), List.of(SMALL_RATE, LARGE_RATE, SUSTAINED, PACED_P50, PACED_P99, HOT_COST));
 
     static final PageTable HEADLINE = new PageTable(
             List.of(THALWEG, KAFKA, NATS),
@@ -48,9 +55,10 @@ record PageTable(List<Column> columns, List<Row> rows) {
                     new Row("Writes with 16 KB batches, CPU seconds per GB", SMALL, COST),
                     LARGE_RATE,
                     LARGE_COST,
-                    LARGE_P99,
+                    new Row("Writes with 256 KB batches, p99 latency in ms", LARGE, Metric.ACK_P99),
                     new Row("Writes with 256 KB batches, disk bytes per byte and replica", LARGE, Metric.DISK_BYTES),
                     new Row("Writes with 256 KB batches, broker memory in MB", LARGE, Metric.BROKER_MEGABYTES),
+                    PACED_P50,
                     PACED_P99,
                     HOT_RATE,
                     HOT_COST));
@@ -62,7 +70,8 @@ record PageTable(List<Column> columns, List<Row> rows) {
                     new Row("Writes with zstd, records/s", LARGE + "-zstd", RATE),
                     new Row("Writes without fsync, records/s", LARGE + "-os", RATE),
                     new Row("Writes without fsync, CPU seconds per GB", LARGE + "-os", COST),
-                    new Row("Writes, the last GB of 20, records/s", "day-20gb", Metric.LAST_PART),
+                    new Row("Writes, the first GB of 20, records/s", "day-20gb", Metric.FIRST_PART),
+                    SUSTAINED,
                     new Row("Mixed retention, records/s", "mixed-retention", RATE),
                     new Row("Mixed retention, disk bytes per byte and replica", "mixed-retention", Metric.DISK_BYTES),
                     new Row("Lagging consumer, records/s", "consume-behind", RATE),
@@ -129,7 +138,9 @@ record PageTable(List<Column> columns, List<Row> rows) {
             List<String> cells = new ArrayList<>(List.of(row.title));
             shown.forEach(
                     column -> cells.add(spread(results, column, row).map(format).orElse("")));
-            cells.add(verdict(row.metric, median(results, columns.get(0), row), median(results, KAFKA, row)));
+            cells.add(spread(results, columns.get(0), row)
+                    .flatMap(ours -> spread(results, KAFKA, row).map(theirs -> verdict(row, ours, theirs)))
+                    .orElse(""));
             table.append(Markdown.row(cells));
         }
         return table.toString();
@@ -139,18 +150,25 @@ record PageTable(List<Column> columns, List<Row> rows) {
         return results.spread(column.system, row.scenario, row.metric);
     }
 
-    private static double median(Results results, Column column, Row row) {
-        return spread(results, column, row).map(Spread::median).orElse(0.0);
-    }
-
-    private static String verdict(Metric metric, double ours, double theirs) {
-        if (ours == 0 || theirs == 0) {
+    /** Returns the ratio of the medians, or only its direction if the figures do not support a ratio. */
+    static String verdict(Row row, Spread ours, Spread theirs) {
+        if (ours.median() == 0 || theirs.median() == 0) {
             return "";
         }
-        double factor = Math.max(ours / theirs, theirs / ours);
+        double factor = Math.max(ours.median() / theirs.median(), theirs.median() / ours.median());
         if (factor < MIN_FACTOR) {
-            return "equal";
+            return "no clear difference";
         }
-        return Figure.of(factor) + (metric.moreIsBetter() == (ours > theirs) ? " times better" : " times worse");
+        if (UNCONFIRMED.contains(row.scenario)) {
+            return "unconfirmed";
+        }
+        String direction = row.metric.moreIsBetter() == (ours.median() > theirs.median()) ? "better" : "worse";
+        if (ours.count() < MIN_TRIES || theirs.count() < MIN_TRIES) {
+            return direction + ", but too few tries";
+        }
+        if (ours.overlaps(theirs)) {
+            return direction + ", but ranges overlap";
+        }
+        return Figure.factor(factor) + " times " + direction;
     }
 }

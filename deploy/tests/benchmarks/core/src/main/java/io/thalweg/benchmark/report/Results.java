@@ -128,14 +128,6 @@ public final class Results {
         return Spread.ofAny(values(system, scenario, metric).values());
     }
 
-    /** Returns the spread of a metric over all scenarios of a system. */
-    Optional<Spread> spread(String system, Metric metric) {
-        return Spread.ofAny(samples.stream()
-                .filter(sample -> sample.system().equals(system) && sample.metric() == metric)
-                .map(Sample::value)
-                .toList());
-    }
-
     /** Returns the ratio of two systems, try by try. */
     Optional<Spread> ratio(String system, String other, String scenario, Metric metric) {
         Map<Integer, Double> divisors = values(other, scenario, metric);

@@ -86,10 +86,10 @@ final class PageTest {
         results.note(Note.PROBLEM, "Problem.");
 
         assertThat(page())
-                .contains("Machine. Disk.", "- Method.", "- Problem.", "0.50 for Kafka", "(page/figures.tsv)", "Kept.")
-                .contains("| Write pause after `kill -9` of a broker, ms | 90.0 | 900 | 10.0 times better |")
-                .contains("| Cached reads, records per CPU second | 4.00 (3.00–5.00) | 5.00 | 1.25 times worse |")
-                .contains("| Cached reads, records/s | 101 | 100 | equal |")
+                .contains("Machine. Disk.", "- Method.", "- Problem.", "(page/figures.tsv)", "Kept.")
+                .contains("| Write pause after `kill -9` of a broker, ms | 90.0 | 900 | better, but too few tries |")
+                .contains("| Cached reads, records per CPU second | 4.00 (3.00–5.00) | 5.00 | worse, but too few tries |")
+                .contains("| Cached reads, records/s | 101 | 100 | no clear difference |")
                 .contains("The last run did not include these measurements.")
                 .doesNotContain("Stale.", "| NATS |", "Writes with");
         assertThat(Files.readAllLines(directory.resolve("page/figures.tsv"))).hasSize(1 + 7);
@@ -126,7 +126,8 @@ final class PageTest {
 
         assertThat(page()).contains("| Writes with 16 KB batches, records/s | 2.00 (1.00–3.00) | 2.00 (1.00–3.00) |");
         assertThat(Files.readString(readme))
-                .contains("| Writes with 16 KB batches, records/s | 2.00 (1.00–3.00) | 2.00 (1.00–3.00) | equal |")
+                .contains("| Writes with 16 KB batches, records/s | 2.00 (1.00–3.00) | 2.00 (1.00–3.00) |")
+                .contains("| no clear difference |", "A ratio appears only if")
                 .doesNotContain("Stale.")
                 .endsWith("\n\n## Limits\n");
     }
