@@ -37,7 +37,8 @@ final class PageTableTest {
 
     @Test
     void shouldGiveNoRatioForRangesThatTouchOrMediansThatAreClose() {
-        assertThat(PageTable.verdict(RATE, new Spread(200, 101, 300, 3), KAFKA)).isEqualTo("better, but ranges overlap");
+        assertThat(PageTable.verdict(RATE, new Spread(200, 101, 300, 3), KAFKA))
+                .isEqualTo("better, but ranges overlap");
         assertThat(PageTable.verdict(RATE, new Spread(50, 40, 99, 3), KAFKA)).isEqualTo("worse, but ranges overlap");
         assertThat(PageTable.verdict(RATE, thrice(104), KAFKA)).isEqualTo("no clear difference");
     }
@@ -58,7 +59,9 @@ final class PageTableTest {
         page.writeReadme(directory.resolve("README.md"));
 
         assertThat(verdicts(HOME.resolve("docs/performance.md"))).isEqualTo(verdicts(directory.resolve("page.md")));
-        assertThat(verdicts(HOME.resolve("README.md"))).isNotEmpty().isEqualTo(verdicts(directory.resolve("README.md")));
+        assertThat(verdicts(HOME.resolve("README.md")))
+                .isNotEmpty()
+                .isEqualTo(verdicts(directory.resolve("README.md")));
     }
 
     private static Spread thrice(double value) {

@@ -88,7 +88,8 @@ final class PageTest {
         assertThat(page())
                 .contains("Machine. Disk.", "- Method.", "- Problem.", "(page/figures.tsv)", "Kept.")
                 .contains("| Write pause after `kill -9` of a broker, ms | 90.0 | 900 | better, but too few tries |")
-                .contains("| Cached reads, records per CPU second | 4.00 (3.00–5.00) | 5.00 | worse, but too few tries |")
+                .contains(
+                        "| Cached reads, records per CPU second | 4.00 (3.00–5.00) | 5.00 | worse, but too few tries |")
                 .contains("| Cached reads, records/s | 101 | 100 | no clear difference |")
                 .contains("The last run did not include these measurements.")
                 .doesNotContain("Stale.", "| NATS |", "Writes with");
