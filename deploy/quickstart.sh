@@ -6,7 +6,7 @@
 #   quickstart.sh --keep   uses .thalweg/local, and leaves the brokers running
 set -euo pipefail
 
-home=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+home=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 thalweg=$home/deploy/bin/thalweg
 lib=$home/client-sdk/cli/target/thalweg/lib
 topic=jdk-classes
@@ -18,6 +18,8 @@ case "${1:-}" in
 esac
 
 say() { printf '%s\n' "$@"; }
+# BSD wc pads the number.
+lines() { wc -l <"$1" | tr -d ' '; }
 
 build_if_needed() {
   local jar newer=
@@ -88,13 +90,13 @@ say
 "$thalweg" quickstart --dir "$cluster" --input "$work/written.tsv"
 
 "$thalweg" consume "$topic" --from earliest --until-end --format '%k\t%v%n' >"$work/read.tsv"
-LC_ALL=C sort "$work/written.tsv" -o "$work/written.sorted"
-LC_ALL=C sort "$work/read.tsv" -o "$work/read.sorted"
+LC_ALL=C sort "$work/written.tsv" >"$work/written.sorted"
+LC_ALL=C sort "$work/read.tsv" >"$work/read.sorted"
 if ! cmp "$work/written.sorted" "$work/read.sorted"; then
-  say "the records read by another process differ from those written: $(wc -l <"$work/read.tsv") of $(wc -l <"$work/written.tsv") lines" >&2
+  say "the records read by another process differ from those written: $(lines "$work/read.tsv") of $(lines "$work/written.tsv") lines" >&2
   exit 1
 fi
-say "another process read $(wc -l <"$work/read.tsv") records: byte for byte what was written"
+say "another process read $(lines "$work/read.tsv") records: byte for byte what was written"
 say "proved in $(($(date +%s) - started)) s"
 
 say

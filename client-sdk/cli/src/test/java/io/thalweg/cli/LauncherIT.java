@@ -189,8 +189,9 @@ final class LauncherIT {
                 fi
                 for i in 0 1 2; do readlink /proc/$$/fd/$i >&3; done 3> %s
                 """.formatted(seen));
-        String closed = "exec " + HOME.resolve("deploy/bin/thalweg") + " --version <&- >&- 2>&-";
-        ProcessBuilder builder = new ProcessBuilder("bash", "-c", closed);
+        String closed = "exec \"$0\" --version <&- >&- 2>&-";
+        ProcessBuilder builder = new ProcessBuilder(
+                "bash", "-c", closed, HOME.resolve("deploy/bin/thalweg").toString());
         builder.environment().keySet().removeAll(List.of("JAVA_HOME", "THALWEG_JAVA_HOME"));
         builder.environment().merge("PATH", folder.toString(), (path, first) -> first + File.pathSeparator + path);
 
@@ -211,6 +212,25 @@ final class LauncherIT {
                 .contains("the trial run", "everything works without the class archive")
                 .doesNotContain("\tat ");
         assertThat(process.waitFor()).isOne();
+    }
+
+    @Test
+    void shouldFollowLinksToItselfWithAReadlinkThatHasNoOptions() throws Exception {
+        Path readlink = Files.writeString(folder.resolve("readlink"), """
+                #!/usr/bin/env bash
+                [ $# = 1 ] && PATH=${PATH#*:} exec readlink "$1"
+                """);
+        Files.setPosixFilePermissions(readlink, PosixFilePermissions.fromString("rwx------"));
+        Files.createSymbolicLink(folder.resolve("absolute link"), HOME.resolve("deploy/bin/thalweg"));
+        Path link = Files.createSymbolicLink(folder.resolve("relative link"), Path.of("absolute link"));
+        ProcessBuilder builder =
+                launcher().command(link.toString(), "--version").directory(folder.toFile());
+        builder.environment().merge("PATH", folder.toString(), (path, first) -> first + File.pathSeparator + path);
+
+        Process process = builder.start();
+
+        String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(out).isZero();
     }
 
     @Test
