@@ -30,7 +30,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Batches that are left in their files are those that a read returns. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "batches are sent from their files only on Linux")
 class BatchOpenerTest {
     private static final int LARGE = BatchOpener.MIN_RANGE_BYTES;
 

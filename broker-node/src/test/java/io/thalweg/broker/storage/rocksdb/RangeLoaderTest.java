@@ -8,10 +8,12 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,7 +22,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The clock decides whether a transfer counts as slow, so no test depends on the speed of the disk. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs the sendfile of Linux")
 class RangeLoaderTest {
     private static final Path THREAD_IO = Path.of("/proc/thread-self/io");
 
@@ -79,6 +81,15 @@ class RangeLoaderTest {
         assumeTrue(dd.waitFor() == 0 && Files.isReadable(THREAD_IO), "needs GNU dd and I/O accounting");
     }
 
+    private static int pageBytes() throws IOException {
+        try (Stream<String> lines = Files.lines(Path.of("/proc/self/smaps"), StandardCharsets.ISO_8859_1)) {
+            return lines.filter(line -> line.startsWith("KernelPageSize:"))
+                    .mapToInt(line -> Integer.parseInt(line.replaceAll("\\D", "")) << 10)
+                    .min()
+                    .orElse(4 << 10);
+        }
+    }
+
     private static long diskBytes() throws IOException {
         String field = "read_bytes: ";
         return Files.readAllLines(THREAD_IO).stream()
@@ -89,6 +100,7 @@ class RangeLoaderTest {
 
     @Test
     void shouldLoadAnUncachedRangeButNotTheBatchesOfOtherLogs() throws Exception {
+        assumeTrue(pageBytes() <= 16 << 10, "larger memory pages contain too much of the neighboring batches");
         load(0, BATCH_BYTES);
         evict();
         long before = diskBytes();

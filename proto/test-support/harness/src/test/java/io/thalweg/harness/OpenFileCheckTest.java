@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
 
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs /proc")
 @ExtendWith(CurrentContext.class)
 final class OpenFileCheckTest {
     private final OpenFileCheck check = new OpenFileCheck(Path.of("/proc/self/fd"), Duration.ZERO);

@@ -26,6 +26,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Broker 1 is behind the proxy; whoever dials says which place it is. */
 final class ProxyTest {
@@ -161,6 +163,7 @@ final class ProxyTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "depends on when and how Linux reports a TCP reset")
     void shouldTellOfAResetOnlyAfterTheCut() throws IOException {
         try (Socket source = dial(Sources.CLIENTS);
                 Socket target = accept()) {
@@ -219,6 +222,7 @@ final class ProxyTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "depends on when and how Linux reports a TCP reset")
     void shouldRefuseWhileThePortBehindRefusesButNotInACut() throws IOException {
         try (Socket source = dial(Sources.CLIENTS);
                 Socket target = accept()) {

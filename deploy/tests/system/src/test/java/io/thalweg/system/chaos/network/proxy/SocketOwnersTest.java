@@ -25,7 +25,7 @@ final class SocketOwnersTest {
 
     @BeforeEach
     void listen() throws IOException {
-        assumeTrue(Files.isReadable(Path.of("/proc/net/tcp")), "Linux");
+        assumeTrue(Files.isReadable(Path.of("/proc/net/tcp")), "needs /proc/net/tcp");
         server = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"));
     }
 
