@@ -757,6 +757,8 @@
             <environmentVariables>
               <!-- No test, and no process that it starts, may query the instance metadata service. -->
               <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+              <!-- Some tests expect the untranslated error messages of the C library. -->
+              <LANGUAGE>C</LANGUAGE>
             </environmentVariables>
             <groups>${thalweg.test.unit}</groups>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -780,6 +782,8 @@
             <environmentVariables>
               <!-- No test, and no process that it starts, may query the instance metadata service. -->
               <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+              <!-- Some tests expect the untranslated error messages of the C library. -->
+              <LANGUAGE>C</LANGUAGE>
             </environmentVariables>
             <groups>${thalweg.test.integration}</groups>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
