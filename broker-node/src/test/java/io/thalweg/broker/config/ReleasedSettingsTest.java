@@ -1,8 +1,12 @@
 package io.thalweg.broker.config;
 
+import io.thalweg.broker.share.ShareSettingCatalogue;
 import io.thalweg.harness.ReleasedList;
 import io.thalweg.metadata.model.TopicConfig;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +29,16 @@ final class ReleasedSettingsTest {
                 TopicConfig.DEFAULT.everySetting().entrySet().stream()
                         .map(setting -> line(setting.getKey(), setting.getValue()))
                         .toList());
+    }
+
+    @Test
+    void shouldKeepEveryReleasedQueueSettingAndItsDefaultsForBothProtocols() throws IOException {
+        List<String> lines = new ArrayList<>();
+        ShareSettingCatalogue.effective(ShareSettingCatalogue.NATIVE_DEFAULTS)
+                .forEach((key, value) -> lines.add(line("native " + key, value)));
+        ShareSettingCatalogue.effective(Map.of()).forEach((key, value) -> lines.add(line("kafka " + key, value)));
+
+        ReleasedList.assertKept("queue-settings", lines);
     }
 
     private static String line(String key, @Nullable String defaultValue) {

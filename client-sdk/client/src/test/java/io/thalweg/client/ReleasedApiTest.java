@@ -3,6 +3,7 @@ package io.thalweg.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.thalweg.harness.Slow;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
@@ -36,7 +37,17 @@ final class ReleasedApiTest {
     /** Where releases keep the sources that internal classes of the client import. */
     private static final List<String> LIBRARIES = List.of("client-sdk/streams", "proto/transport");
 
-    static List<Arguments> releases() throws IOException {
+    static List<Arguments> latestRelease() throws IOException {
+        List<Arguments> all = releases();
+        return all.subList(all.size() - 1, all.size());
+    }
+
+    static List<Arguments> earlierReleases() throws IOException {
+        List<Arguments> all = releases();
+        return all.subList(0, all.size() - 1);
+    }
+
+    private static List<Arguments> releases() throws IOException {
         return Files.readAllLines(RELEASES).stream()
                 .filter(line -> !line.startsWith("#"))
                 .map(line -> line.split(" "))
@@ -45,8 +56,20 @@ final class ReleasedApiTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("releases")
+    @MethodSource("latestRelease")
     void shouldHaveAllThatReleasedProgramsMayUse(String version, String commit, @TempDir Path folder) throws Exception {
+        assertCompatible(version, commit, folder);
+    }
+
+    /** The latest release has passed this check, so its API includes that of the earlier releases. */
+    @Slow
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("earlierReleases")
+    void shouldKeepTheApiOfEarlierReleases(String version, String commit, @TempDir Path folder) throws Exception {
+        assertCompatible(version, commit, folder);
+    }
+
+    private static void assertCompatible(String version, String commit, Path folder) throws Exception {
         // In CI, a missing commit fails below instead of skipping the test.
         assumeTrue(
                 "true".equals(System.getenv("CI")) || git("cat-file", "-e", commit),

@@ -1,19 +1,28 @@
 package io.thalweg.metadata.apply;
 
+import static io.thalweg.metadata.apply.AccessFixture.bytes;
 import static io.thalweg.metadata.apply.AccessFixture.life;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.metadata.codec.ImageCodec;
 import io.thalweg.metadata.command.AccessChange;
 import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.command.TrimProposal;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.BrokerSecurity;
+import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.metadata.model.access.AccessMode;
+import io.thalweg.metadata.model.access.AccessRule;
+import io.thalweg.metadata.model.access.Operation;
+import io.thalweg.metadata.model.access.PatternType;
 import io.thalweg.metadata.model.access.Permission;
 import io.thalweg.metadata.model.access.Quota;
+import io.thalweg.metadata.model.access.ResourceType;
+import io.thalweg.metadata.model.access.ScramMechanism;
+import io.thalweg.metadata.model.access.ScramVerifier;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +81,41 @@ final class ReleasedImageTest {
         changes.forEach(change -> cluster.accept(AccessFixture.command(cluster.image(), change)));
 
         assertThat(digestAndChecksum(cluster)).isEqualTo("7a4839e2f4bcd06f 375351c8");
+    }
+
+    /** Release 0.3.0 introduced feature level 3. */
+    @Test
+    void shouldHashAndEncodeTrimsTopicsAndAccessAsTheReleaseOfFeatureLevel3() {
+        ClusterFixture cluster = AccessFixture.withBrokers(2, 3);
+        Partition trimmed = cluster.createTopic("trimmed", 1, 1, 2);
+        cluster.accept(new Command.TrimPartitions(
+                cluster.identity(1), List.of(new TrimProposal(trimmed.uid(), trimmed.leaderEpoch(), 70))));
+        cluster.accept(new Command.CreateTopic(
+                new TopicId(new UUID(3, 3)),
+                "__stamped",
+                false,
+                Map.of(
+                        "compression.type", "zstd",
+                        "message.timestamp.type", "LogAppendTime",
+                        "errors.deadletterqueue.group.enable", "true",
+                        "max.message.bytes", "10000000",
+                        "segment.ms", "60000",
+                        "min.insync.replicas", "1"),
+                List.of(List.of(new BrokerId(2)))));
+        var shortSalt = new ScramVerifier(ScramMechanism.SHA_256, bytes(8, 1), 4_096, bytes(32, 2), bytes(32, 3));
+        List<AccessChange> changes = List.of(
+                new AccessChange.CreateUser("ann", false, false, List.of(shortSalt)),
+                new AccessChange.AddRules(List.of(
+                        allow(ResourceType.TRANSACTIONAL_ID, Operation.WRITE),
+                        allow(ResourceType.GROUP, Operation.ALTER_CONFIGS))));
+        changes.forEach(change -> cluster.accept(AccessFixture.command(cluster.image(), change)));
+        cluster.fence(1);
+
+        assertThat(digestAndChecksum(cluster)).isEqualTo("c56a7f68f8e2fb4b b77bac8a");
+    }
+
+    private static AccessRule allow(ResourceType type, Operation operation) {
+        return new AccessRule("ann", type, PatternType.LITERAL, "shop", operation, Permission.ALLOW);
     }
 
     private static String digestAndChecksum(List<Command> log) {
