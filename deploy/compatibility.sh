@@ -16,16 +16,19 @@ home=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$home/deploy/compatibility/builds.sh"
 . "$home/deploy/compatibility/clusters.sh"
 . "$home/deploy/compatibility/kcat.sh"
+. "$home/deploy/compatibility/applications.sh"
 . "$home/deploy/compatibility/artifacts.sh"
 . "$home/deploy/compatibility/sample-data.sh"
 . "$home/deploy/compatibility/stored-data.sh"
 . "$home/deploy/compatibility/rolling-upgrade.sh"
 . "$home/deploy/compatibility/command-line.sh"
 . "$home/deploy/compatibility/transactions.sh"
+. "$home/deploy/compatibility/queues.sh"
 
 check_release() {
   local started=$SECONDS
   check_artifacts
+  if since 0.3.0; then compile_applications; fi
   check_stored_data
   check_rolling_upgrade
   say "compatible with $release, checked in $((SECONDS - started)) s"

@@ -5,7 +5,7 @@
 japicmp_version=0.26.1
 japicmp=$home/.thalweg/japicmp-$japicmp_version-jar-with-dependencies.jar
 
-# japicmp takes a new annotation attribute for an abstract method, even if it has a default. These have one.
+# japicmp takes a new annotation attribute for an abstract method, even if it has a default. 0.3.0 added these.
 attributes_with_defaults='io.thalweg.spring.ThalwegListener#queue();io.thalweg.spring.ThalwegListener#scheduled()'
 
 fetch_japicmp() {
@@ -15,12 +15,13 @@ fetch_japicmp() {
 
 # The client is on the class path so that japicmp sees the methods that classes of the other artifacts inherit from it.
 compare_artifact() { # MODULE
-  local jar
+  local jar excluded=io.thalweg.client.internal
+  since 0.3.0 || excluded+=";$attributes_with_defaults"
   jar=$(artifact "$home" "$1")
   [ -f "$jar" ] || fail "thalweg-$1 was published, but this build has no $jar"
   java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar "$japicmp" --old "$released/artifacts/$1.jar" --new "$jar" \
     --old-classpath "$released/artifacts/client.jar" --new-classpath "$(artifact "$home" client)" \
-    --include "io.thalweg.${1%%-*}" --exclude "io.thalweg.client.internal;$attributes_with_defaults" --ignore-missing-classes \
+    --include "io.thalweg.${1%%-*}" --exclude "$excluded" --ignore-missing-classes \
     --error-on-binary-incompatibility --error-on-source-incompatibility >"$tmp/api" 2>&1 ||
     fail "programs that use thalweg-$1 would not compile or run:" "$(grep -E '!|\*  *(NEW|MODIFIED|REMOVED)|^E' "$tmp/api" | head -n 20)"
   grep -q -E '(UNCHANGED|MODIFIED) (CLASS|INTERFACE)' "$tmp/api" || fail "japicmp compared no class of thalweg-$1"

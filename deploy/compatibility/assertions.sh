@@ -31,6 +31,15 @@ await() { # WHAT COMMAND...
   done
 }
 
+# Repeats a command until it prints the expected text, for a minute at most.
+await_output() { # WHAT EXPECTED COMMAND...
+  local actual deadline=$((SECONDS + 60))
+  until actual=$("${@:3}" 2>"$tmp/err") && [ "$actual" = "$2" ]; do
+    [ "$SECONDS" -lt "$deadline" ] || fail "unexpected $1: expected '$2', but got '$actual'" "$(cat "$tmp/err")"
+    sleep 0.2
+  done
+}
+
 # Runs independent steps at the same time, each with its own $tmp. Most of a step is the start of JVMs, one at a time.
 together() { # FUNCTION...
   local step pid pids=() status=0

@@ -48,8 +48,9 @@ stop_everything() { # EXIT_STATUS
   for pid in ${background[@]+"${background[@]}"}; do kill "$pid" 2>/dev/null || true; done
   [ -n "$cluster" ] || return 0
   touch "$work/enough"
+  stop_applications
   if [ "$1" -ne 0 ]; then
-    for log in "$cluster"/broker-*/server.log; do
+    for log in "$cluster"/broker-*/server.log "$cluster"/*.log; do
       [ ! -f "$log" ] || { say "--- the end of $log"; tail -n 20 "$log"; } >&2
     done
   fi

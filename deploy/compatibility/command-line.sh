@@ -38,6 +38,14 @@ check_commands() { # BUILD
     check_query "$1" whoami
     quietly "$1" topic trim "$topic" --before latest --yes
   fi
+  if since 0.3.0; then
+    quietly "$1" queue alter "$topic-queue" --config order=key
+    quietly "$1" queue reset "$topic-queue" --topic "$topic" --to earliest --yes
+    for query in queue transaction; do check_query "$1" "$query" list; done
+    check_query "$1" queue describe "$topic-queue"
+    check_query "$1" transaction describe native
+    quietly "$1" queue delete "$topic-queue"
+  fi
   quietly "$1" topic delete "$topic"
 }
 

@@ -34,6 +34,12 @@ start_load() {
   await "the group has read its first record" test -s "$work/group"
 }
 
+start_listeners() {
+  quietly old topic create copies --partitions 3
+  start_application Listeners
+  await "the queue has delivered its first record" test -s "$cluster/Listeners.out"
+}
+
 is_healthy() { new cluster health >"$tmp/health" 2>&1; }
 
 upgrade_broker() { # ID stop|kill
@@ -44,16 +50,24 @@ upgrade_broker() { # ID stop|kill
   await "the cluster is healthy after the upgrade of broker $1" is_healthy
 }
 
-# Every record that was sent is in the topic exactly once, and the records of each key are in order.
+read_load() { "$1" consume "$2" --until-end --format '%k=%v%n' >"$tmp/read"; } # BUILD TOPIC
+
 check_load() { # BUILD TOPIC
-  [ -s "$work/$2.sent" ] || fail "nothing was sent to $2"
-  "$1" consume "$2" --until-end --format '%k=%v%n' >"$tmp/read"
-  same "records in $2" <(LC_ALL=C sort "$work/$2.sent") <(LC_ALL=C sort "$tmp/read")
+  read_load "$1" "$2"
+  check_read "$2" "$2"
+}
+
+# Every record that was sent to the topic is in $tmp/read exactly once, and the records of each key are in order.
+check_read() { # TOPIC READ_FROM
+  [ -s "$work/$1.sent" ] || fail "nothing was sent to $1"
+  same "records in $2" <(LC_ALL=C sort "$work/$1.sent") <(LC_ALL=C sort "$tmp/read")
   awk -F= '$2 <= last[$1] { print "record " $2 " of " $1 " follows " last[$1]; wrong = 1 } { last[$1] = $2 } END { exit wrong }' \
     "$tmp/read" >"$tmp/order" || fail "records in $2 are out of order:" "$(head -n 3 "$tmp/order")"
 }
 
-group_has_read_everything() { cmp -s <(LC_ALL=C sort "$work/load.sent") <(LC_ALL=C sort -u "$work/group"); }
+has_whole_load() { cmp -s <(LC_ALL=C sort "$work/load.sent") <(LC_ALL=C sort -u "$1"); } # FILE
+
+load_is_copied() { read_load new copies && has_whole_load "$tmp/read"; }
 
 finish_load() {
   local pid
@@ -64,10 +78,22 @@ finish_load() {
   background=("$reader")
   check_load new load
   if has_kafka_load; then check_load new kafka-load; fi
-  await "the group has read every record" group_has_read_everything
+  await "the group has read every record" has_whole_load "$work/group"
   kill "$reader"
   wait "$reader" || true
   background=()
+}
+
+finish_listeners() {
+  await "the queue has delivered every record" has_whole_load "$cluster/Listeners.out"
+  await "the exactly-once listener has copied every record" load_is_copied
+  finish_application Listeners
+  read_load new copies
+  check_read load copies
+  # A queue may deliver a record again.
+  awk '!seen[$0]++' "$cluster/Listeners.out" >"$tmp/read"
+  check_read load "the queue"
+  passed "during the upgrade, a listener copied each record exactly once, and a queue delivered each key in order"
 }
 
 check_feature_level() {
@@ -93,14 +119,25 @@ check_kafka_records() {
 
 check_rolling_upgrade() {
   if since 0.2.0; then up old rolling 3 --kafka; else up old rolling 3; fi
+  if since 0.3.0; then
+    together write_ended_transactions write_queues
+    open_transactions
+  fi
   start_load
+  if since 0.3.0; then start_listeners; fi
   upgrade_broker 1 stop
   upgrade_broker 2 kill
   upgrade_broker 3 stop
   finish_load
   passed "rolling upgrade: of $(cat "$work"/*load.sent | grep -c '') records, none is lost, duplicated or out of order"
+  if since 0.3.0; then finish_listeners; fi
   check_command_line
-  check_transactions_are_refused
+  if since 0.3.0; then
+    check_open_transactions
+    together check_ended_transactions check_upgraded_queues
+  else
+    check_transactions_are_refused
+  fi
   check_feature_level
   check_kafka_records
   check_transactions

@@ -13,6 +13,9 @@ records() { # BUILD TOPIC
   "$1" consume "$2" --until-end --format '%p %o %T %k=%v%n' | LC_ALL=C sort -k1,1n -k2,2n
 }
 
+# Prints the values of a topic on one line.
+values() { "$1" consume "$2" --until-end | paste -sd' ' -; } # BUILD TOPIC
+
 # Topic history: 100000 records in every codec, of which the group readers has read 70000.
 write_history() {
   local codec archive=()
@@ -70,6 +73,15 @@ write_kafka_group() {
   seq 1001 2000 | quietly kafka_as_ann -P -t of-kafka -p 0 -z zstd
 }
 
+# Topic __stamped has a name and settings of feature level 3. ann gets ACLs for transactions and the settings of queues.
+write_level_3() {
+  quietly old topic create __stamped --config message.timestamp.type=LogAppendTime --config compression.type=zstd
+  seq 1000 | quietly old produce __stamped
+  quietly old acl allow ann --operation write --transactional-id kafka --prefix
+  quietly old acl allow ann --operation alter-configs --group ordered
+  write_ended_transactions
+}
+
 write_cleaned_topics() {
   write_accounts
   write_trimmed
@@ -92,4 +104,8 @@ write_sample_data() {
     groups+=(kafka-readers)
   fi
   together write_history write_cleaned_topics write_access_and_kafka_group
+  since 0.3.0 || return 0
+  topics+=(__stamped ended ordered dead-jobs)
+  groups+=(ended)
+  together write_level_3 write_queues
 }

@@ -23,11 +23,11 @@ dump_topics() {
 
 dump_groups_and_access() {
   local name
-  for name in "${groups[@]}"; do
-    old group describe "$name" --output json | grep -o '"committed":[0-9][0-9]*' >"$directory/offsets-of-$name"
-  done
+  for name in "${groups[@]}"; do committed_offsets "$name" >"$directory/offsets-of-$name"; done
   since 0.2.0 || return 0
   for name in user acl quota; do old "$name" list --output json >"$directory/${name}s"; done
+  since 0.3.0 || return 0
+  old dead-letter list dead-jobs --output json >"$directory/dead-letters"
 }
 
 # Without this, two empty dumps would be equal.
@@ -87,6 +87,9 @@ check_data_directory() {
   same "content of the data directory" "$work/before" "$work/after"
   if since 0.2.0; then together check_ann check_shop check_kafka_group check_compaction_continues; fi
   passed "a data directory of format $format, left by a killed broker, is intact: ${topics[*]}"
+  since 0.3.0 || return 0
+  check_open_transactions
+  together check_ended_transactions check_upgraded_queues
 }
 
 check_backup() {
@@ -96,6 +99,7 @@ check_backup() {
   dump new "$work/after-restore"
   same "content of the restored cluster" "$work/before" "$work/after-restore"
   together check_ann check_shop check_kafka_group
+  if since 0.3.0; then check_restored_queues; fi
   down
   passed "a full and an incremental backup are restored, with offsets, users and ACLs"
 }
@@ -110,6 +114,8 @@ check_stored_data() {
   fi
   dump old "$work/before"
   check_sample_data "$work/before"
+  # A backup would wait for these transactions.
+  if since 0.3.0; then open_transactions; fi
   check_data_directory
   down
   if since 0.2.0; then check_backup; fi

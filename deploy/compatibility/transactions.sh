@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034,SC2154  # The files of this directory share their variables.
-# Checks that clients of the release, which know nothing of transactions, read only committed records.
+# Checks that clients of the release read only committed records, and that its transactions survive an upgrade.
 
 # Before the feature level is raised, older brokers may still rejoin, and they cannot store transactions.
 check_transactions_are_refused() {
@@ -7,11 +7,8 @@ check_transactions_are_refused() {
   grep -q 'features --finalise' "$tmp/out" || fail "the refusal of transactions names no remedy:" "$(cat "$tmp/out")"
 }
 
-check_transactions() {
-  quietly old topic create ledger --partitions 1
-  quietly "${JAVA_HOME:+$JAVA_HOME/bin/}java" -XX:TieredStopAtLevel=1 -cp "$home/$lib/*" \
-    "$home/deploy/compatibility/SampleTransactions.java" "$THALWEG_BOOTSTRAP" ledger
-  say plain | quietly old produce ledger
+# Before 0.3.0, --until-end waits for open transactions.
+read_through_abort() {
   old consume ledger --until-end >"$work/ledger" 2>"$work/ledger.err" &
   background=($!)
   await "the released client has read up to the open transaction" grep -q second "$work/ledger"
@@ -19,5 +16,45 @@ check_transactions() {
   wait "${background[0]}" || fail "the released client failed on a topic with transactions:" "$(cat "$work/ledger.err")"
   background=()
   same "records of a topic with transactions" <(printf '%s\n' first second plain) "$work/ledger"
+}
+
+check_transactions() {
+  quietly old topic create ledger --partitions 1
+  quietly "${JAVA_HOME:+$JAVA_HOME/bin/}java" -XX:TieredStopAtLevel=1 -cp "$home/$lib/*" \
+    "$home/deploy/compatibility/SampleTransactions.java" "$THALWEG_BOOTSTRAP" ledger
+  say plain | quietly old produce ledger
+  if since 0.3.0; then
+    await_output "records before an open transaction" "first second" values old ledger
+    quietly new transaction abort ledger
+    await_output "records of a topic with transactions" "first second plain" values old ledger
+  else
+    read_through_abort
+  fi
   passed "the released command line reads committed transactions, and no open or aborted one"
+}
+
+committed_offsets() { # GROUP
+  old group describe "$1" --output json | grep -o '"committed":[0-9][0-9]*'
+}
+
+# The topic and the group of this name have what applications/Transactions.java committed, and nothing that was aborted.
+# The outcome of a transaction can reach its partitions after the producer has learned it.
+check_committed() { # NAME RECORDS
+  await_output "committed records of $1" "$2" values new "$1"
+  await_output "offset of the group $1" '"committed":1' committed_offsets "$1"
+}
+
+write_ended_transactions() { quietly application Transactions ended; }
+
+check_ended_transactions() { check_committed ended "native kafka"; }
+
+open_transactions() { start_application Transactions open; }
+
+check_open_transactions() {
+  quietly new transaction describe kafka --output json
+  grep -q '"blocksFrom":0' "$tmp/out" || fail "the oldest open transaction does not block consumers:" "$(cat "$tmp/out")"
+  quietly new transaction abort kafka-aborted
+  finish_application Transactions
+  check_committed open "kafka native native-after kafka-after next"
+  passed "transactions that were open during the upgrade commit or abort, with their offsets"
 }

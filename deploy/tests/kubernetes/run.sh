@@ -2,7 +2,7 @@
 # Tests the manifests and the chart under load on a real Kubernetes node. See docs/operations/kubernetes.md#what-is-tested.
 #   run.sh [--image FILE] [--all | VARIANT:SCENARIO,...]...
 # Variants: kustomize-plain, kustomize-tls, helm-plain, helm-tls.
-# The first scenario creates the cluster: install, upgrade-0.2.0, or upgrade-0.1.0 (kustomize-plain only). Any of these may follow:
+# The first scenario creates the cluster: install or upgrade-VERSION (0.1.0: kustomize-plain only). Any of these may follow:
 # restart, eviction, lost-volume, scale, external (TLS only), chart (Helm only), second-cluster (kustomize-plain only).
 # By default, the scenarios are distributed over the variants. --all runs each scenario with every variant that supports it.
 # The default image is the result of `mvn package -DskipTests -Pdist`. Requires kcat, curl, and the requirements of node.sh.
@@ -20,16 +20,17 @@ home=${here%/*/*/*}
 . "$here/scenarios.sh"
 
 default_plan=(
-  "kustomize-plain:upgrade-0.2.0,eviction,scale,second-cluster"
+  "kustomize-plain:upgrade-0.3.0,eviction,scale,second-cluster"
   "kustomize-tls:install,external,lost-volume"
   "helm-plain:install,restart"
   "helm-tls:upgrade-0.2.0,chart,external,scale"
+  "helm-tls:upgrade-0.3.0"
   "kustomize-plain:upgrade-0.1.0"
   "helm-tls:install,eviction,lost-volume"
 )
 common=restart,eviction,lost-volume,scale
 full_plan=(
-  {kustomize,helm}-{plain,tls}:upgrade-0.2.0 kustomize-plain:upgrade-0.1.0
+  {kustomize,helm}-{plain,tls}:upgrade-{0.3.0,0.2.0} kustomize-plain:upgrade-0.1.0
   "kustomize-plain:install,$common,second-cluster" "kustomize-tls:install,$common,external"
   "helm-plain:install,$common,chart" "helm-tls:install,$common,external,chart"
 )
@@ -45,7 +46,7 @@ usage() {
 }
 
 is_valid() { # VARIANT:SCENARIO,...
-  local first='install|upgrade-0\.2\.0' further=${common//,/|}
+  local first='install|upgrade-0\.[23]\.0' further=${common//,/|}
   [[ $1 != kustomize-plain:* ]] || first+='|upgrade-0\.1\.0'
   [[ $1 != *-tls:* ]] || further+='|external'
   [[ $1 != helm-* ]] || further+='|chart'
@@ -98,7 +99,7 @@ done
 images=$(mktemp -d)
 trap 'rm -rf "$images"' EXIT
 build_kcat_image "$images/kcat.tar"
-for version in 0.2.0 0.1.0; do
+for version in 0.3.0 0.2.0 0.1.0; do
   [[ ${plan[*]} != *upgrade-$version* ]] || build_released_image $version "$images/$version.tar"
 done
 options=()

@@ -9,7 +9,7 @@ scenario_install() {
   [ -z "$tls" ] || [ "$(thalweg broker list | grep -c zone-a)" = 3 ] || fail "the brokers do not use the zone as their rack"
 }
 
-# The manifests of the releases have no Kafka port, so kcat starts after the upgrade.
+# A release is deployed without the Kafka port, which the manifests before 0.3.0 lack, so kcat starts after the upgrade.
 scenario_upgrade() { # VERSION
   release=$1
   # The addresses that 0.1.0 advertises resolve only in its own namespace.
