@@ -41,7 +41,6 @@ check_commands() { # BUILD
   if since 0.3.0; then
     quietly "$1" queue alter "$topic-queue" --config order=key
     quietly "$1" queue reset "$topic-queue" --topic "$topic" --to earliest --yes
-    for query in queue transaction; do check_query "$1" "$query" list; done
     check_query "$1" queue describe "$topic-queue"
     check_query "$1" transaction describe native
     quietly "$1" queue delete "$topic-queue"

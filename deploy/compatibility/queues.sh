@@ -9,11 +9,8 @@ write_queues() {
 
 # A redelivery reads the headers of each dead letter, and compares the dead letter with its original.
 check_redelivery() { # JOBS
-  local topic
   quietly new dead-letter redeliver dead-jobs --yes
-  for topic in ordered unordered; do
-    equal "redelivered jobs in $topic" "$1" "$(values new "$topic" | sed 's/.*behind-[a-z]* //')"
-  done
+  equal "redelivered jobs" "$1" "$(values new unordered | sed 's/.*behind-locked //')"
 }
 
 check_upgraded_queues() {

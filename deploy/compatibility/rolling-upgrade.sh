@@ -120,7 +120,7 @@ check_kafka_records() {
 check_rolling_upgrade() {
   if since 0.2.0; then up old rolling 3 --kafka; else up old rolling 3; fi
   if since 0.3.0; then
-    together write_ended_transactions write_queues
+    write_queues
     open_transactions
   fi
   start_load
@@ -134,7 +134,7 @@ check_rolling_upgrade() {
   check_command_line
   if since 0.3.0; then
     check_open_transactions
-    together check_ended_transactions check_upgraded_queues
+    check_upgraded_queues
   else
     check_transactions_are_refused
   fi

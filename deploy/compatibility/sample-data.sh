@@ -105,7 +105,7 @@ write_sample_data() {
   fi
   together write_history write_cleaned_topics write_access_and_kafka_group
   since 0.3.0 || return 0
-  topics+=(__stamped ended ordered dead-jobs)
+  topics+=(__stamped ended dead-jobs)
   groups+=(ended)
   together write_level_3 write_queues
 }
