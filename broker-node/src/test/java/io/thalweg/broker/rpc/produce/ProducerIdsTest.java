@@ -73,6 +73,18 @@ final class ProducerIdsTest {
     }
 
     @Test
+    void shouldKeepTheNewEpochIfABlockOfThePreviousEpochArrivesLate() {
+        ids.next();
+        Proposed late = apply(latest());
+        registerAgain();
+        openSession();
+
+        latest().response().complete(late);
+
+        assertIssuesIds();
+    }
+
+    @Test
     void shouldNameTheCauseOfARejection() {
         registerAgain();
         CompletableFuture<Long> rejected = ids.next();
