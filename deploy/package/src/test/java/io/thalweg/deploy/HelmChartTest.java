@@ -115,7 +115,9 @@ final class HelmChartTest {
     /** {@code helm upgrade --reuse-values} passes only the values that the installed chart had. */
     @Test
     void shouldUseTheDefaultsOfValuesThatAReleasedChartLacks() throws Exception {
-        List<String> released = Files.readAllLines(Path.of("src/test/resources/released/chart-values.txt"));
+        List<String> lines = Files.readAllLines(Path.of("src/test/resources/released/chart-values.txt"));
+        // The oldest chart lacks the most values.
+        List<String> released = lines.subList(0, lines.indexOf("# 0.3.0"));
         String absent = new StrictYaml()
                 .tree(Files.readString(CHART.resolve("values.yaml"))).propertyNames().stream()
                         .filter(name -> released.stream().noneMatch(line -> line.startsWith(name + " ")))
