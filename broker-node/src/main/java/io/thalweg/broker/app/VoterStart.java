@@ -101,7 +101,10 @@ final class VoterStart {
     private MetadataSettings.Timing timing() {
         QuorumSettings quorum = settings.quorum();
         return MetadataSettings.Timing.DEFAULT
-                .withSession(quorum.sessionTimeout())
+                .withSession(
+                        quorum.explicitSessionTimeout()
+                                ? quorum.sessionTimeout()
+                                : MetadataSettings.Timing.DEFAULT.session())
                 .withElection(quorum.electionTimeout());
     }
 

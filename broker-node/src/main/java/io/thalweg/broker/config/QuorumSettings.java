@@ -10,9 +10,11 @@ import java.util.Optional;
  *
  * @param voters all voters, at least one
  * @param sessionTimeout silence after which a broker is fenced
+ * @param explicitSessionTimeout whether the operator has set it; otherwise it depends on the feature level
  * @param electionTimeout silence after which a voter stands for election
  */
-public record QuorumSettings(List<VoterSettings> voters, Duration sessionTimeout, Duration electionTimeout) {
+public record QuorumSettings(
+        List<VoterSettings> voters, Duration sessionTimeout, boolean explicitSessionTimeout, Duration electionTimeout) {
 
     /** Copies the list. */
     public QuorumSettings {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param node who it is
  * @param listeners where it listens
  * @param quorum who holds the metadata
+ * @param repair how the cluster reacts to a sick or dead broker
  * @param bulkBytesPerSecond bound on what is sent to replicas that catch up; {@link #NO_BOUND} for none
  * @param compactionBytesPerSecond bound on what the cleaner reads and appends; {@link #NO_BOUND} for none
  * @param shutdownTimeout bound on a graceful stop
@@ -26,6 +27,7 @@ public record ServerSettings(
         NodeSettings node,
         ListenersSettings listeners,
         QuorumSettings quorum,
+        RepairSettings repair,
         long bulkBytesPerSecond,
         long compactionBytesPerSecond,
         Duration shutdownTimeout,

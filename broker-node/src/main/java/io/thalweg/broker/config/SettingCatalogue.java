@@ -42,7 +42,7 @@ public final class SettingCatalogue {
     private static final String HOST_PORT =
             "HOST:PORT, an IPv6 address in brackets, port 0 to 65535 (0 = any free port)";
     private static final String CONNECTIONS = "a whole number from 1 to 1000000";
-    private static final String DURATION = "a duration such as 500ms, 6s or 5m, from ";
+    static final String DURATION = "a duration such as 500ms, 6s or 5m, from ";
 
     private static final List<Setting> GENERAL = List.of(
             new Setting(CLUSTER_ID, null, "a UUID", "The id of the cluster; the same on all its brokers."),
@@ -143,10 +143,10 @@ public final class SettingCatalogue {
                     "The address on which the console, metrics and health endpoints are served."),
             new Setting(
                     SESSION_TIMEOUT,
-                    "6s",
+                    "2s",
                     DURATION + "2s to 60s",
                     "The time without a heartbeat after which the metadata leader fences this broker and elects new"
-                            + " leaders for its partitions."),
+                            + " leaders for its partitions. Below feature level 4, the default is 6s."),
             new Setting(
                     ELECTION_TIMEOUT,
                     "600ms",
@@ -187,7 +187,11 @@ public final class SettingCatalogue {
 
     /** The catalogue in the order of the manual. */
     public static final List<Setting> ALL = Stream.of(
-                    GENERAL, MonitoringSettings.CATALOGUE, ConsoleSettings.CATALOGUE, SecurityCatalogue.ALL)
+                    GENERAL,
+                    RepairSettings.CATALOGUE,
+                    MonitoringSettings.CATALOGUE,
+                    ConsoleSettings.CATALOGUE,
+                    SecurityCatalogue.ALL)
             .flatMap(List::stream)
             .toList();
 

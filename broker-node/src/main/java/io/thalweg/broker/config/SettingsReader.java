@@ -42,6 +42,7 @@ final class SettingsReader {
         QuorumSettings quorum = new QuorumSettings(
                 voters(),
                 duration(SettingCatalogue.SESSION_TIMEOUT, Duration.ofSeconds(2), Duration.ofMinutes(1)),
+                values.isSet(SettingCatalogue.SESSION_TIMEOUT),
                 duration(SettingCatalogue.ELECTION_TIMEOUT, Duration.ofMillis(100), Duration.ofSeconds(30)));
         Duration shutdown = duration(SettingCatalogue.SHUTDOWN_TIMEOUT, Duration.ZERO, Duration.ofHours(1));
         ListenersSettings listeners = listeners(node.broker(), quorum);
@@ -50,6 +51,7 @@ final class SettingsReader {
                 node,
                 listeners,
                 quorum,
+                repair(),
                 rate(SettingCatalogue.BULK_RATE),
                 rate(SettingCatalogue.COMPACTION_RATE),
                 shutdown,
@@ -59,6 +61,16 @@ final class SettingsReader {
                 values.shown());
         ProbableMistakes.tell(settings, warnings);
         return settings;
+    }
+
+    private RepairSettings repair() throws SettingsException {
+        return new RepairSettings(
+                values.choice(RepairSettings.AUTOMATIC_DEMOTION, new Boolean[] {true, false}),
+                duration(RepairSettings.PROBATION, Duration.ofSeconds(1), Duration.ofMinutes(30)),
+                values.text(RepairSettings.REREPLICATION_AFTER).equalsIgnoreCase("never")
+                        ? null
+                        : duration(RepairSettings.REREPLICATION_AFTER, Duration.ofSeconds(1), Duration.ofDays(30)),
+                rate(RepairSettings.REREPLICATION_RATE));
     }
 
     private @Nullable Duration eraseAfter() throws SettingsException {

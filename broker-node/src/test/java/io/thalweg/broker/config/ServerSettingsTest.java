@@ -34,7 +34,8 @@ class ServerSettingsTest {
         assertThat(settings.node().broker()).isEqualTo(new BrokerId(1));
         assertThat(settings.listeners().client().bind()).isEqualTo(new HostPort("0.0.0.0", 7400));
         assertThat(settings.listeners().mostConnections().client()).isEqualTo(5_000);
-        assertThat(settings.quorum().sessionTimeout()).isEqualTo(Duration.ofSeconds(6));
+        assertThat(settings.quorum().sessionTimeout()).isEqualTo(Duration.ofSeconds(2));
+        assertThat(settings.quorum().explicitSessionTimeout()).isFalse();
         assertThat(settings.bulkBytesPerSecond()).isEqualTo(ServerSettings.NO_BOUND);
         assertThat(settings.shutdownTimeout()).isEqualTo(Duration.ofSeconds(285));
     }

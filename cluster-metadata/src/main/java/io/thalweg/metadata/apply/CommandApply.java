@@ -58,6 +58,16 @@ public final class CommandApply {
         }
 
         @Override
+        public CommandReply degradeBroker(Command.DegradeBroker command) {
+            return DemotionHandler.handle(edit, command);
+        }
+
+        @Override
+        public CommandReply moveLeaders(Command.MoveLeaders command) {
+            return DemotionHandler.handle(edit, command);
+        }
+
+        @Override
         public CommandReply stopBroker(Command.StopBroker command) {
             return StopBrokerHandler.handle(edit, command);
         }

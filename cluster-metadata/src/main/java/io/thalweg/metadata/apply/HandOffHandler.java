@@ -38,12 +38,16 @@ final class HandOffHandler {
         Holder entry = item.target().asHolder();
         if (target == null
                 || target.draining()
+                || target.degraded()
                 || !partition.holders().contains(entry)
                 || !edit.electable(entry)
                 || partition.ledBy(target.id())) {
             return ItemOutcome.rejected(RejectionReason.BROKER_NOT_READY);
         }
-        edit.put(Reassignments.finish(edit, partition.withLeader(target.id(), edit.epoch())));
+        Partition moved = partition.withLeader(target.id(), edit.epoch());
+        Broker previous = edit.broker(proposer.id());
+        boolean degraded = previous != null && previous.degraded();
+        edit.put(Reassignments.finish(edit, degraded ? Election.trim(edit, moved) : moved));
         return ItemOutcome.ACCEPTED;
     }
 }

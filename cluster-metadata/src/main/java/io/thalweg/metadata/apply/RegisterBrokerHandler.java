@@ -8,6 +8,7 @@ import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerRegistration;
 import io.thalweg.metadata.model.BrokerSecurity;
+import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.Partition;
@@ -56,8 +57,8 @@ final class RegisterBrokerHandler {
         }
         // Software below the level drops the field, and must come to the same image.
         boolean keepsSecurity = edit.counters().featureLevel() >= FeatureLevel.ACCESS;
-        edit.put(Broker.registered(
-                keepsSecurity ? registration : registration.withSecurity(BrokerSecurity.NONE), epoch));
+        edit.put(Broker.registered(keepsSecurity ? registration : registration.withSecurity(BrokerSecurity.NONE), epoch)
+                .withDegradation(old == null ? Degradation.NEVER : afterRestart(old.degradation())));
         if (old != null) {
             updatePartitions(old, epoch);
         }
@@ -98,6 +99,17 @@ final class RegisterBrokerHandler {
             }
         }
         return ReportSecurityHandler.refusal(edit, registration.id(), registration.security());
+    }
+
+    /** A restart may have cured the fault. If it has not, the next demotion counts as a relapse. */
+    private Degradation afterRestart(Degradation before) {
+        return before.cause().automatic()
+                ? before.changedTo(
+                        Degradation.Cause.NONE,
+                        "",
+                        edit.index(),
+                        edit.counters().timeMillis())
+                : before;
     }
 
     private CommandReply inUse(String message) {

@@ -9,6 +9,7 @@ import io.thalweg.metadata.command.ReplicaMove;
 import io.thalweg.metadata.command.StoragePosition;
 import io.thalweg.metadata.command.TrimProposal;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.LeaderEpoch;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.StorageSequences;
@@ -35,6 +36,10 @@ final class CommandReader {
                 new Command.DrainBroker(
                         new BrokerId(message.getDrainBroker().getBrokerId()),
                         message.getDrainBroker().getDrain());
+            case DEGRADE_BROKER -> degradeBroker(message.getDegradeBroker());
+            case MOVE_LEADERS ->
+                new Command.MoveLeaders(
+                        ModelReader.identity(message.getMoveLeaders().getBroker()));
             case STOP_BROKER ->
                 new Command.StopBroker(
                         ModelReader.identity(message.getStopBroker().getBroker()));
@@ -68,15 +73,26 @@ final class CommandReader {
                 new Command.Reassign(message.getReassign().getItemsList().stream()
                         .map(CommandReader::move)
                         .toList());
-            case CANCEL_REASSIGN ->
-                new Command.CancelReassign(message.getCancelReassign().getItemsList().stream()
-                        .map(item -> new PartitionVersion(new PartitionUid(item.getPartitionUid()), item.getVersion()))
-                        .toList());
+            case CANCEL_REASSIGN -> cancelReassign(message.getCancelReassign());
             case REMOVE_BROKER ->
                 new Command.RemoveBroker(
                         ModelReader.identity(message.getRemoveBroker().getBroker()));
             case COMMAND_NOT_SET -> new Command.Undecodable("no command that this version knows");
         };
+    }
+
+    private static Command degradeBroker(io.thalweg.proto.v1.DegradeBroker message) {
+        return new Command.DegradeBroker(
+                new BrokerId(message.getBrokerId()),
+                Degradation.Cause.valueOf(message.getCause()),
+                message.getDetail(),
+                message.getPlannedIndex());
+    }
+
+    private static Command cancelReassign(io.thalweg.proto.v1.CancelReassign message) {
+        return new Command.CancelReassign(message.getItemsList().stream()
+                .map(item -> new PartitionVersion(new PartitionUid(item.getPartitionUid()), item.getVersion()))
+                .toList());
     }
 
     private static Command reportSecurity(io.thalweg.proto.v1.ReportSecurity message) {

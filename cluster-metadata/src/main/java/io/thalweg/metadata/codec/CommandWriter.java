@@ -51,6 +51,25 @@ final class CommandWriter implements Command.Handler<io.thalweg.proto.v1.Command
     }
 
     @Override
+    public io.thalweg.proto.v1.Command degradeBroker(Command.DegradeBroker command) {
+        return message()
+                .setDegradeBroker(io.thalweg.proto.v1.DegradeBroker.newBuilder()
+                        .setBrokerId(command.broker().value())
+                        .setCause(command.cause().name())
+                        .setDetail(command.detail())
+                        .setPlannedIndex(command.plannedIndex()))
+                .build();
+    }
+
+    @Override
+    public io.thalweg.proto.v1.Command moveLeaders(Command.MoveLeaders command) {
+        return message()
+                .setMoveLeaders(
+                        io.thalweg.proto.v1.MoveLeaders.newBuilder().setBroker(ModelWriter.write(command.broker())))
+                .build();
+    }
+
+    @Override
     public io.thalweg.proto.v1.Command stopBroker(Command.StopBroker command) {
         return message()
                 .setStopBroker(

@@ -8,6 +8,7 @@ import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerState;
+import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Drain;
 import io.thalweg.metadata.model.LeaderEpoch;
 import io.thalweg.metadata.model.Partition;
@@ -22,6 +23,7 @@ import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.proto.v1.ImageSnapshot;
 import io.thalweg.proto.v1.StoredBroker;
+import io.thalweg.proto.v1.StoredDegradation;
 import io.thalweg.proto.v1.StoredPartition;
 import io.thalweg.proto.v1.StoredReassignment;
 import io.thalweg.proto.v1.StoredTombstone;
@@ -69,7 +71,20 @@ final class ImageReader {
                 state,
                 drain(message),
                 new StorageSequences(message.getStorageSynced(), message.getStorageWritten()),
-                new ProducerBlock(message.getLastProducerRequest(), message.getLastProducerBlock()));
+                new ProducerBlock(message.getLastProducerRequest(), message.getLastProducerBlock()),
+                message.hasDegradation() ? degradation(message.getDegradation()) : Degradation.NEVER);
+    }
+
+    private static Degradation degradation(StoredDegradation message) {
+        if (message.getIndex() <= 0) {
+            throw new IllegalArgumentException("a degradation has no log index");
+        }
+        return new Degradation(
+                Degradation.Cause.valueOf(message.getCause()),
+                message.getDetail(),
+                message.getIndex(),
+                message.getTimeMillis(),
+                message.getCount());
     }
 
     private static Drain drain(StoredBroker message) {

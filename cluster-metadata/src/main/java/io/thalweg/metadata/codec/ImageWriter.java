@@ -4,6 +4,7 @@ import io.thalweg.metadata.codec.access.AccessWriter;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Drain;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
@@ -13,6 +14,7 @@ import io.thalweg.metadata.model.Tombstone;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.proto.v1.ImageSnapshot;
 import io.thalweg.proto.v1.StoredBroker;
+import io.thalweg.proto.v1.StoredDegradation;
 import io.thalweg.proto.v1.StoredFault;
 import io.thalweg.proto.v1.StoredPartition;
 import io.thalweg.proto.v1.StoredReassignment;
@@ -47,8 +49,17 @@ final class ImageWriter {
     }
 
     private static StoredBroker write(Broker broker) {
-        return StoredBroker.newBuilder()
-                .setRegistration(ModelWriter.write(broker.registration()))
+        StoredBroker.Builder message = StoredBroker.newBuilder();
+        Degradation degradation = broker.degradation();
+        if (degradation.index() > 0) {
+            message.setDegradation(StoredDegradation.newBuilder()
+                    .setCause(degradation.cause().name())
+                    .setDetail(degradation.detail())
+                    .setIndex(degradation.index())
+                    .setTimeMillis(degradation.timeMillis())
+                    .setCount(degradation.count()));
+        }
+        return message.setRegistration(ModelWriter.write(broker.registration()))
                 .setBrokerEpoch(broker.epoch().value())
                 .setState(broker.active() ? ACTIVE : FENCED)
                 .setDraining(broker.draining())

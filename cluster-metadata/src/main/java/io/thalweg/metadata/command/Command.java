@@ -4,6 +4,7 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.BrokerRegistration;
 import io.thalweg.metadata.model.BrokerSecurity;
+import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.LeaderEpoch;
 import io.thalweg.metadata.model.PartitionUid;
@@ -36,6 +37,10 @@ public sealed interface Command {
         R fenceBrokers(FenceBrokers command);
 
         R drainBroker(DrainBroker command);
+
+        R degradeBroker(DegradeBroker command);
+
+        R moveLeaders(MoveLeaders command);
 
         R stopBroker(StopBroker command);
 
@@ -86,6 +91,29 @@ public sealed interface Command {
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.registerBroker(this);
+        }
+    }
+
+    /**
+     * Marks a broker as degraded, or as healthy with {@code Cause.NONE}. Sent by the metadata leader or an operator.
+     *
+     * @param plannedIndex the index of the proposer's image; the command is rejected if the mark has changed since
+     */
+    record DegradeBroker(BrokerId broker, Degradation.Cause cause, String detail, long plannedIndex)
+            implements Command {
+
+        @Override
+        public <R> R dispatch(Handler<R> handler) {
+            return handler.degradeBroker(this);
+        }
+    }
+
+    /** Moves the leaderships of a degraded broker whose lease has ended. Sent by the metadata leader. */
+    record MoveLeaders(BrokerIdentity broker) implements Command {
+
+        @Override
+        public <R> R dispatch(Handler<R> handler) {
+            return handler.moveLeaders(this);
         }
     }
 

@@ -5,6 +5,7 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.BrokerRegistration;
 import io.thalweg.metadata.model.BrokerSecurity;
+import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.Reassignment;
@@ -56,6 +57,11 @@ final class EntityHash {
         hash.add(broker.producerBlock().request()).add(broker.producerBlock().firstId());
         if (broker.security() != BrokerSecurity.NONE) {
             hash.add(broker.security().name());
+        }
+        Degradation degradation = broker.degradation();
+        if (degradation.index() > 0) {
+            hash.add(degradation.cause().name()).add(degradation.detail()).add(degradation.index());
+            hash.add(degradation.timeMillis()).add(degradation.count());
         }
         return hash.value();
     }

@@ -5,6 +5,8 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.Reassignment;
+import java.util.Comparator;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * a draining broker at once, and one that a reassignment removes, and goes back to the preferred replica when that one
  * holds everything again.
  *
- * @param target an electable holder that doesn't drain
- * @param atOnce the leader drains or is no replica any more when a reassignment ends; otherwise the leader waits some
+ * @param target an electable holder that is neither draining nor degraded
+ * @param atOnce the leader is draining or degraded, or a reassignment removes it; otherwise the leader waits some
  *     seconds, in case the target goes away again
  */
 public record Succession(BrokerId target, boolean atOnce) {
@@ -30,8 +32,26 @@ public record Succession(BrokerId target, boolean atOnce) {
             return null;
         }
         boolean preferred = best.equals(partition.replicas().get(0));
-        boolean atOnce = leading.draining() || leaves(partition, leading.id(), best);
+        boolean atOnce = leading.draining() || leading.degraded() || leaves(partition, leading.id(), best);
         return atOnce || preferred ? new Succession(best, atOnce) : null;
+    }
+
+    /** Returns the fittest holder that can replace a degraded leader, or null if none is fitter than the leader. */
+    public static @Nullable BrokerId ofDegraded(ClusterImage image, Partition partition) {
+        BrokerId leader = partition.leader();
+        Broker leading = leader == null ? null : image.broker(leader);
+        if (leading == null) {
+            return null;
+        }
+        return image.inSync(partition).stream()
+                .map(id -> Objects.requireNonNull(image.broker(id)))
+                .filter(broker -> !broker.stopping()
+                        && broker.degradation().rank() < leading.degradation().rank())
+                .min(Comparator.comparingLong(
+                                (Broker broker) -> broker.degradation().rank())
+                        .thenComparing(Broker::draining))
+                .map(Broker::id)
+                .orElse(null);
     }
 
     /** Whether a reassignment removes the leader and could end with that one. */
@@ -44,7 +64,11 @@ public record Succession(BrokerId target, boolean atOnce) {
         for (BrokerId replica : partition.replicas()) {
             Holder holder = partition.holder(replica);
             Broker broker = image.broker(replica);
-            if (holder != null && broker != null && !broker.draining() && image.electable(holder)) {
+            if (holder != null
+                    && broker != null
+                    && !broker.draining()
+                    && !broker.degraded()
+                    && image.electable(holder)) {
                 return replica;
             }
         }

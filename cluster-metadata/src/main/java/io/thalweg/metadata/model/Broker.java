@@ -18,13 +18,15 @@ public record Broker(
         BrokerState state,
         Drain drain,
         StorageSequences storage,
-        ProducerBlock producerBlock) {
+        ProducerBlock producerBlock,
+        Degradation degradation) {
 
     /** A broker as it is right after registering at {@code epoch}: fenced, not draining, storage as recovered. */
     public static Broker registered(BrokerRegistration registration, BrokerEpoch epoch) {
         long position = registration.storagePosition();
         StorageSequences storage = new StorageSequences(position, position);
-        return new Broker(registration, epoch, BrokerState.FENCED, Drain.NONE, storage, ProducerBlock.NONE);
+        return new Broker(
+                registration, epoch, BrokerState.FENCED, Drain.NONE, storage, ProducerBlock.NONE, Degradation.NEVER);
     }
 
     public BrokerId id() {
@@ -71,6 +73,11 @@ public record Broker(
         return drain == Drain.STOPPING && active();
     }
 
+    /** Leads and is in sync only where no healthy broker can replace it. */
+    public boolean degraded() {
+        return degradation.rank() > 0;
+    }
+
     public BrokerIdentity identity() {
         return new BrokerIdentity(id(), epoch);
     }
@@ -81,22 +88,26 @@ public record Broker(
     }
 
     public Broker withState(BrokerState next) {
-        return new Broker(registration, epoch, next, drain, storage, producerBlock);
+        return new Broker(registration, epoch, next, drain, storage, producerBlock, degradation);
     }
 
     public Broker withSecurity(BrokerSecurity next) {
-        return new Broker(registration.withSecurity(next), epoch, state, drain, storage, producerBlock);
+        return new Broker(registration.withSecurity(next), epoch, state, drain, storage, producerBlock, degradation);
     }
 
     public Broker withDrain(Drain next) {
-        return new Broker(registration, epoch, state, next, storage, producerBlock);
+        return new Broker(registration, epoch, state, next, storage, producerBlock, degradation);
+    }
+
+    public Broker withDegradation(Degradation next) {
+        return new Broker(registration, epoch, state, drain, storage, producerBlock, next);
     }
 
     public Broker withStorage(StorageSequences next) {
-        return new Broker(registration, epoch, state, drain, next, producerBlock);
+        return new Broker(registration, epoch, state, drain, next, producerBlock, degradation);
     }
 
     public Broker withProducerBlock(ProducerBlock next) {
-        return new Broker(registration, epoch, state, drain, storage, next);
+        return new Broker(registration, epoch, state, drain, storage, next, degradation);
     }
 }

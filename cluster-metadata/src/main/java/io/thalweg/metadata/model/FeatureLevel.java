@@ -55,8 +55,17 @@ public final class FeatureLevel {
     /** Share groups: their rows in {@code __coordinator}, and the calls that brokers forward to each other. */
     public static final int QUEUES = 3;
 
+    /** Degraded brokers, leases of a stated length, and the shorter default session timeout. */
+    public static final int DEMOTION = 4;
+
+    /** New partitions have replicas on brokers that are down, and the replicas of a dead broker are rebuilt. */
+    public static final int FULL_PLACEMENT = 4;
+
+    /** Limits on the state that clients can create. */
+    public static final int CLIENT_LIMITS = 4;
+
     /** The highest level that this software supports. A new cluster starts at it. */
-    public static final int SUPPORTED = 3;
+    public static final int SUPPORTED = 4;
 
     private FeatureLevel() {}
 }
