@@ -10,6 +10,7 @@ import io.thalweg.broker.config.SettingsException;
 import io.thalweg.broker.credential.CredentialFiles;
 import io.thalweg.broker.membership.MetadataSession;
 import io.thalweg.broker.membership.ProcessClock;
+import io.thalweg.broker.membership.Watchdog;
 import io.thalweg.broker.metrics.DirectMemory;
 import io.thalweg.broker.metrics.ImageMeters;
 import io.thalweg.broker.metrics.LaneMeters;
@@ -36,6 +37,7 @@ import io.thalweg.broker.runtime.RuntimePorts;
 import io.thalweg.broker.runtime.RuntimeSettings;
 import io.thalweg.broker.runtime.loop.LoopClock;
 import io.thalweg.broker.runtime.sending.BulkThrottle;
+import io.thalweg.broker.storage.folder.DiskProbe;
 import io.thalweg.broker.storage.folder.FreeSpace;
 import io.thalweg.metadata.app.MetadataNode;
 import io.thalweg.metadata.image.ClusterImage;
@@ -405,9 +407,21 @@ final class NodeBuilder {
             NodeMembership membership, BrokerRuntime runtime, SessionEvents events, BrokerRegistration registration) {
         ImageMeters.register(
                 metrics, () -> view.image().index(), events::appliedIndex, events.offline(), events.underReplicated());
-        NodeHeartbeat heartbeat = new NodeHeartbeat(events, storage, view, self);
+        NodeHeartbeat heartbeat = new NodeHeartbeat(events, storage, view, self, startWatchdog(membership));
         MetadataSession session = membership.session(registration, events, heartbeat, runtime.access()::replica);
         return assembly.add("session", session, session::close);
+    }
+
+    private Watchdog startWatchdog(NodeMembership membership) {
+        DiskProbe file = new DiskProbe(settings.node().dataDirectory());
+        assembly.add("disk probe", file, file::close);
+        var probes = new NodeProbes(file, threads.pool("disk-probe", 1), storage.store(), membership.channels());
+        var watchdog = new Watchdog(
+                self, probes, () -> TimeUnit.NANOSECONDS.toMillis(clock.nanos().getAsLong()));
+        ScheduledExecutorService timer = threads.timer("watchdog");
+        timer.scheduleWithFixedDelay(() -> watchdog.tick(view.image()), 0, Watchdog.TICK_MILLIS, TimeUnit.MILLISECONDS);
+        RoomMeters.diskDelay(metrics, () -> watchdog.vitals().diskMillis());
+        return watchdog;
     }
 
     private BrokerRegistration registration(Listeners listeners, NodePorts bound, MetadataNode voter) {

@@ -1,11 +1,13 @@
 package io.thalweg.broker.app;
 
 import io.thalweg.broker.membership.HeartbeatSource;
+import io.thalweg.broker.membership.Watchdog;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Vitals;
 
 /** What the heartbeats of this broker tell. */
-record NodeHeartbeat(SessionEvents events, NodeStorage storage, ImageView view, BrokerId self)
+record NodeHeartbeat(SessionEvents events, NodeStorage storage, ImageView view, BrokerId self, Watchdog watchdog)
         implements HeartbeatSource {
 
     @Override
@@ -21,6 +23,11 @@ record NodeHeartbeat(SessionEvents events, NodeStorage storage, ImageView view, 
     @Override
     public long storageWritten() {
         return storage.store().writtenSequence();
+    }
+
+    @Override
+    public Vitals vitals() {
+        return watchdog.vitals();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.thalweg.broker.app;
 
+import io.thalweg.broker.config.QuorumSettings;
 import io.thalweg.broker.config.ServerSettings;
 import io.thalweg.broker.config.VoterSettings;
 import io.thalweg.broker.membership.EvidenceSource;
@@ -17,6 +18,7 @@ import io.thalweg.broker.net.VoterChannels;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.peer.PeerSettings;
 import io.thalweg.metadata.app.MetadataNode;
+import io.thalweg.metadata.controller.Supervision;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerRegistration;
 import io.thalweg.metadata.model.Endpoint;
@@ -73,6 +75,11 @@ final class NodeMembership {
                 .toList();
     }
 
+    private long longestSessionMillis() {
+        QuorumSettings quorum = settings.quorum();
+        return quorum.explicitSessionTimeout() ? quorum.sessionTimeout().toMillis() : Supervision.LONG_SESSION_MILLIS;
+    }
+
     BrokerId self() {
         return settings.node().broker();
     }
@@ -104,10 +111,7 @@ final class NodeMembership {
             HeartbeatSource heartbeats,
             EvidenceSource evidence) {
         MembershipSettings membership = new MembershipSettings(
-                settings.node().clusterId(),
-                knownVoters(),
-                registration,
-                settings.quorum().sessionTimeout().multipliedBy(2).toMillis());
+                settings.node().clusterId(), knownVoters(), registration, 2 * longestSessionMillis());
         OwnAddressCheck addresses =
                 new OwnAddressCheck(settings.node().clusterId(), self(), channels, executor, LOG::warn);
         Stream.concat(

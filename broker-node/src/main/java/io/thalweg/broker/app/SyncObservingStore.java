@@ -13,14 +13,19 @@ import io.thalweg.broker.record.LogId;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A store that remembers how far it is synced, for the heartbeats of the session. Everything else is the store's. */
+/** A store that tracks how far it is synced and which writes and syncs are running, for the heartbeats. */
 final class SyncObservingStore implements LogStore {
 
     private final LogStore store;
+    private final AtomicLong operations = new AtomicLong();
+    private final Set<Long> running = ConcurrentHashMap.newKeySet();
     private volatile long syncedSequence;
 
     SyncObservingStore(LogStore store) {
@@ -32,6 +37,17 @@ final class SyncObservingStore implements LogStore {
         return syncedSequence;
     }
 
+    /** Returns the number of the oldest running write or sync, or 0 if none is running. */
+    long oldestOperation() {
+        return running.stream().min(Long::compare).orElse(0L);
+    }
+
+    private Long begin() {
+        Long operation = operations.incrementAndGet();
+        running.add(operation);
+        return operation;
+    }
+
     @Override
     public List<StoredLog> recover() {
         List<StoredLog> recovered = store.recover();
@@ -41,7 +57,12 @@ final class SyncObservingStore implements LogStore {
 
     @Override
     public void write(LogChanges changes) {
-        store.write(changes);
+        Long operation = begin();
+        try {
+            store.write(changes);
+        } finally {
+            running.remove(operation);
+        }
     }
 
     @Override
@@ -51,9 +72,14 @@ final class SyncObservingStore implements LogStore {
 
     @Override
     public long sync() {
-        long synced = store.sync();
-        syncedSequence = synced;
-        return synced;
+        Long operation = begin();
+        try {
+            long synced = store.sync();
+            syncedSequence = synced;
+            return synced;
+        } finally {
+            running.remove(operation);
+        }
     }
 
     @Override

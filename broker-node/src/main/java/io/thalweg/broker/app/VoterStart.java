@@ -2,6 +2,7 @@ package io.thalweg.broker.app;
 
 import io.thalweg.broker.config.HostPort;
 import io.thalweg.broker.config.QuorumSettings;
+import io.thalweg.broker.config.RepairSettings;
 import io.thalweg.broker.config.ServerSettings;
 import io.thalweg.broker.config.VoterSettings;
 import io.thalweg.broker.metrics.MetricsRegistry;
@@ -12,6 +13,7 @@ import io.thalweg.metadata.app.StartRefused;
 import io.thalweg.metadata.app.VoterNetwork;
 import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.Voter;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -100,12 +102,11 @@ final class VoterStart {
 
     private MetadataSettings.Timing timing() {
         QuorumSettings quorum = settings.quorum();
-        return MetadataSettings.Timing.DEFAULT
-                .withSession(
-                        quorum.explicitSessionTimeout()
-                                ? quorum.sessionTimeout()
-                                : MetadataSettings.Timing.DEFAULT.session())
-                .withElection(quorum.electionTimeout());
+        RepairSettings repair = settings.repair();
+        MetadataSettings.Timing timing = MetadataSettings.Timing.DEFAULT
+                .withElection(quorum.electionTimeout())
+                .withProbation(repair.automaticDemotion() ? repair.probation() : Duration.ZERO);
+        return quorum.explicitSessionTimeout() ? timing.withSession(quorum.sessionTimeout()) : timing;
     }
 
     private void onRefused(StartRefusal refusal) {

@@ -1,5 +1,7 @@
 package io.thalweg.broker.membership;
 
+import io.thalweg.metadata.model.Vitals;
+
 /** What a heartbeat tells of this broker. Asked on the session's thread; must not block. */
 public interface HeartbeatSource {
 
@@ -14,4 +16,7 @@ public interface HeartbeatSource {
 
     /** Returns how many partitions this broker leads. */
     int leaders();
+
+    /** Returns the delays of this broker's disk and links. */
+    Vitals vitals();
 }

@@ -23,9 +23,9 @@ public record Lease(long fromNanos, long fromWallMillis, long lengthMillis) {
     private static final long MOST_BACKWARD_STEP_MILLIS = 500;
 
     /**
-     * Returns the lease of an answered heartbeat. It ends well before the session timeout does: a metadata leader
-     * grants it up to a second after it was last known to lead, the next one waits a whole session from then on before
-     * it fences anybody, and a tenth is more than the clocks of two machines drift apart in that time.
+     * Returns the lease from a metadata leader of 0.3.0 or older, which states no length. That leader grants it up to a
+     * second after it was last known to lead, and the next one waits a whole session from then on before it fences a
+     * broker. A tenth of the time allows for clock drift.
      */
     static Lease since(long fromNanos, long fromWallMillis, long sessionTimeoutMillis) {
         return new Lease(fromNanos, fromWallMillis, Math.max(0, sessionTimeoutMillis - PROOF_VALID_MILLIS) * 9 / 10);

@@ -9,6 +9,7 @@ import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerRegistration;
 import io.thalweg.metadata.model.Endpoint;
+import io.thalweg.metadata.model.Vitals;
 import io.thalweg.metadata.model.VoterSet;
 import io.thalweg.proto.v1.Beat;
 import io.thalweg.proto.v1.BeatAnswer;
@@ -290,9 +291,11 @@ public final class MetadataSession implements AutoCloseable {
         private final Endpoint voter;
         private MetadataTransport.Channel channel = NoChannel.INSTANCE;
         private long epoch;
+        private long revocation;
         private long sessionTimeoutMillis;
         private final ArrayDeque<SentHeartbeat> sent = new ArrayDeque<>();
         private long lastHeardNanos = clock.nanos().getAsLong();
+        private long lastCheckNanos = lastHeardNanos;
         private @Nullable ScheduledFuture<?> heartbeatTask;
 
         Attempt(Endpoint voter) {
@@ -344,12 +347,15 @@ public final class MetadataSession implements AutoCloseable {
             epoch = opened.getBrokerEpoch();
             registered = new BrokerEpoch(epoch);
             sessionTimeoutMillis = opened.getSessionTimeoutMillis();
+            if (lease.lengthMillis() > sessionTimeoutMillis) {
+                lease = Lease.NONE;
+            }
             listener.onRegistered(registered);
             if (opened.hasVoters()) {
                 onVoters(VoterCodec.ofProto(opened.getVoters()));
             }
             long interval = Math.max(1, opened.getBeatIntervalMillis());
-            heartbeatTask = executor.scheduleAtFixedRate(this::tryHeartbeat, 0, interval, TimeUnit.MILLISECONDS);
+            heartbeatTask = executor.scheduleWithFixedDelay(this::tryHeartbeat, 0, interval, TimeUnit.MILLISECONDS);
         }
 
         private void onHeartbeatAnswer(BeatAnswer answer) {
@@ -361,7 +367,13 @@ public final class MetadataSession implements AutoCloseable {
             while (heartbeat != null && heartbeat.nanos() != answer.getSentNanos()) {
                 heartbeat = sent.poll();
             }
-            if (heartbeat != null && answer.getLease() && !closed) {
+            if (answer.getRevocation() > revocation) {
+                lease = Lease.NONE;
+                revocation = answer.getRevocation();
+                heartbeat();
+            } else if (heartbeat != null && answer.getLeaseMillis() > 0 && !closed) {
+                lease = new Lease(heartbeat.nanos(), heartbeat.wallMillis(), answer.getLeaseMillis());
+            } else if (heartbeat != null && answer.getLease() && !closed) {
                 lease = Lease.since(heartbeat.nanos(), heartbeat.wallMillis(), sessionTimeoutMillis);
             }
         }
@@ -382,8 +394,14 @@ public final class MetadataSession implements AutoCloseable {
 
         /** After half a session timeout of silence, another voter is tried. */
         private boolean isSilent() {
-            long silent = TimeUnit.NANOSECONDS.toMillis(clock.nanos().getAsLong() - lastHeardNanos);
-            return silent > sessionTimeoutMillis / 2;
+            long now = clock.nanos().getAsLong();
+            long timeout = TimeUnit.MILLISECONDS.toNanos(sessionTimeoutMillis);
+            if (now - lastCheckNanos > timeout / 4 && sent.size() <= 1) {
+                // This process has paused, so the leader has had nothing to respond to.
+                lastHeardNanos = now;
+            }
+            lastCheckNanos = now;
+            return now - lastHeardNanos > timeout / 2;
         }
 
         /**
@@ -403,6 +421,7 @@ public final class MetadataSession implements AutoCloseable {
                 return;
             }
             if (isSilent()) {
+                search.avoid(voter);
                 channel.cancel();
                 return;
             }
@@ -412,6 +431,7 @@ public final class MetadataSession implements AutoCloseable {
                 sent.remove();
             }
             sent.add(heartbeat);
+            Vitals vitals = heartbeats.vitals();
             channel.send(SessionRequest.newBuilder()
                     .setBeat(Beat.newBuilder()
                             .setBrokerEpoch(epoch)
@@ -419,6 +439,9 @@ public final class MetadataSession implements AutoCloseable {
                             .setStorageSynced(heartbeats.storageSynced())
                             .setStorageWritten(heartbeats.storageWritten())
                             .setSentNanos(heartbeat.nanos())
+                            .setDiskDelayMillis(vitals.diskMillis())
+                            .putAllLinkDelayMillis(vitals.linkMillis())
+                            .setRevocation(revocation)
                             .setLeaders(heartbeats.leaders()))
                     .build());
         }

@@ -17,6 +17,13 @@ public final class RoomMeters {
                 .register(metrics.meters());
     }
 
+    /** Registers the delay that the disk watchdog measures. */
+    public static void diskDelay(MetricsRegistry metrics, LongSupplier millis) {
+        Gauge.builder("thalweg.disk.delay.seconds", () -> millis.getAsLong() / 1_000.0)
+                .description("Duration of the last disk probe, or age of the running one")
+                .register(metrics.meters());
+    }
+
     /** Registers the size of that file system. */
     public static void diskSize(MetricsRegistry metrics, LongSupplier totalBytes) {
         Gauge.builder("thalweg.disk.size.bytes", totalBytes::getAsLong)

@@ -4,6 +4,7 @@ import io.thalweg.broker.replication.view.PartitionView;
 import io.thalweg.broker.replication.view.ReplicaStatus;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.DegradedHolders;
 import io.thalweg.metadata.model.Holder;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The holder set that a leader wants. Joins: replicas that are active, not draining, and have everything committed, in
  * the leader's epoch. Leaves: entries that fell behind for too long, whose broker is fenced, or that are suspect and
- * did not catch up; but only if enough validated entries remain, else the set stays and writes wait.
+ * did not catch up; but only if enough validated entries remain, else the set stays and writes wait. A degraded
+ * broker is in the set only while {@link DegradedHolders} needs it.
  */
 final class HolderChange {
     private final PartitionView view;
@@ -42,7 +44,7 @@ final class HolderChange {
      */
     boolean nothingToChange() {
         for (Holder entry : view.holders()) {
-            if (!view.validated(entry) || !stays(entry)) {
+            if (!view.validated(entry) || !stays(entry) || rank(entry.broker()) > 0) {
                 return false;
             }
         }
@@ -65,7 +67,20 @@ final class HolderChange {
                 validated += view.validated(entry) ? 1 : 0;
             }
         }
-        return validated >= view.minIsr() || !strict ? trimmed : grown;
+        if (validated < view.minIsr() && strict) {
+            return grown;
+        }
+        return DegradedHolders.without(trimmed, view.minIsr(), this::rank, this::stopping);
+    }
+
+    private long rank(BrokerId broker) {
+        ReplicaStatus status = view.status(broker);
+        return status == null || broker.equals(leader) ? 0 : status.rank();
+    }
+
+    private boolean stopping(BrokerId broker) {
+        ReplicaStatus status = view.status(broker);
+        return status != null && status.stopping();
     }
 
     /** The committed set, in the order of the replicas, with every replica that may join at its registered epoch. */

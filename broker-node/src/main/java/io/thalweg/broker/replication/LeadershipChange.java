@@ -177,6 +177,7 @@ final class LeadershipChange {
                 && context.view().electable(holder)
                 && status != null
                 && !status.draining()
+                && status.rank() == 0
                 && followers.hasSpace(holder);
     }
 }

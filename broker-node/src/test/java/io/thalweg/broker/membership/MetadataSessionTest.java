@@ -13,6 +13,7 @@ import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.BrokerRegistration;
 import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.RestartKind;
+import io.thalweg.metadata.model.Vitals;
 import io.thalweg.metadata.model.VoterSet;
 import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.FeedEntries;
@@ -237,6 +238,11 @@ final class MetadataSessionTest implements MetadataTransport, MembershipListener
     @Override
     public long storageWritten() {
         return 0;
+    }
+
+    @Override
+    public Vitals vitals() {
+        return Vitals.NONE;
     }
 
     @Override

@@ -62,7 +62,8 @@ final class HolderChangeTest {
                 replicas.add(broker);
             }
             if (random.nextInt(8) > 0) {
-                statuses.put(broker, new ReplicaStatus(epoch(), random.nextInt(8) > 0, random.nextInt(4) == 0, 0));
+                statuses.put(
+                        broker, new ReplicaStatus(epoch(), random.nextInt(8) > 0, random.nextInt(4) == 0, 0, 0, false));
             }
         }
         Collections.shuffle(replicas, random);

@@ -6,6 +6,8 @@ import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.controller.LeaderDuties;
 import io.thalweg.metadata.controller.RecoveryDuty;
+import io.thalweg.metadata.controller.Supervision;
+import io.thalweg.metadata.controller.TermStart;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
@@ -144,7 +146,9 @@ final class SimMetadata {
         term++;
         clock.note("metadata term %s begins", term);
         recovery = new RecoveryDuty();
-        duties = new LeaderDuties(SESSION_MILLIS, TICK_MILLIS, clock.now(), clock.now(), image.index());
+        duties = new LeaderDuties(
+                new Supervision(SESSION_MILLIS, true, 25, TICK_MILLIS, 0),
+                new TermStart(0, 0, clock.now(), clock.now(), image.index()));
         wallOffset = clock.chance(0.2) ? clock.between(-3_600_000, 3_600_000) : 0;
     }
 

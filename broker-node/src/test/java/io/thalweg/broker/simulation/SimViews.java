@@ -42,10 +42,7 @@ final class SimViews {
 
     private static void add(Map<BrokerId, ReplicaStatus> statuses, Partition partition, @Nullable Broker broker) {
         if (broker != null) {
-            statuses.put(
-                    broker.id(),
-                    new ReplicaStatus(
-                            broker.epoch(), broker.active(), broker.draining(), partition.fault(broker.id())));
+            statuses.put(broker.id(), ReplicaStatus.of(broker, partition));
         }
     }
 }

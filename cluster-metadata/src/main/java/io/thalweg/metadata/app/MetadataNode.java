@@ -57,8 +57,7 @@ public final class MetadataNode implements AutoCloseable {
         LeaderSettings leader = new LeaderSettings(
                 settings.clusterId(),
                 settings.self(),
-                settings.timing().session(),
-                settings.timing().heartbeat(),
+                settings.timing().supervision(),
                 settings.timing().electionMin(),
                 SERVED_TIMEOUT,
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),

@@ -2,6 +2,7 @@ package io.thalweg.metadata.app;
 
 import io.thalweg.metadata.consensus.ConsensusSettings;
 import io.thalweg.metadata.consensus.RaftTls;
+import io.thalweg.metadata.controller.Supervision;
 import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.Voter;
 import java.nio.file.Path;
@@ -51,12 +52,30 @@ public record MetadataSettings(
      * @param electionMin a voter without a leader waits at least this long before it stands; at most, half as long
      *     again
      * @param proposal a proposal's outcome is unknown after this long
+     * @param fixedSession whether the session timeout applies at every feature level
+     * @param probation how long a demoted broker must be healthy; zero turns automatic demotion off
      */
-    public record Timing(Duration session, Duration heartbeat, Duration electionMin, Duration proposal) {
+    public record Timing(
+            Duration session,
+            Duration heartbeat,
+            Duration electionMin,
+            Duration proposal,
+            boolean fixedSession,
+            Duration probation) {
 
-        /** Session 6 s, heartbeat 500 ms, election 600 to 900 ms, proposal 5 s. */
+        /** Session 2 s, heartbeat 200 ms, election 600 to 900 ms, proposal 5 s, probation 30 s. */
         public static final Timing DEFAULT = new Timing(
-                Duration.ofSeconds(6), Duration.ofMillis(500), Duration.ofMillis(600), Duration.ofSeconds(5));
+                Duration.ofSeconds(2),
+                Duration.ofMillis(200),
+                Duration.ofMillis(600),
+                Duration.ofSeconds(5),
+                false,
+                Duration.ofSeconds(30));
+
+        /** A fixed session timeout, and no automatic demotion. */
+        public Timing(Duration session, Duration heartbeat, Duration electionMin, Duration proposal) {
+            this(session, heartbeat, electionMin, proposal, true, Duration.ZERO);
+        }
 
         /** Throws {@code IllegalArgumentException} for a session shorter than four heartbeats. */
         public Timing {
@@ -66,14 +85,23 @@ public record MetadataSettings(
             }
         }
 
-        /** The same with another session timeout. */
+        /** The same with a fixed session timeout. */
         public Timing withSession(Duration timeout) {
-            return new Timing(timeout, heartbeat, electionMin, proposal);
+            return new Timing(timeout, heartbeat, electionMin, proposal, true, probation);
         }
 
         /** The same with another election timeout. */
         public Timing withElection(Duration timeout) {
-            return new Timing(session, heartbeat, timeout, proposal);
+            return new Timing(session, heartbeat, timeout, proposal, fixedSession, probation);
+        }
+
+        /** The same with another probation. */
+        public Timing withProbation(Duration time) {
+            return new Timing(session, heartbeat, electionMin, proposal, fixedSession, time);
+        }
+
+        Supervision supervision() {
+            return Supervision.of(session.toMillis(), fixedSession, heartbeat.toMillis(), probation.toMillis());
         }
     }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Determines the commands that the metadata leader must propose on its own: ticks, activating and fencing brokers,
- * forgetting deleted topics, and digests. One instance per term. Pure; confined to one thread.
+ * demotions, forgetting deleted topics, and digests. One instance per term. Pure; confined to one thread.
  *
  * <p>A duty remains due until the image shows its effect, so the caller must not propose a command that is already in
  * flight.
@@ -27,7 +27,11 @@ public final class LeaderDuties {
     static final long DIGEST_GAP = 4_096;
 
     private final long sessionMillis;
+    private final long searchMillis;
     private final long tickMillis;
+    private final int predecessor;
+    private final Leases leases;
+    private final DemotionDuty demotions;
     private final SessionTable sessions = new SessionTable();
     private final Set<BrokerIdentity> dead = new HashSet<>();
     private long listeningSinceMillis;
@@ -35,21 +39,22 @@ public final class LeaderDuties {
     private long nextTickMillis;
     private long lastDigestIndex;
 
-    /**
-     * @param sessionMillis a broker not heard for this long is fenced
-     * @param tickMillis time between two ticks
-     * @param nowMillis monotonic time at which this voter became leader
-     * @param listeningSinceMillis sessions count from then on: no earlier leader was known to lead after it
-     * @param imageIndex index of the image at that time
-     */
-    public LeaderDuties(
-            long sessionMillis, long tickMillis, long nowMillis, long listeningSinceMillis, long imageIndex) {
-        this.sessionMillis = sessionMillis;
-        this.tickMillis = tickMillis;
-        this.listeningSinceMillis = listeningSinceMillis;
-        this.lastRunMillis = nowMillis;
-        this.nextTickMillis = nowMillis;
-        this.lastDigestIndex = imageIndex;
+    public LeaderDuties(Supervision settings, TermStart start) {
+        this.sessionMillis = settings.sessionMillis();
+        this.searchMillis = settings.searchMillis();
+        this.tickMillis = settings.tickMillis();
+        this.predecessor = start.predecessor();
+        this.leases = new Leases(sessionMillis);
+        this.demotions = new DemotionDuty(settings, start, sessions, leases);
+        this.listeningSinceMillis = start.listeningSinceMillis();
+        this.lastRunMillis = start.nowMillis();
+        this.nextTickMillis = start.nowMillis();
+        this.lastDigestIndex = start.imageIndex();
+    }
+
+    /** Leases of this term. The caller reports the commits of due commands to them. */
+    public Leases leases() {
+        return leases;
     }
 
     /** Sessions of this term. */
@@ -77,7 +82,8 @@ public final class LeaderDuties {
     public List<Command> due(ClusterImage image, long nowMillis, long wallMillis) {
         List<Command> due = new ArrayList<>();
         noticeOwnPause(nowMillis);
-        fence(image, nowMillis, due);
+        List<Broker> timedOut = fence(image, nowMillis, due);
+        demotions.due(image, timedOut, nowMillis, due);
         activate(image, nowMillis, due);
         forget(image, due);
         if (image.index() - lastDigestIndex >= DIGEST_GAP) {
@@ -113,20 +119,26 @@ public final class LeaderDuties {
         lastRunMillis = nowMillis;
     }
 
-    private void fence(ClusterImage image, long nowMillis, List<Command> due) {
-        List<BrokerIdentity> over = image.brokers().stream()
+    /** Returns those of the fenced brokers that are silent, but not known to be dead. */
+    private List<Broker> fence(ClusterImage image, long nowMillis, List<Command> due) {
+        List<Broker> over = image.brokers().stream()
                 .filter(Broker::active)
-                .map(Broker::identity)
-                .filter(broker -> dead.contains(broker) || nowMillis - heard(broker) >= sessionMillis)
+                .filter(broker -> dead.contains(broker.identity()) || nowMillis >= deadlineMillis(broker.identity()))
                 .toList();
         if (!over.isEmpty()) {
-            due.add(new Command.FenceBrokers(over));
+            over.forEach(broker -> leases.revoke(broker.id(), nowMillis));
+            due.add(new Command.FenceBrokers(over.stream().map(Broker::identity).toList()));
         }
+        return over.stream().filter(broker -> !dead.contains(broker.identity())).toList();
     }
 
-    private long heard(BrokerIdentity broker) {
+    /** A broker without a session may be healthy, and still waiting for the previous leader to respond. */
+    private long deadlineMillis(BrokerIdentity broker) {
         BrokerSession session = sessions.session(broker);
-        return session == null ? listeningSinceMillis : Math.max(listeningSinceMillis, session.heardMillis());
+        if (session == null) {
+            return listeningSinceMillis + (broker.id().value() == predecessor ? sessionMillis : searchMillis);
+        }
+        return Math.max(listeningSinceMillis, session.heardMillis()) + sessionMillis;
     }
 
     private void activate(ClusterImage image, long nowMillis, List<Command> due) {
@@ -168,10 +180,12 @@ public final class LeaderDuties {
                 .toList();
     }
 
-    /** Whether every one of these brokers that is still active has acted on the image at that index. */
+    /** Whether every one of these brokers that still serves clients has acted on the image at that index. */
     public boolean served(ClusterImage image, Set<BrokerId> brokers, long index) {
         return brokers.stream().map(image::broker).allMatch(broker -> {
-            if (broker == null || !broker.active()) {
+            if (broker == null
+                    || !broker.active()
+                    || broker.degraded() && image.partitionsLedBy(broker.id()).isEmpty()) {
                 return true;
             }
             BrokerSession session = sessions.session(broker.identity());

@@ -17,7 +17,12 @@ public final class LeadershipProof {
         provenMillis = Math.max(provenMillis, submittedMillis);
     }
 
-    /** Whether a lease may be renewed now. */
+    /** Returns how long ago this leader is known to have led. Requires a commit. */
+    long ageMillis(long nowMillis) {
+        return nowMillis - provenMillis;
+    }
+
+    /** Whether a lease of fixed length may be renewed now. */
     public boolean holds(long nowMillis) {
         return provenMillis != Long.MIN_VALUE && nowMillis - provenMillis < VALID_MILLIS;
     }

@@ -1,5 +1,6 @@
 package io.thalweg.metadata.controller;
 
+import io.thalweg.metadata.model.Voter;
 import io.thalweg.metadata.quorum.Leadership;
 
 /**
@@ -12,6 +13,7 @@ public final class Predecessor {
 
     private final long electionMillis;
     private long heardMillis = Long.MAX_VALUE;
+    private int broker;
 
     /**
      * @param electionMillis no voter helps to replace a leader that it heard within this time, unless it was asked to
@@ -26,6 +28,17 @@ public final class Predecessor {
         if (now.silentMillis() != Leadership.FOLLOWS_NONE) {
             heardMillis = nowMillis - now.silentMillis();
         }
+        Voter leader = now.leader();
+        if (leader != null && now.silentMillis() != Leadership.FOLLOWS_NONE) {
+            broker = leader.id();
+        }
+    }
+
+    /** Returns the broker id of the leader that this voter has followed since the last call, or 0. */
+    public int takeBroker() {
+        int followed = broker;
+        broker = 0;
+        return followed;
     }
 
     /** A time after which no voter can have heard the leader before; this voter has just become leader. */

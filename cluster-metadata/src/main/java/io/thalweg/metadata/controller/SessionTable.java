@@ -3,6 +3,7 @@ package io.thalweg.metadata.controller;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.StorageSequences;
+import io.thalweg.metadata.model.Vitals;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.SortedMap;
@@ -23,12 +24,19 @@ public final class SessionTable {
     public void opened(BrokerIdentity broker, long nowMillis) {
         BrokerSession before = session(broker);
         BrokerSession opened = BrokerSession.opened(broker, nowMillis);
-        sessions.put(broker.id(), before == null ? opened : opened.fencedAt(before.neededIndex()));
+        sessions.put(
+                broker.id(),
+                before == null ? opened : opened.fencedAt(before.neededIndex()).withVitals(before.vitals()));
     }
 
     /** The broker was heard. */
     public void heartbeat(BrokerIdentity broker, long imageIndex, StorageSequences storage, long nowMillis) {
         change(broker, session -> session.heartbeat(imageIndex, storage, nowMillis));
+    }
+
+    /** Records the delays that a heartbeat reported. */
+    public void measured(BrokerIdentity broker, Vitals vitals) {
+        change(broker, session -> session.withVitals(vitals));
     }
 
     /** The stream ended; the broker may be alive. */

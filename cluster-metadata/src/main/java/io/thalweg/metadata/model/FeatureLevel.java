@@ -55,7 +55,7 @@ public final class FeatureLevel {
     /** Share groups: their rows in {@code __coordinator}, and the calls that brokers forward to each other. */
     public static final int QUEUES = 3;
 
-    /** Degraded brokers, leases of a stated length, and the shorter default session timeout. */
+    /** Degraded brokers, and the shorter default session timeout. */
     public static final int DEMOTION = 4;
 
     /** New partitions have replicas on brokers that are down, and the replicas of a dead broker are rebuilt. */

@@ -2,6 +2,7 @@ package io.thalweg.metadata.rpc;
 
 import io.thalweg.metadata.controller.LeaderListener;
 import io.thalweg.metadata.controller.Predecessor;
+import io.thalweg.metadata.controller.TermStart;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Voter;
 import io.thalweg.metadata.quorum.Leadership;
@@ -133,10 +134,21 @@ public final class LeaderLoop implements AutoCloseable {
             current = null;
             term = null;
         }
+        if (term != null && term.hasOutdatedTimeout()) {
+            // Brokers learn the session timeout when they open a session.
+            term.end(StatusMapper.reopened());
+            term = null;
+        }
         if (term == null && now.leading()) {
             LOG.info("This voter is the metadata leader in term {}", now.term());
-            term = new LeaderTerm(
-                    now.term(), settings, quorum, thread, probe, listener, predecessor.silentSince(nowMillis));
+            long since = current == null ? predecessor.silentSince(nowMillis) : nowMillis;
+            var start = new TermStart(
+                    settings.self(),
+                    predecessor.takeBroker(),
+                    nowMillis,
+                    since,
+                    quorum.applied().image().index());
+            term = new LeaderTerm(now.term(), settings, quorum, thread, probe, listener, start);
             current = term;
         }
         return term;

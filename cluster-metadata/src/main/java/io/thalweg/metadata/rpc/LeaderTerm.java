@@ -8,9 +8,11 @@ import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.controller.LeaderDuties;
 import io.thalweg.metadata.controller.LeaderListener;
-import io.thalweg.metadata.controller.LeadershipProof;
+import io.thalweg.metadata.controller.Leases;
 import io.thalweg.metadata.controller.ProbePlan;
 import io.thalweg.metadata.controller.RecoveryDuty;
+import io.thalweg.metadata.controller.Supervision;
+import io.thalweg.metadata.controller.TermStart;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerEpoch;
@@ -21,6 +23,7 @@ import io.thalweg.metadata.model.LeaderEpoch;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.StorageSequences;
+import io.thalweg.metadata.model.Vitals;
 import io.thalweg.metadata.model.VoterSet;
 import io.thalweg.metadata.quorum.MetadataQuorum;
 import io.thalweg.metadata.quorum.PortProbe;
@@ -59,7 +62,7 @@ final class LeaderTerm {
     private final PortProbe probe;
     private final LeaderListener listener;
     private final LeaderDuties duties;
-    private final LeadershipProof proof = new LeadershipProof();
+    private final Supervision supervision;
     private final ProbePlan probes = new ProbePlan();
     private final RecoveryDuty recovery = new RecoveryDuty();
     private final ImageFeed.EncodedImages images = new ImageFeed.EncodedImages();
@@ -82,28 +85,38 @@ final class LeaderTerm {
             LeaderThread thread,
             PortProbe probe,
             LeaderListener listener,
-            long listeningSinceMillis) {
+            TermStart start) {
         this.term = term;
         this.settings = settings;
         this.quorum = quorum;
         this.thread = thread;
         this.probe = probe;
         this.listener = listener;
-        this.duties = new LeaderDuties(
-                settings.sessionTimeout().toMillis(),
-                LeaderSettings.TICK_MILLIS,
-                now(),
-                listeningSinceMillis,
-                image().index());
+        this.supervision = settings.supervision().atLevel(image().counters().featureLevel());
+        this.duties = new LeaderDuties(supervision, start);
+    }
+
+    /** Whether a new feature level has changed the session timeout. */
+    boolean hasOutdatedTimeout() {
+        return !supervision.equals(
+                settings.supervision().atLevel(image().counters().featureLevel()));
     }
 
     long term() {
         return term;
     }
 
-    /** Registers the broker through the log, then welcomes it. */
+    /** Registers the broker through the log, then welcomes it. A registered process does not wait for a commit. */
     void open(SessionStream stream, OpenSession request) {
         Command registration = CommandCodec.registration(request.getRegistration());
+        if (registration instanceof Command.RegisterBroker register) {
+            Broker known = image().broker(register.registration().id());
+            if (known != null
+                    && known.incarnation().equals(register.registration().incarnation())) {
+                welcome(stream, request, known.identity());
+                return;
+            }
+        }
         quorum.submit(registration).thenAccept(outcome -> thread.execute(() -> registered(stream, request, outcome)));
     }
 
@@ -121,8 +134,13 @@ final class LeaderTerm {
             return;
         }
         BrokerEpoch epoch = ((CommandReply.Accepted) applied.reply()).brokerEpoch();
-        BrokerIdentity broker =
-                new BrokerIdentity(new BrokerId(request.getRegistration().getBrokerId()), epoch);
+        welcome(
+                stream,
+                request,
+                new BrokerIdentity(new BrokerId(request.getRegistration().getBrokerId()), epoch));
+    }
+
+    private void welcome(SessionStream stream, OpenSession request, BrokerIdentity broker) {
         SessionStream before = streams.put(broker.id(), stream);
         if (before != null) {
             before.fail(broker.equals(before.broker()) ? StatusMapper.reopened() : StatusMapper.replaced());
@@ -131,9 +149,9 @@ final class LeaderTerm {
         VoterSet voters = quorum.voters();
         SessionEvent welcome = SessionEvent.newBuilder()
                 .setOpened(SessionOpened.newBuilder()
-                        .setBrokerEpoch(epoch.value())
-                        .setSessionTimeoutMillis(settings.sessionTimeout().toMillis())
-                        .setBeatIntervalMillis(settings.heartbeatInterval().toMillis())
+                        .setBrokerEpoch(broker.epoch().value())
+                        .setSessionTimeoutMillis(supervision.sessionMillis())
+                        .setBeatIntervalMillis(supervision.heartbeatMillis())
                         .setVoters(VoterCodec.toProto(voters)))
                 .build();
         stream.mustTellVoters(voters.index());
@@ -153,9 +171,15 @@ final class LeaderTerm {
         long synced = Math.max(0, heartbeat.getStorageSynced());
         StorageSequences storage = new StorageSequences(synced, Math.max(synced, heartbeat.getStorageWritten()));
         duties.sessions().heartbeat(broker, heartbeat.getImageIndex(), storage, now());
+        duties.sessions()
+                .measured(broker, new Vitals(heartbeat.getDiskDelayMillis(), heartbeat.getLinkDelayMillisMap()));
+        Leases.Grant grant =
+                duties.leases().renew(broker.id(), heartbeat.getImageIndex(), heartbeat.getRevocation(), now());
         BeatAnswer.Builder answer = BeatAnswer.newBuilder()
                 .setSentNanos(heartbeat.getSentNanos())
-                .setLease(proof.holds(now()))
+                .setLease(grant.fixed())
+                .setLeaseMillis(grant.millis())
+                .setRevocation(grant.revocation())
                 .setMetadataLeader(settings.self());
         VoterSet voters = quorum.voters();
         if (stream.mustTellVoters(voters.index())) {
@@ -214,16 +238,17 @@ final class LeaderTerm {
     /** Does what is due now. */
     void run() {
         ClusterImage image = image();
-        duties.due(image, now(), settings.wallMillis().getAsLong()).forEach(this::propose);
-        recover(image);
+        long now = now();
+        duties.due(image, now, settings.wallMillis().getAsLong()).forEach(command -> propose(command, now));
+        recover(image, now);
         probes.due(duties.unheard(image), now()).forEach(this::probe);
         letGo();
         waits.removeIf(this::finished);
     }
 
-    private void recover(ClusterImage image) {
-        RecoveryDuty.Due due = recovery.due(image, now());
-        due.recoveries().forEach(this::propose);
+    private void recover(ClusterImage image, long nowMillis) {
+        RecoveryDuty.Due due = recovery.due(image, nowMillis);
+        due.recoveries().forEach(command -> propose(command, nowMillis));
         due.questions().forEach((broker, asked) -> {
             SessionStream stream = streams.get(broker.id());
             if (stream != null && broker.equals(stream.broker())) {
@@ -297,11 +322,10 @@ final class LeaderTerm {
         return done;
     }
 
-    private void propose(Command command) {
+    private void propose(Command command, long submitted) {
         if (!underWay.add(command)) {
             return;
         }
-        long submitted = now();
         quorum.submit(command).thenAccept(outcome -> thread.execute(() -> proposed(command, submitted, outcome)));
     }
 
@@ -310,7 +334,7 @@ final class LeaderTerm {
             return;
         }
         if (outcome instanceof ProposalOutcome.Applied applied) {
-            proof.committed(submitted);
+            duties.leases().committed(submitted, applied.index());
             if (applied.reply().accepted()) {
                 underWay.remove(command);
                 accepted(command, applied.index());
@@ -328,6 +352,10 @@ final class LeaderTerm {
             fence.brokers().forEach(broker -> tellFenced(broker, index));
         } else if (command instanceof Command.ActivateBroker activate) {
             LOG.info("Broker {} is active at {}", activate.broker(), index);
+        } else if (command instanceof Command.DegradeBroker mark && mark.cause().automatic()) {
+            LOG.warn("Demoted broker {} at {} ({}): {}", mark.broker(), index, mark.cause(), mark.detail());
+        } else if (command instanceof Command.DegradeBroker mark) {
+            LOG.info("Broker {} has completed its probation at {}", mark.broker(), index);
         } else if (command instanceof Command.RecoverLeader recover) {
             Partition partition = image().partition(recover.partition());
             LOG.warn(

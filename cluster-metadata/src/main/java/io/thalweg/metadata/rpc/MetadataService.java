@@ -29,6 +29,8 @@ import io.thalweg.proto.v1.DescribeVotersResponse;
 import io.thalweg.proto.v1.MetadataServiceGrpc.MetadataServiceImplBase;
 import io.thalweg.proto.v1.PrepareVoterRequest;
 import io.thalweg.proto.v1.PrepareVoterResponse;
+import io.thalweg.proto.v1.ProbeLinkRequest;
+import io.thalweg.proto.v1.ProbeLinkResponse;
 import io.thalweg.proto.v1.ProposeRequest;
 import io.thalweg.proto.v1.ProposeResponse;
 import io.thalweg.proto.v1.ReleaseVoterRequest;
@@ -225,6 +227,12 @@ public final class MetadataService extends MetadataServiceImplBase {
         host.release(request.getPeerId())
                 .thenApply(nothing -> ReleaseVoterResponse.getDefaultInstance())
                 .whenComplete(answering(response));
+    }
+
+    @Override
+    public void probeLink(ProbeLinkRequest request, StreamObserver<ProbeLinkResponse> response) {
+        response.onNext(ProbeLinkResponse.getDefaultInstance());
+        response.onCompleted();
     }
 
     private boolean isOtherCluster(String clusterId, StreamObserver<?> response) {

@@ -28,6 +28,7 @@ public final class PeerMethods {
                     MetadataServiceGrpc.getProposeVotersMethod(),
                     MetadataServiceGrpc.getPrepareVoterMethod(),
                     MetadataServiceGrpc.getReleaseVoterMethod(),
+                    MetadataServiceGrpc.getProbeLinkMethod(),
                     PeerStatisticsServiceGrpc.getReportStatisticsMethod(),
                     PeerStatisticsServiceGrpc.getReportGroupsMethod(),
                     PeerStatisticsServiceGrpc.getCountRecordsMethod(),

@@ -63,8 +63,7 @@ public final class PartitionViews {
             Map<BrokerId, ReplicaStatus> statuses, ClusterImage image, Partition partition, BrokerId id) {
         Broker broker = image.broker(id);
         if (broker != null) {
-            statuses.put(
-                    id, new ReplicaStatus(broker.epoch(), broker.active(), broker.draining(), partition.fault(id)));
+            statuses.put(id, ReplicaStatus.of(broker, partition));
         }
     }
 }

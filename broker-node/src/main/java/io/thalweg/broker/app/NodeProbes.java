@@ -1,0 +1,45 @@
+package io.thalweg.broker.app;
+
+import io.thalweg.broker.membership.Watchdog;
+import io.thalweg.broker.net.VoterChannels;
+import io.thalweg.broker.rpc.peer.PeerSettings;
+import io.thalweg.broker.storage.folder.DiskProbe;
+import io.thalweg.metadata.model.Broker;
+import io.thalweg.metadata.model.Endpoint;
+import io.thalweg.proto.v1.MetadataServiceGrpc;
+import io.thalweg.proto.v1.ProbeLinkRequest;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/** Connects the {@link Watchdog} to this broker's disk and peers. */
+record NodeProbes(DiskProbe file, Executor diskThread, SyncObservingStore store, VoterChannels channels)
+        implements Watchdog.Probes {
+
+    private static final long PING_TIMEOUT_MILLIS = 5_000;
+
+    @Override
+    public CompletableFuture<?> disk() {
+        return CompletableFuture.runAsync(file::run, diskThread);
+    }
+
+    @Override
+    public CompletableFuture<?> ping(Broker peer) {
+        try {
+            Endpoint endpoint = Objects.requireNonNull(peer.listener(PeerSettings.LISTENER));
+            return channels.call(
+                    endpoint,
+                    MetadataServiceGrpc.getProbeLinkMethod(),
+                    ProbeLinkRequest.getDefaultInstance(),
+                    PING_TIMEOUT_MILLIS);
+        } catch (RuntimeException e) {
+            // A peer that advertises an invalid address must not stop this broker.
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    @Override
+    public long storeOperation() {
+        return store.oldestOperation();
+    }
+}

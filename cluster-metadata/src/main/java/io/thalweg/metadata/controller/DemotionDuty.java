@@ -1,0 +1,167 @@
+package io.thalweg.metadata.controller;
+
+import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.image.Succession;
+import io.thalweg.metadata.model.Broker;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Degradation;
+import io.thalweg.metadata.model.Degradation.Cause;
+import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.Vitals;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Marks sick brokers as degraded, moves their leaderships, and clears the mark after a probation. Clocks decide only
+ * when these steps happen; each is safe for the data at any time. One instance per term, so a new metadata leader
+ * restarts the probations. Pure; confined to one thread.
+ */
+final class DemotionDuty {
+
+    static final long MAX_PROBATION_MILLIS = 30 * 60_000;
+
+    private static final long SAMPLE_MILLIS = 100;
+    private static final long REPEAT_MILLIS = 1_000;
+    /** A broker counts as sick for this long after a finding. */
+    private static final long SICK_MILLIS = 5_000;
+    /** A broker that an operator has demoted has this long to hand off its partitions, which interrupts nothing. */
+    private static final long HAND_OFF_MILLIS = 2_000;
+
+    private final Supervision settings;
+    private final SessionTable sessions;
+    private final Leases leases;
+    private final Outliers outliers;
+    private final Map<BrokerId, History> histories = new HashMap<>();
+    private long nextSampleMillis = Long.MIN_VALUE;
+
+    private static final class History {
+        private long markIndex = -1;
+        private long markedMillis;
+        private long healthySinceMillis;
+        private long sickUntilMillis = Long.MIN_VALUE;
+        private long nextProposalMillis = Long.MIN_VALUE;
+        private long scannedIndex;
+        private boolean replaceable;
+    }
+
+    DemotionDuty(Supervision settings, TermStart start, SessionTable sessions, Leases leases) {
+        this.settings = settings;
+        this.sessions = sessions;
+        this.leases = leases;
+        this.outliers = new Outliers(settings, start);
+    }
+
+    /** @param timedOut the brokers that are being fenced for silence */
+    void due(ClusterImage image, List<Broker> timedOut, long nowMillis, List<Command> due) {
+        if (image.counters().featureLevel() < FeatureLevel.DEMOTION) {
+            return;
+        }
+        histories.keySet().removeIf(id -> image.broker(id) == null);
+        Map<BrokerId, Outliers.Finding> findings =
+                settings.probationMillis() > 0 ? findings(image, timedOut, nowMillis) : Map.of();
+        image.brokers().forEach(broker -> track(broker, findings.containsKey(broker.id()), nowMillis));
+        for (Broker broker : image.brokers()) {
+            History history = history(broker);
+            Outliers.Finding change = change(image, broker, findings.get(broker.id()), nowMillis);
+            if (change != null && nowMillis >= history.nextProposalMillis) {
+                history.nextProposalMillis = nowMillis + REPEAT_MILLIS;
+                due.add(new Command.DegradeBroker(broker.id(), change.cause(), change.detail(), image.index()));
+            }
+            if (mustMoveLeaders(image, broker, nowMillis) && leases.revoke(broker.id(), nowMillis)) {
+                due.add(new Command.MoveLeaders(broker.identity()));
+            }
+        }
+    }
+
+    private Map<BrokerId, Outliers.Finding> findings(ClusterImage image, List<Broker> timedOut, long nowMillis) {
+        Map<BrokerId, Outliers.Finding> findings = new HashMap<>();
+        if (nowMillis >= nextSampleMillis) {
+            nextSampleMillis = nowMillis + SAMPLE_MILLIS;
+            findings.putAll(outliers.examine(image, sessions, nowMillis));
+        }
+        for (Broker broker : timedOut) {
+            long heard = sessions.all().stream()
+                    .filter(session -> nowMillis - session.heardMillis() < settings.sessionMillis() / 2)
+                    .count();
+            if (2 * heard > image.brokers().stream().filter(Broker::active).count()) {
+                findings.put(
+                        broker.id(),
+                        new Outliers.Finding(
+                                Cause.UNRESPONSIVE, "it sent no heartbeat for " + settings.sessionMillis() + " ms"));
+            }
+        }
+        return findings;
+    }
+
+    private void track(Broker broker, boolean sick, long nowMillis) {
+        History history = history(broker);
+        if (history.markIndex != broker.degradation().index()) {
+            history.markIndex = broker.degradation().index();
+            history.markedMillis = nowMillis;
+            history.healthySinceMillis = nowMillis;
+            history.nextProposalMillis = nowMillis;
+        }
+        if (sick) {
+            history.sickUntilMillis = nowMillis + SICK_MILLIS;
+        }
+        BrokerSession session = sessions.session(broker.identity());
+        Vitals vitals = session == null ? null : session.vitals();
+        if (sick || !broker.active() || vitals == null || vitals.diskMillis() >= Outliers.STALL_MILLIS) {
+            history.healthySinceMillis = nowMillis;
+        }
+    }
+
+    /** Returns the mark that the broker should get, or null to leave it. */
+    private Outliers.@Nullable Finding change(
+            ClusterImage image, Broker broker, Outliers.@Nullable Finding finding, long nowMillis) {
+        Degradation mark = broker.degradation();
+        if (finding == null) {
+            boolean cured =
+                    mark.cause().automatic() && nowMillis - history(broker).healthySinceMillis >= probationMillis(mark);
+            return cured ? new Outliers.Finding(Cause.NONE, "") : null;
+        }
+        if (finding.cause() == Cause.STALLED_DISK
+                && mark.cause() != Cause.STALLED_DISK
+                && mark.cause() != Cause.OPERATOR) {
+            return finding;
+        }
+        Stream<Broker> degraded = image.brokers().stream().filter(other -> other.active() && other.degraded());
+        Predicate<Broker> sick = other -> nowMillis < history(other).sickUntilMillis;
+        if (broker.degraded()) {
+            // A new mark ranks this broker behind one that has recovered in the meantime.
+            return degraded.anyMatch(other -> other.degradation().rank() > mark.rank() && !sick.test(other))
+                    ? finding
+                    : null;
+        }
+        return degraded.filter(sick).count() < Math.max(1, (image.brokers().size() - 1) / 2) ? finding : null;
+    }
+
+    private long probationMillis(Degradation mark) {
+        int doublings = Math.min(Math.max(0, mark.count() - 1), 20);
+        return Math.min(MAX_PROBATION_MILLIS, settings.probationMillis() << doublings);
+    }
+
+    private boolean mustMoveLeaders(ClusterImage image, Broker broker, long nowMillis) {
+        History history = history(broker);
+        boolean handsOff =
+                broker.degradation().cause() == Cause.OPERATOR && nowMillis - history.markedMillis < HAND_OFF_MILLIS;
+        if (!broker.degraded() || handsOff) {
+            return false;
+        }
+        if (history.scannedIndex != image.index()) {
+            history.scannedIndex = image.index();
+            history.replaceable = image.partitionsLedBy(broker.id()).stream()
+                    .anyMatch(partition -> Succession.ofDegraded(image, partition) != null);
+        }
+        return history.replaceable;
+    }
+
+    private History history(Broker broker) {
+        return histories.computeIfAbsent(broker.id(), id -> new History());
+    }
+}

@@ -1,0 +1,39 @@
+package io.thalweg.metadata.controller;
+
+import io.thalweg.metadata.model.FeatureLevel;
+
+/**
+ * How a metadata leader supervises the brokers.
+ *
+ * @param sessionMillis a broker that is silent for this long is fenced
+ * @param fixedSession whether the operator chose that timeout; shorter pauses are then tolerated
+ * @param heartbeatMillis the time between two heartbeats of a broker
+ * @param tickMillis the time between two ticks, which prove the leadership
+ * @param probationMillis how long a demoted broker must be healthy; 0 turns automatic demotion off
+ */
+public record Supervision(
+        long sessionMillis, boolean fixedSession, long heartbeatMillis, long tickMillis, long probationMillis) {
+
+    /** The default session timeout below {@link FeatureLevel#DEMOTION}. */
+    public static final long LONG_SESSION_MILLIS = 6_000;
+
+    /** Less than {@link LeadershipProof#VALID_MILLIS}, so that older brokers have no gaps between their leases. */
+    private static final long MAX_TICK_MILLIS = 800;
+
+    /** Returns settings with a tick interval that suits the session timeout. */
+    public static Supervision of(long sessionMillis, boolean fixedSession, long heartbeatMillis, long probationMillis) {
+        long tickMillis = Math.min(MAX_TICK_MILLIS, sessionMillis / 5);
+        return new Supervision(sessionMillis, fixedSession, heartbeatMillis, tickMillis, probationMillis);
+    }
+
+    /** Returns the settings in effect at a feature level. Level 0 is a new cluster. */
+    public Supervision atLevel(int level) {
+        boolean older = level > 0 && level < FeatureLevel.DEMOTION;
+        return older && !fixedSession ? of(LONG_SESSION_MILLIS, false, heartbeatMillis, probationMillis) : this;
+    }
+
+    /** Returns how long a broker may take to find a new metadata leader. */
+    long searchMillis() {
+        return fixedSession ? sessionMillis : LONG_SESSION_MILLIS;
+    }
+}
