@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param raft Raft, used by voters only
  * @param http metrics and health
  * @param mostConnections how many connections there may be at once
+ * @param reconnectsPerSecond the rate limit of each client port for addresses that keep reconnecting
  */
 public record ListenersSettings(
         ListenerSettings client,
@@ -22,7 +23,8 @@ public record ListenersSettings(
         ListenerSettings peer,
         ListenerSettings raft,
         ListenerSettings http,
-        MostConnections mostConnections) {
+        MostConnections mostConnections,
+        int reconnectsPerSecond) {
 
     /** The ports that serve clients. */
     public List<ListenerSettings> forClients() {

@@ -26,6 +26,7 @@ public final class SettingCatalogue {
     static final String CLIENT_BIND = "listener.client.bind";
     static final String CLIENT_ADVERTISED = "listener.client.advertised";
     static final String CLIENT_CONNECTIONS = "listener.client.connections";
+    static final String CLIENT_RECONNECTS = "listener.client.reconnects.per.second";
     static final String EXTERNAL_BIND = "listener.external.bind";
     static final String EXTERNAL_ADVERTISED = "listener.external.advertised";
     static final String KAFKA_BIND = "listener.kafka.bind";
@@ -82,6 +83,12 @@ public final class SettingCatalogue {
                     "5000",
                     CONNECTIONS,
                     "The maximum number of client connections; further connections are closed immediately."),
+            new Setting(
+                    CLIENT_RECONNECTS,
+                    "1000",
+                    CONNECTIONS,
+                    "The rate at which each client port serves the new connections of addresses that keep"
+                            + " reconnecting; a TLS connection counts as five."),
             new Setting(
                     EXTERNAL_BIND,
                     "",

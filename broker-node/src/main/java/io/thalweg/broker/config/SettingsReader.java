@@ -103,7 +103,8 @@ final class SettingsReader {
                 new ListenerSettings("http", http, http),
                 new ListenersSettings.MostConnections(
                         connections(SettingCatalogue.CLIENT_CONNECTIONS),
-                        connections(SettingCatalogue.PEER_CONNECTIONS)));
+                        connections(SettingCatalogue.PEER_CONNECTIONS)),
+                connections(SettingCatalogue.CLIENT_RECONNECTS));
     }
 
     private @Nullable KafkaSettings kafka() throws SettingsException {
