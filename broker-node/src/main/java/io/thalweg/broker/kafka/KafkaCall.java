@@ -21,6 +21,9 @@ public final class KafkaCall {
         this.version = version;
         this.clientId = clientId;
         this.caller = caller;
+        if (caller != null) {
+            caller.identify(clientId);
+        }
     }
 
     public KafkaConnection connection() {

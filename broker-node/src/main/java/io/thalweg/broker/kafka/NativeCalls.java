@@ -76,7 +76,7 @@ public final class NativeCalls {
                 Runnable::run);
         handlers.execute(context.wrap(() -> {
             try {
-                start(served, request, connection.remoteAddress(), answer);
+                start(served, request, call, answer);
             } catch (RuntimeException e) {
                 answer.completeExceptionally(e);
             }
@@ -86,10 +86,12 @@ public final class NativeCalls {
     }
 
     private <Q, A> void start(
-            ServerMethodDefinition<Q, A> method, Object request, SocketAddress from, CompletableFuture<Object> answer) {
+            ServerMethodDefinition<Q, A> method, Object request, KafkaCall from, CompletableFuture<Object> answer) {
         MethodDescriptor<Q, A> descriptor = method.getMethodDescriptor();
-        LocalCall<Q, A> call = new LocalCall<>(descriptor, from, answer);
-        ServerCall.Listener<Q> listener = method.getServerCallHandler().startCall(call, new Metadata());
+        LocalCall<Q, A> call = new LocalCall<>(descriptor, from.connection().remoteAddress(), answer);
+        Metadata headers = new Metadata();
+        headers.put(AccessGate.CLIENT_ID, from.clientId());
+        ServerCall.Listener<Q> listener = method.getServerCallHandler().startCall(call, headers);
         try {
             listener.onMessage(typeOf(descriptor.getRequestMarshaller()).cast(request));
             listener.onHalfClose();

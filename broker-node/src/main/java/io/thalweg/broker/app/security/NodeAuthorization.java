@@ -8,6 +8,7 @@ import io.thalweg.broker.rpc.authorization.AccessGate;
 import io.thalweg.broker.security.audit.AuditLog;
 import io.thalweg.broker.security.audit.JsonAuditLog;
 import io.thalweg.broker.security.authorization.Authorizer;
+import io.thalweg.broker.security.quota.ClientActivity;
 import io.thalweg.broker.security.quota.Quotas;
 import io.thalweg.metadata.model.BrokerId;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class NodeAuthorization implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeAuthorization.class);
     private static final Logger AUDIT = LoggerFactory.getLogger("thalweg.audit");
+    private static final Logger CLIENTS = LoggerFactory.getLogger(ClientActivity.class);
     private static final long FLUSH_SECONDS = 1;
 
     private final Executor auditWriter;
@@ -53,7 +55,12 @@ public final class NodeAuthorization implements AutoCloseable {
         view.subscribe(authorizer::onImage);
         timer.scheduleWithFixedDelay(audit::endPeriod, 1, 1, TimeUnit.MINUTES);
         timer.scheduleWithFixedDelay(quotas::forgetIdleUsers, 1, 1, TimeUnit.MINUTES);
+        timer.scheduleWithFixedDelay(() -> quotas.activity().report(CLIENTS::warn), 1, 1, TimeUnit.SECONDS);
         AuthorizationMeters.register(metrics, authorizer, quotas, audit);
+    }
+
+    public ClientActivity activity() {
+        return gate.activity();
     }
 
     public AuditLog audit() {

@@ -4,6 +4,7 @@ import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaTransactions;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.produce.ProducerIds;
+import io.thalweg.broker.security.quota.ClientEvent;
 import io.thalweg.broker.transaction.coordinator.EndRequest;
 import io.thalweg.broker.transaction.coordinator.InitRequest;
 import io.thalweg.broker.transaction.coordinator.TransactionRef;
@@ -33,6 +34,7 @@ final class ProducerRequests {
     CompletableFuture<InitProducerIdResponseData> init(InitProducerIdRequestData request, KafkaCall call) {
         String name = request.transactionalId();
         if (name == null || name.isEmpty()) {
+            call.caller().record(ClientEvent.PRODUCER_IDS);
             return initIdempotent();
         }
         TransactionalId id = KafkaTransactions.writable(name, call.caller(), view.image());

@@ -18,6 +18,7 @@ import io.thalweg.broker.security.audit.AuditLog;
 import io.thalweg.broker.security.authentication.Principal;
 import io.thalweg.broker.security.authorization.Authorizer;
 import io.thalweg.broker.security.quota.CallQuota;
+import io.thalweg.broker.security.quota.ClientActivity;
 import io.thalweg.broker.security.quota.Quotas;
 import java.net.SocketAddress;
 import java.util.Objects;
@@ -27,6 +28,13 @@ import java.util.Objects;
  * and passes the {@link Caller} to its handler. Thread-safe, never blocks.
  */
 public final class AccessGate implements ServerInterceptor {
+    /** The header in which a client sends its client id. */
+    public static final Metadata.Key<String> CLIENT_ID =
+            Metadata.Key.of("thalweg-client-id", Metadata.ASCII_STRING_MARSHALLER);
+
+    private static final Metadata.Key<String> USER_AGENT =
+            Metadata.Key.of("user-agent", Metadata.ASCII_STRING_MARSHALLER);
+
     private final MethodTable table = new MethodTable();
     private final Authorizer authorizer;
     private final Quotas quotas;
@@ -36,6 +44,17 @@ public final class AccessGate implements ServerInterceptor {
         this.authorizer = authorizer;
         this.quotas = quotas;
         this.audit = audit;
+    }
+
+    /** This broker's counts of client events. */
+    public ClientActivity activity() {
+        return quotas.activity();
+    }
+
+    /** The unverified client id of a call, or else its user agent; empty if it has neither. */
+    public static String clientId(Metadata headers) {
+        String id = headers.get(CLIENT_ID);
+        return id != null ? id : Objects.requireNonNullElse(headers.get(USER_AGENT), "");
     }
 
     @Override
@@ -50,7 +69,9 @@ public final class AccessGate implements ServerInterceptor {
             if (need == null) {
                 throw new RejectedException(Refusals.unlisted(fullName));
             }
-            return new GuardedCall<>(call, need, admit(call, need), authorizer, audit).start(headers, next);
+            Caller caller = admit(call, need);
+            caller.identify(clientId(headers));
+            return new GuardedCall<>(call, need, caller, authorizer, audit).start(headers, next);
         } catch (RejectedException e) {
             close(call, e.failure());
             return new ServerCall.Listener<>() {};
@@ -84,7 +105,7 @@ public final class AccessGate implements ServerInterceptor {
             audit.record(AuditEvent.refused(actor, method, "", "too many connections"));
             throw new RejectedException(Refusals.tooManyConnections(actor.user()));
         }
-        return new Caller(actor, method, authorizer, quota);
+        return new Caller(actor, method, authorizer, quota, activity());
     }
 
     static void close(ServerCall<?, ?> call, Failure failure) {

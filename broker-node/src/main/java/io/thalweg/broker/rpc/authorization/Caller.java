@@ -8,6 +8,9 @@ import io.thalweg.broker.security.authorization.Authorizer;
 import io.thalweg.broker.security.authorization.Grants;
 import io.thalweg.broker.security.authorization.Right;
 import io.thalweg.broker.security.quota.CallQuota;
+import io.thalweg.broker.security.quota.ClientActivity;
+import io.thalweg.broker.security.quota.ClientEvent;
+import io.thalweg.broker.security.quota.ClientIdentity;
 import io.thalweg.broker.security.quota.Direction;
 import io.thalweg.broker.security.quota.Throttle;
 import io.thalweg.metadata.model.TopicId;
@@ -35,16 +38,19 @@ public final class Caller {
     private final String method;
     private final Authorizer authorizer;
     private final CallQuota quota;
+    private final ClientActivity activity;
     private final AtomicBoolean ended = new AtomicBoolean();
+    private volatile String clientId = "";
     private volatile boolean checked;
     private volatile boolean refused;
     private volatile @Nullable Runnable unsubscribe;
 
-    Caller(Actor actor, String method, Authorizer authorizer, CallQuota quota) {
+    Caller(Actor actor, String method, Authorizer authorizer, CallQuota quota, ClientActivity activity) {
         this.actor = actor;
         this.method = method;
         this.authorizer = authorizer;
         this.quota = quota;
+        this.activity = activity;
     }
 
     /** The caller of the call that this thread handles. There is no default: without the gate nothing is served. */
@@ -54,6 +60,26 @@ public final class Caller {
 
     public Actor actor() {
         return actor;
+    }
+
+    /** Sets the client id from the request's header, before the handler runs. */
+    public void identify(String id) {
+        clientId = id;
+    }
+
+    /** The user, client id and address. */
+    public ClientIdentity client() {
+        return new ClientIdentity(actor.user(), clientId, actor.address());
+    }
+
+    /** Attributes an event to this client, even after the call has ended. */
+    public void record(ClientEvent event) {
+        activity.record(event, client());
+    }
+
+    /** Attributes an event that a limit rejected to this client. */
+    public void recordRejected(ClientEvent event) {
+        activity.recordRejected(event, client());
     }
 
     /** A number that changes whenever an answer may. Read it before the checks that it stands for. */

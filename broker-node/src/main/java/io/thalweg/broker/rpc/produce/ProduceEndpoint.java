@@ -11,6 +11,7 @@ import io.thalweg.broker.rpc.CallDeadline;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.StatusMapper;
 import io.thalweg.broker.rpc.authorization.Caller;
+import io.thalweg.broker.security.quota.ClientEvent;
 import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.InitProducerRequest;
 import io.thalweg.proto.v1.InitProducerResponse;
@@ -87,6 +88,7 @@ public final class ProduceEndpoint implements BindableService {
     }
 
     private void initProducer(InitProducerRequest request, StreamObserver<InitProducerResponse> client) {
+        Caller.current().record(ClientEvent.PRODUCER_IDS);
         producerIds.next().whenComplete((id, problem) -> {
             if (problem != null) {
                 client.onError(StatusMapper.exception(Failure.of(

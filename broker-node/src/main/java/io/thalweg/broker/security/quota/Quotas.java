@@ -56,6 +56,7 @@ public final class Quotas {
     private final Supplier<AccessImage> access;
     private final LongSupplier nanos;
     private final Scheduler scheduler;
+    private final ClientActivity activity;
     private final AtomicLong waitingBytes = new AtomicLong();
     private final Map<Direction, LongAdder> pausedNanos =
             Map.of(Direction.PRODUCE, new LongAdder(), Direction.FETCH, new LongAdder());
@@ -70,6 +71,12 @@ public final class Quotas {
         this.access = access;
         this.nanos = nanos;
         this.scheduler = scheduler;
+        this.activity = new ClientActivity(nanos);
+    }
+
+    /** The usage that is attributed to clients, but has no quota. */
+    public ClientActivity activity() {
+        return activity;
     }
 
     /**

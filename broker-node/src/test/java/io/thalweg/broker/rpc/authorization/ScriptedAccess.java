@@ -65,7 +65,8 @@ public final class ScriptedAccess {
                 new Actor(user, "jwt", "host"),
                 "Call",
                 authorizer,
-                Objects.requireNonNull(quotas.begin(user, "connection")));
+                Objects.requireNonNull(quotas.begin(user, "connection")),
+                quotas.activity());
     }
 
     /** Lets time pass, with a step of the test after each millisecond. */
