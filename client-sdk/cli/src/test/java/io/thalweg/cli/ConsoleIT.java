@@ -61,6 +61,7 @@ final class ConsoleIT {
             AdminService/AlterTopic         | {"name":"gone","partitions":64}    | AlterTopic topic:gone done
             AdminService/DeleteTopic        | {"name":"gone"}                    | DeleteTopic topic:gone done
             AdminService/DrainBroker        | {"brokerId":1}                     | DrainBroker broker:1 done
+            AdminService/DemoteBroker       | {"brokerId":1}                     | DemoteBroker broker:1 done
             AdminService/ReassignPartition  | {"topic":"log","replicas":[1]}     | ReassignPartition topic:log done
             AdminService/CancelReassignment | {"topic":"log"}                    | CancelReassignment topic:log done
             ConsoleService/ResolveLetters   | {"topic":"log.dead","ends":[9]}    | CommitOffsets group:$GROUP done

@@ -101,6 +101,7 @@ final class MainTest {
                 "broker list",
                 "broker describe",
                 "broker drain",
+                "broker demote",
                 "cluster status",
                 "cluster health",
                 "bench produce",

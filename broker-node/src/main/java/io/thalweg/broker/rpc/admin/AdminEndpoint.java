@@ -29,6 +29,8 @@ import io.thalweg.proto.v1.DecommissionBrokerRequest;
 import io.thalweg.proto.v1.DecommissionBrokerResponse;
 import io.thalweg.proto.v1.DeleteTopicRequest;
 import io.thalweg.proto.v1.DeleteTopicResponse;
+import io.thalweg.proto.v1.DemoteBrokerRequest;
+import io.thalweg.proto.v1.DemoteBrokerResponse;
 import io.thalweg.proto.v1.DescribeClusterRequest;
 import io.thalweg.proto.v1.DescribeClusterResponse;
 import io.thalweg.proto.v1.DescribeFeaturesRequest;
@@ -86,6 +88,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     private final ClusterDescriber cluster;
     private final LocalPositions positions;
     private final DrainWait drains;
+    private final Demotions demotions;
     private final PartitionRecovery recovery;
     private final LocalReplicas localReplicas;
     private final LocalCondition condition;
@@ -137,6 +140,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         this.cluster = new ClusterDescriber(answers);
         this.positions = new LocalPositions(view, partitions, hints, self);
         this.drains = new DrainWait(view);
+        this.demotions = new Demotions(images, proposals, drains, log);
         this.recovery = new PartitionRecovery(images, proposals, new ReplicaCensus(replicas));
         this.localReplicas = new LocalReplicas(partitions);
         this.condition = new LocalCondition(
@@ -227,6 +231,11 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
                                 .setLeadersLeft(left)
                                 .build()),
                 client);
+    }
+
+    @Override
+    public void demoteBroker(DemoteBrokerRequest request, StreamObserver<DemoteBrokerResponse> client) {
+        Replies.send(demotions.change(request, waitMillis()), client);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.thalweg.proto.v1.CreateTopicResponse;
 import io.thalweg.proto.v1.DecommissionBrokerRequest;
 import io.thalweg.proto.v1.DecommissionBrokerResponse;
 import io.thalweg.proto.v1.DeleteTopicRequest;
+import io.thalweg.proto.v1.DemoteBrokerRequest;
 import io.thalweg.proto.v1.DrainBrokerRequest;
 import io.thalweg.proto.v1.FinaliseFeatureLevelRequest;
 import io.thalweg.proto.v1.ReassignPartitionRequest;
@@ -52,6 +53,10 @@ final class Deeds {
                 ? null
                 : "Partition " + request.getTopic() + "-" + request.getPartition() + " trimmed: it begins at offset "
                         + done.getLogStart() + " instead of " + done.getPreviousLogStart();
+    }
+
+    static String demoted(DemoteBrokerRequest request) {
+        return "Broker " + request.getBrokerId() + (request.getDemote() ? " is demoted" : " is no longer demoted");
     }
 
     static String drained(DrainBrokerRequest request) {

@@ -1,9 +1,11 @@
 package io.thalweg.broker.rpc.admin;
 
 import io.thalweg.broker.rpc.ImageView;
+import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Waits until a broker leads nothing, by watching the image. Thread-safe. */
 public final class DrainWait {
@@ -17,16 +19,21 @@ public final class DrainWait {
 
     /** Completes with 0 when the broker leads nothing, or after the wait with what it still leads. Never fails. */
     public CompletableFuture<Integer> untilEmpty(BrokerId broker, long waitMillis) {
-        if (waitMillis <= 0 || leaders(broker) == 0) {
+        return until(image -> image.partitionsLedBy(broker).isEmpty(), broker, waitMillis);
+    }
+
+    /** Completes with the number of partitions that the broker leads, when the condition holds or after the wait. */
+    CompletableFuture<Integer> until(Predicate<ClusterImage> done, BrokerId broker, long waitMillis) {
+        if (waitMillis <= 0 || done.test(view.image())) {
             return CompletableFuture.completedFuture(leaders(broker));
         }
         CompletableFuture<Integer> empty = new CompletableFuture<>();
         Runnable unsubscribe = view.subscribe((image, changes) -> {
-            if (image.partitionsLedBy(broker).isEmpty()) {
+            if (done.test(image)) {
                 empty.complete(0);
             }
         });
-        if (leaders(broker) == 0) {
+        if (done.test(view.image())) {
             empty.complete(0);
         }
         return empty.completeOnTimeout(-1, waitMillis, TimeUnit.MILLISECONDS).thenApply(outcome -> {

@@ -29,6 +29,7 @@ import io.thalweg.proto.v1.DeleteGroupRequest;
 import io.thalweg.proto.v1.DeleteQueueRequest;
 import io.thalweg.proto.v1.DeleteTopicRequest;
 import io.thalweg.proto.v1.DeleteTopicResponse;
+import io.thalweg.proto.v1.DemoteBrokerRequest;
 import io.thalweg.proto.v1.DrainBrokerRequest;
 import io.thalweg.proto.v1.FinaliseFeatureLevelRequest;
 import io.thalweg.proto.v1.OffsetCommit;
@@ -67,6 +68,7 @@ record AdminChange(String resource, String detail, boolean frequent) {
             case "DeleteTopic" -> new AdminChange("topic:" + ((DeleteTopicRequest) request).getName(), "");
             case "TrimPartition" -> of((TrimPartitionRequest) request);
             case "DrainBroker" -> of((DrainBrokerRequest) request);
+            case "DemoteBroker" -> of((DemoteBrokerRequest) request);
             case "DecommissionBroker" -> of((DecommissionBrokerRequest) request);
             case "ChangeVoters" -> of((ChangeVotersRequest) request);
             case "ReassignPartition" -> of((ReassignPartitionRequest) request);
@@ -114,6 +116,10 @@ record AdminChange(String resource, String detail, boolean frequent) {
                 : new AdminChange(
                         "topic:" + request.getTopic(),
                         "partition=" + request.getPartition() + " offset=" + request.getOffset());
+    }
+
+    private static AdminChange of(DemoteBrokerRequest request) {
+        return new AdminChange("broker:" + request.getBrokerId(), "demote=" + request.getDemote());
     }
 
     private static AdminChange of(DrainBrokerRequest request) {

@@ -55,6 +55,7 @@ final class AdminRights {
             }
             case "DescribeCluster", "DescribeVoters", "ListReassignments" -> caller.require(DESCRIBE_CLUSTER);
             case "DrainBroker",
+                    "DemoteBroker",
                     "DecommissionBroker",
                     "ChangeVoters",
                     "ReassignPartition",

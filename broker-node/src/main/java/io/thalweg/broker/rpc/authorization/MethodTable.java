@@ -52,7 +52,7 @@ final class MethodTable {
         add(Need.RIGHTS_OF_REQUEST, ADMIN, "DescribeVoters", "ListReassignments", "DrainBroker", "ChangeVoters");
         add(Need.RIGHTS_OF_REQUEST, ADMIN, "RecoverPartition", "ReassignPartition", "CancelReassignment");
         add(Need.RIGHTS_OF_REQUEST, ADMIN, "ReassignPartitions", "PlanRebalance", "TrimPartition");
-        add(Need.RIGHTS_OF_REQUEST, ADMIN, "DecommissionBroker", "FinaliseFeatureLevel");
+        add(Need.RIGHTS_OF_REQUEST, ADMIN, "DecommissionBroker", "DemoteBroker", "FinaliseFeatureLevel");
 
         add(Need.SUPER_USER, ACCESS, "CreateUser", "DeleteUser", "ListUsers", "SetQuota", "ListQuotas");
         add(Need.SUPER_USER, ACCESS, "AddRules", "RemoveRules", "ListRules", "TestAccess");

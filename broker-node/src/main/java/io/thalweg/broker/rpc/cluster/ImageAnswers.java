@@ -10,10 +10,12 @@ import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicConfig;
+import io.thalweg.proto.v1.BrokerDegradation;
 import io.thalweg.proto.v1.BrokerInfo;
 import io.thalweg.proto.v1.BrokerState;
 import io.thalweg.proto.v1.PartitionInfo;
 import io.thalweg.proto.v1.TopicInfo;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -34,6 +36,12 @@ public final class ImageAnswers {
                 .setBrokerEpoch(broker.epoch().value())
                 .setRack(broker.rack())
                 .setState(state(broker));
+        if (broker.degraded()) {
+            info.setDegradation(BrokerDegradation.newBuilder()
+                    .setCause(broker.degradation().cause().name().toLowerCase(Locale.ROOT))
+                    .setDetail(broker.degradation().detail())
+                    .setSinceMillis(broker.degradation().timeMillis()));
+        }
         Endpoint endpoint = broker.listener(listener);
         if (endpoint != null) {
             info.setHost(endpoint.host()).setPort(endpoint.port());

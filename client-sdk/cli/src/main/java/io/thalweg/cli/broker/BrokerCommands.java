@@ -16,6 +16,7 @@ public final class BrokerCommands {
                 new BrokerList(terminal),
                 new BrokerDescribe(terminal),
                 new BrokerDrain(terminal),
+                new BrokerDemote(terminal),
                 new BrokerDecommission(terminal));
     }
 

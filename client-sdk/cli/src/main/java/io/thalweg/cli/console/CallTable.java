@@ -35,6 +35,8 @@ import io.thalweg.proto.v1.DeleteQueueResponse;
 import io.thalweg.proto.v1.DeleteTopicRequest;
 import io.thalweg.proto.v1.DeleteTopicResponse;
 import io.thalweg.proto.v1.DeleteUserRequest;
+import io.thalweg.proto.v1.DemoteBrokerRequest;
+import io.thalweg.proto.v1.DemoteBrokerResponse;
 import io.thalweg.proto.v1.DescribeClusterRequest;
 import io.thalweg.proto.v1.DescribeClusterResponse;
 import io.thalweg.proto.v1.DescribeGroupRequest;
@@ -237,6 +239,8 @@ final class CallTable {
                 change(name, DeleteTopicRequest.getDefaultInstance(), DeleteTopicResponse.parser());
             case "AdminService/DrainBroker" ->
                 change(name, DrainBrokerRequest.getDefaultInstance(), DrainBrokerResponse.parser());
+            case "AdminService/DemoteBroker" ->
+                change(name, DemoteBrokerRequest.getDefaultInstance(), DemoteBrokerResponse.parser());
             case "AdminService/ReassignPartition" ->
                 change(name, ReassignPartitionRequest.getDefaultInstance(), ReassignPartitionResponse.parser());
             case "AdminService/CancelReassignment" ->

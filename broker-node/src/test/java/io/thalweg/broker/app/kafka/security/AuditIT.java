@@ -81,6 +81,7 @@ final class AuditIT {
             CancelReassignment   | topic: "grpc"                             | done topic:grpc partition=0
             RecoverPartition     | topic: "grpc" reason: "test"              | failed topic:grpc
             DrainBroker          | broker_id: 1                              | done broker:1 drain=false
+            DemoteBroker         | broker_id: 1                              | done broker:1 demote=false
             DecommissionBroker   | broker_id: 9                              | failed broker:9
             ChangeVoters         | add_broker: 9                             | failed cluster
             FinaliseFeatureLevel | level: $LEVEL                             | done cluster level=

@@ -112,6 +112,26 @@ public interface Admin {
     /** Cancels the drain of a broker. */
     CompletableFuture<Void> undrainBroker(int brokerId);
 
+    /**
+     * Marks a broker as degraded until {@link #restoreBroker}: it loses its leaderships and leaves the in-sync sets,
+     * wherever other brokers can replace it. Unlike a drain, this works while the broker's disk hangs, and survives a
+     * restart. Returns the number of partitions that the broker still leads. Fails with
+     * {@code FEATURE_LEVEL_UNSUPPORTED} below feature level 4.
+     */
+    default CompletableFuture<Integer> demoteBroker(int brokerId) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("demoteBroker"));
+    }
+
+    /** Ends a manual or automatic demotion. If the fault persists, the cluster demotes the broker again. */
+    default CompletableFuture<Void> restoreBroker(int brokerId) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("restoreBroker"));
+    }
+
+    /** Lists the degraded brokers. A demotion does not change the {@link BrokerState}. */
+    default CompletableFuture<List<DegradedBroker>> listDegradedBrokers() {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("listDegradedBrokers"));
+    }
+
     /** Returns the cluster's feature level and the level that each broker supports. */
     CompletableFuture<FeatureLevels> describeFeatures();
 

@@ -8,6 +8,7 @@ import io.thalweg.client.api.admin.BrokerState;
 import io.thalweg.client.api.admin.ClusterDescription;
 import io.thalweg.client.api.admin.ClusterHealth;
 import io.thalweg.client.api.admin.CreatedTopic;
+import io.thalweg.client.api.admin.DegradedBroker;
 import io.thalweg.client.api.admin.FeatureLevels;
 import io.thalweg.client.api.admin.PartitionDescription;
 import io.thalweg.client.api.admin.PartitionPositions;
@@ -28,6 +29,7 @@ import io.thalweg.proto.v1.PartitionInfo;
 import io.thalweg.proto.v1.PartitionName;
 import io.thalweg.proto.v1.TopicInfo;
 import io.thalweg.proto.v1.VoterInfo;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -159,6 +161,18 @@ final class AdminMapping {
     private static List<TopicPartition> toPartitions(List<PartitionName> names) {
         return names.stream()
                 .map(name -> new TopicPartition(name.getTopic(), name.getPartition()))
+                .toList();
+    }
+
+    static List<DegradedBroker> toDegraded(DescribeClusterResponse cluster) {
+        return cluster.getBrokersList().stream()
+                .map(BrokerLoad::getBroker)
+                .filter(BrokerInfo::hasDegradation)
+                .map(broker -> new DegradedBroker(
+                        broker.getBrokerId(),
+                        broker.getDegradation().getCause(),
+                        broker.getDegradation().getDetail(),
+                        Instant.ofEpochMilli(broker.getDegradation().getSinceMillis())))
                 .toList();
     }
 

@@ -6,6 +6,7 @@ import io.thalweg.client.api.admin.AlteredTopic;
 import io.thalweg.client.api.admin.ClusterDescription;
 import io.thalweg.client.api.admin.ClusterHealth;
 import io.thalweg.client.api.admin.CreatedTopic;
+import io.thalweg.client.api.admin.DegradedBroker;
 import io.thalweg.client.api.admin.FeatureLevels;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.admin.QuorumDescription;
@@ -44,6 +45,8 @@ import io.thalweg.proto.v1.DecommissionBrokerRequest;
 import io.thalweg.proto.v1.DecommissionBrokerResponse;
 import io.thalweg.proto.v1.DeleteTopicRequest;
 import io.thalweg.proto.v1.DeleteTopicResponse;
+import io.thalweg.proto.v1.DemoteBrokerRequest;
+import io.thalweg.proto.v1.DemoteBrokerResponse;
 import io.thalweg.proto.v1.DescribeClusterRequest;
 import io.thalweg.proto.v1.DescribeClusterResponse;
 import io.thalweg.proto.v1.DescribeFeaturesRequest;
@@ -222,6 +225,23 @@ final class GrpcAdminCalls implements AdminCalls {
                 .build();
         return UnaryCall.<DrainBrokerResponse, Integer>start(
                 answer -> stub(broker).drainBroker(request, answer), DrainBrokerResponse::getLeadersLeft);
+    }
+
+    @Override
+    public CompletableFuture<Integer> demote(BrokerAddress broker, int brokerId, boolean demote) {
+        DemoteBrokerRequest request = DemoteBrokerRequest.newBuilder()
+                .setBrokerId(brokerId)
+                .setDemote(demote)
+                .build();
+        return UnaryCall.<DemoteBrokerResponse, Integer>start(
+                answer -> stub(broker).demoteBroker(request, answer), DemoteBrokerResponse::getLeadersLeft);
+    }
+
+    @Override
+    public CompletableFuture<List<DegradedBroker>> listDegraded(BrokerAddress broker) {
+        return UnaryCall.<DescribeClusterResponse, List<DegradedBroker>>start(
+                answer -> stub(broker).describeCluster(DescribeClusterRequest.getDefaultInstance(), answer),
+                AdminMapping::toDegraded);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.thalweg.client.api.admin.Backlog;
 import io.thalweg.client.api.admin.ClusterDescription;
 import io.thalweg.client.api.admin.ClusterHealth;
 import io.thalweg.client.api.admin.CreatedTopic;
+import io.thalweg.client.api.admin.DegradedBroker;
 import io.thalweg.client.api.admin.FeatureLevels;
 import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.admin.NewTopic;
@@ -160,6 +161,24 @@ public final class ClusterAdmin implements Admin {
         return core.callbacks()
                 .handOver(core.changeOnAny(broker -> core.network().admin().drain(broker, brokerId, false))
                         .thenAccept(left -> {}));
+    }
+
+    @Override
+    public CompletableFuture<Integer> demoteBroker(int brokerId) {
+        return core.callbacks()
+                .handOver(core.changeOnAny(broker -> core.network().admin().demote(broker, brokerId, true)));
+    }
+
+    @Override
+    public CompletableFuture<Void> restoreBroker(int brokerId) {
+        return core.callbacks()
+                .handOver(core.changeOnAny(broker -> core.network().admin().demote(broker, brokerId, false))
+                        .thenAccept(left -> {}));
+    }
+
+    @Override
+    public CompletableFuture<List<DegradedBroker>> listDegradedBrokers() {
+        return core.callbacks().handOver(core.onAny(core.network().admin()::listDegraded));
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.thalweg.client.api.admin.AlteredTopic;
 import io.thalweg.client.api.admin.ClusterDescription;
 import io.thalweg.client.api.admin.ClusterHealth;
 import io.thalweg.client.api.admin.CreatedTopic;
+import io.thalweg.client.api.admin.DegradedBroker;
 import io.thalweg.client.api.admin.FeatureLevels;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.admin.QuorumDescription;
@@ -59,6 +60,10 @@ public interface AdminCalls {
             BrokerAddress broker, PartitionRecovery recovery, boolean dryRun);
 
     CompletableFuture<Integer> drain(BrokerAddress broker, int brokerId, boolean drain);
+
+    CompletableFuture<Integer> demote(BrokerAddress broker, int brokerId, boolean demote);
+
+    CompletableFuture<List<DegradedBroker>> listDegraded(BrokerAddress broker);
 
     CompletableFuture<ClusterStatistics> describeStatistics(BrokerAddress broker);
 

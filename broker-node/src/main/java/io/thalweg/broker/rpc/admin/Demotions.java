@@ -1,0 +1,52 @@
+package io.thalweg.broker.rpc.admin;
+
+import io.thalweg.broker.rpc.Failure;
+import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.image.Succession;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Degradation;
+import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.proto.v1.DemoteBrokerRequest;
+import io.thalweg.proto.v1.DemoteBrokerResponse;
+import io.thalweg.proto.v1.ErrorReason;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** Demotes and restores brokers for an operator. Thread-safe, never blocks. */
+record Demotions(FreshImages images, MetadataChanges proposals, DrainWait drains, OperatorLog log) {
+
+    CompletableFuture<DemoteBrokerResponse> change(DemoteBrokerRequest request, long waitMillis) {
+        if (request.getBrokerId() < 1) {
+            return CompletableFuture.failedFuture(
+                    new RejectedException(Failure.invalid("broker_id must be 1 or more.")));
+        }
+        BrokerId broker = new BrokerId(request.getBrokerId());
+        Degradation.Cause cause = request.getDemote() ? Degradation.Cause.OPERATOR : Degradation.Cause.NONE;
+        return log.tell(
+                        images.next().thenCompose(image -> propose(image, broker, cause)),
+                        index -> Deeds.demoted(request))
+                .thenCompose(index -> drains.until(image -> isReplaced(image, broker), broker, waitMillis))
+                .thenApply(left ->
+                        DemoteBrokerResponse.newBuilder().setLeadersLeft(left).build());
+    }
+
+    private CompletableFuture<Long> propose(ClusterImage image, BrokerId broker, Degradation.Cause cause) {
+        // Voters of an older release cannot read the command, so it must not reach the log.
+        if (image.counters().featureLevel() < FeatureLevel.DEMOTION) {
+            return CompletableFuture.failedFuture(new RejectedException(new Failure(
+                    ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED,
+                    "Demoting a broker needs feature level " + FeatureLevel.DEMOTION
+                            + ": upgrade all brokers, then run `thalweg cluster features --finalise "
+                            + FeatureLevel.DEMOTION + "`. Until then, drain or stop the broker.",
+                    Map.of("level", Integer.toString(FeatureLevel.DEMOTION)))));
+        }
+        return proposals.accepted(new Command.DegradeBroker(broker, cause, "", image.index()), false);
+    }
+
+    private static boolean isReplaced(ClusterImage image, BrokerId broker) {
+        return image.partitionsLedBy(broker).stream()
+                .allMatch(partition -> Succession.ofDegraded(image, partition) == null);
+    }
+}
