@@ -1,5 +1,6 @@
 package io.thalweg.broker.membership;
 
+import io.thalweg.proto.v1.BeatAnswer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -128,6 +129,10 @@ final class MetadataSessionTest implements MetadataTransport, MembershipListener
                     handler.onEvent(SessionEvent.newBuilder().setOpened(opened).build()));
         }
 
+        void respond(BeatAnswer.Builder response) {
+            executor.execute(() -> handler.onEvent(SessionEvent.newBuilder().setBeat(response).build()));
+        }
+
         void feed(long index, Command command) {
             FeedEntry entry = FeedEntry.newBuilder()
                     .setIndex(index)
@@ -162,6 +167,19 @@ final class MetadataSessionTest implements MetadataTransport, MembershipListener
         first.end(new VoterRefusal(ErrorReason.ERROR_REASON_UNSPECIFIED, "broken", Map.of()));
 
         assertThat(stream(1).previousEpoch()).isEqualTo(7);
+    }
+
+    @Test
+    void shouldGiveUpItsLeaseBeforeItConfirmsARevocation() {
+        Stream stream = registered();
+        await().until(() -> stream.received.stream().anyMatch(SessionRequest::hasBeat));
+        stream.respond(BeatAnswer.newBuilder().setLeaseMillis(1_000));
+        await().until(session::leased);
+
+        stream.respond(BeatAnswer.newBuilder().setRevocation(3));
+
+        await().until(() -> stream.received.stream().anyMatch(request -> request.getBeat().getRevocation() == 3));
+        assertThat(session.leased()).isFalse();
     }
 
     @Test

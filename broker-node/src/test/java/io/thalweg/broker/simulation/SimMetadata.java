@@ -5,6 +5,7 @@ import io.thalweg.metadata.apply.CommandApply;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.controller.LeaderDuties;
+import io.thalweg.metadata.controller.Leases;
 import io.thalweg.metadata.controller.RecoveryDuty;
 import io.thalweg.metadata.controller.Supervision;
 import io.thalweg.metadata.controller.TermStart;
@@ -12,6 +13,7 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.StorageSequences;
+import io.thalweg.metadata.model.Vitals;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimMetadata {
     static final long SESSION_MILLIS = 500;
+    private static final long HEARTBEAT_MILLIS = 25;
     private static final long TICK_MILLIS = 120;
     private static final long DUTY_MILLIS = 15;
     private static final long PROPOSAL_TIMEOUT_MILLIS = 250;
@@ -39,6 +42,8 @@ final class SimMetadata {
 
     private final SimClock clock;
     private final SimPlan plan;
+    private final Supervision supervision;
+    private final boolean leasing;
     private final Map<BrokerId, SimBroker> brokers;
     private final Oracle oracle;
     private final RareEvents rare;
@@ -54,9 +59,19 @@ final class SimMetadata {
     private long wallOffset;
     private boolean faithful;
 
-    SimMetadata(SimClock clock, SimPlan plan, Map<BrokerId, SimBroker> brokers, Oracle oracle, RareEvents rare) {
+    SimMetadata(
+            SimClock clock,
+            SimPlan plan,
+            @Nullable Supervision supervision,
+            Map<BrokerId, SimBroker> brokers,
+            Oracle oracle,
+            RareEvents rare) {
         this.clock = clock;
         this.plan = plan;
+        this.leasing = supervision != null;
+        this.supervision = supervision != null
+                ? supervision
+                : new Supervision(SESSION_MILLIS, true, HEARTBEAT_MILLIS, TICK_MILLIS, 0);
         this.brokers = brokers;
         this.oracle = oracle;
         this.rare = rare;
@@ -146,9 +161,7 @@ final class SimMetadata {
         term++;
         clock.note("metadata term %s begins", term);
         recovery = new RecoveryDuty();
-        duties = new LeaderDuties(
-                new Supervision(SESSION_MILLIS, true, 25, TICK_MILLIS, 0),
-                new TermStart(0, 0, clock.now(), clock.now(), image.index()));
+        duties = new LeaderDuties(supervision, new TermStart(0, 0, clock.now(), clock.now(), image.index()));
         wallOffset = clock.chance(0.2) ? clock.between(-3_600_000, 3_600_000) : 0;
     }
 
@@ -165,7 +178,7 @@ final class SimMetadata {
             oracle.recoveries().onApplied(image, command);
         }
         oracle.onImage(before, image);
-        if (!applied.changes().empty()) {
+        if (leasing || !applied.changes().empty()) {
             brokers.values().forEach(broker -> broker.offerImage(image));
         }
         if (applied.reply().accepted() && command instanceof Command.RegisterBroker register) {
@@ -262,6 +275,17 @@ final class SimMetadata {
         }
     }
 
+    /** Handles the part of a heartbeat that concerns demotions and leases. The term must be the current one. */
+    Leases.Grant renew(BrokerIdentity broker, Vitals vitals, long imageIndex, long revocation) {
+        LeaderDuties current = Objects.requireNonNull(duties);
+        current.sessions().measured(broker, vitals);
+        return current.leases().renew(broker.id(), imageIndex, revocation, clock.now());
+    }
+
+    Supervision supervision() {
+        return supervision;
+    }
+
     /** The process is dead, and its port says so to whoever asks. */
     void onDeath(BrokerIdentity broker) {
         long inTerm = term;
@@ -289,16 +313,18 @@ final class SimMetadata {
         }
         for (Command command : due) {
             if (underWay.add(command)) {
-                submit(command, reply -> done(mine, command, reply), () -> {});
+                long now = clock.now();
+                submit(command, reply -> done(mine, command, now, reply), () -> {});
             }
         }
     }
 
-    private void done(LeaderDuties mine, Command command, CommandReply reply) {
+    private void done(LeaderDuties mine, Command command, long dueMillis, CommandReply reply) {
         if (mine != duties) {
             return;
         }
         underWay.remove(command);
+        mine.leases().committed(dueMillis, image.index());
         if (reply.accepted() && command instanceof Command.FenceBrokers fence) {
             long index = image.index();
             fence.brokers().forEach(broker -> mine.sessions().fenced(broker, index));

@@ -3,6 +3,7 @@ package io.thalweg.broker.simulation;
 import io.thalweg.broker.replication.message.Lane;
 import io.thalweg.metadata.model.BrokerId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -32,6 +33,7 @@ final class SimNetwork {
     /** Lanes that nothing gets through, while the other lane of the pair goes on. */
     private final Set<Key> held = new LinkedHashSet<>();
 
+    private final Map<List<BrokerId>, Long> lossyUntil = new HashMap<>();
     private @Nullable BrokerId hidden;
     private long numbers;
 
@@ -110,6 +112,21 @@ final class SimNetwork {
                 }
             });
         }
+    }
+
+    /** The link between two brokers loses a fifth of its packets for this time. */
+    void losePackets(BrokerId one, BrokerId other, long millis) {
+        lossyUntil.put(List.of(one, other), clock.now() + millis);
+        lossyUntil.put(List.of(other, one), clock.now() + millis);
+    }
+
+    /** Returns how long TCP's retransmissions delay the next message. */
+    long retransmissionMillis(BrokerId from, BrokerId to) {
+        long millis = 0;
+        while (clock.now() + millis < lossyUntil.getOrDefault(List.of(from, to), 0L) && clock.chance(0.2)) {
+            millis = 2 * millis + 200;
+        }
+        return millis;
     }
 
     void heal(BrokerId from, BrokerId to) {

@@ -36,6 +36,7 @@ final class SimProducer {
     /** Last sequence up to which everything is acknowledged. */
     private long acknowledged = -1;
 
+    private int batches;
     private boolean stopped;
 
     SimProducer(Simulation simulation, PartitionUid uid, Acks acks) {
@@ -58,6 +59,7 @@ final class SimProducer {
                 sendOnce(batch);
             } else {
                 inFlight.add(batch);
+                batches++;
                 send(batch);
             }
         }
@@ -192,6 +194,10 @@ final class SimProducer {
     /** No new batches; those in flight go on until they are acknowledged. */
     void stop() {
         stopped = true;
+    }
+
+    int completedBatches() {
+        return batches - inFlight.size();
     }
 
     boolean idle() {

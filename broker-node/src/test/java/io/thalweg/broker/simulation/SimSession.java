@@ -2,9 +2,12 @@ package io.thalweg.broker.simulation;
 
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
+import io.thalweg.metadata.controller.Leases;
+import io.thalweg.metadata.controller.Supervision;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.BrokerRegistration;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.RestartKind;
 import io.thalweg.metadata.model.StorageSequences;
@@ -18,12 +21,16 @@ import org.jspecify.annotations.Nullable;
  * after every silence. The two directions can be cut apart.
  */
 final class SimSession {
-    private static final long HEARTBEAT_MILLIS = 25;
     private static final long RECONNECT_MILLIS = 40;
 
     private final SimBroker broker;
     private final Simulation simulation;
     private final SimClock clock;
+    private final SimHardware hardware;
+    private final boolean supervised;
+    private long leasedUntil;
+    private long revocation;
+    private long lastResponseAt;
     private @Nullable BrokerRegistration registration;
     private long term = -1;
     private long heardMillis;
@@ -34,12 +41,18 @@ final class SimSession {
         this.broker = broker;
         this.simulation = simulation;
         this.clock = simulation.clock();
+        this.hardware = new SimHardware(broker, simulation);
+        this.supervised = simulation.variant().supervision() != null;
     }
 
     /** A new process life, which registers what its disk says. */
     void begin(SimDisk.Opened opened) {
         registration = registration(opened);
         term = -1;
+        leasedUntil = 0;
+        if (supervised) {
+            hardware.watch();
+        }
         connect(broker.life());
     }
 
@@ -57,7 +70,7 @@ final class SimSession {
                         .map(log -> new PartitionUid(log.owner()))
                         .distinct()
                         .toList(),
-                1);
+                supervised ? FeatureLevel.DEMOTION : 1);
     }
 
     private void connect(long life) {
@@ -70,7 +83,7 @@ final class SimSession {
             if (broker.life() != life) {
                 return;
             }
-            if (broker.paused() || sendingCut || !simulation.metadata().leading()) {
+            if (hardware.processPaused() || sendingCut || !simulation.metadata().leading()) {
                 clock.in(RECONNECT_MILLIS, () -> connect(life));
                 return;
             }
@@ -89,7 +102,7 @@ final class SimSession {
             return;
         }
         boolean lost = hearingCut
-                || broker.paused()
+                || hardware.processPaused()
                 || openedIn != simulation.metadata().term();
         if (lost || !(reply instanceof CommandReply.Accepted accepted)) {
             clock.in(RECONNECT_MILLIS, () -> connect(life));
@@ -97,11 +110,12 @@ final class SimSession {
         }
         BrokerEpoch epoch = accepted.brokerEpoch();
         term = openedIn;
+        revocation = 0;
         heardMillis = clock.now();
         simulation.metadata().opened(new BrokerIdentity(broker.id(), epoch));
         broker.registered(epoch);
         broker.offerImage(simulation.metadata().image());
-        clock.in(clock.between(0, HEARTBEAT_MILLIS), () -> heartbeat(life, openedIn));
+        clock.in(clock.between(0, supervision().heartbeatMillis()), () -> heartbeat(life, openedIn));
     }
 
     private void heartbeat(long life, long openedIn) {
@@ -113,21 +127,52 @@ final class SimSession {
         if (reachable && !hearingCut) {
             heardMillis = clock.now();
         }
-        boolean silent = clock.now() - heardMillis > SimMetadata.SESSION_MILLIS / 2;
-        if (!broker.paused() && (!simulation.metadata().isTerm(openedIn) || silent)) {
+        boolean silent = clock.now() - heardMillis > supervision().sessionMillis() / 2;
+        if (!hardware.processPaused() && (!simulation.metadata().isTerm(openedIn) || silent)) {
             BrokerIdentity identity = new BrokerIdentity(broker.id(), broker.epoch());
             clock.in(clock.delay(5, 300), simulation.metadata().breakOf(openedIn, identity));
             connect(life);
             return;
         }
-        if (reachable && !sendingCut && !broker.paused()) {
+        if (reachable && !sendingCut && !hardware.processPaused()) {
             BrokerIdentity identity = new BrokerIdentity(broker.id(), broker.epoch());
             long image = broker.imageIndex();
             StorageSequences mark =
                     new StorageSequences(broker.disk().synced(), broker.disk().written());
-            clock.in(clock.delay(3, 40), () -> simulation.metadata().heartbeat(openedIn, identity, image, mark));
+            long sent = clock.now();
+            long obeyed = revocation;
+            clock.in(clock.delay(3, 40), () -> {
+                simulation.metadata().heartbeat(openedIn, identity, image, mark);
+                if (supervised && simulation.metadata().isTerm(openedIn)) {
+                    respond(sent, simulation.metadata().renew(identity, hardware.vitals(), image, obeyed));
+                }
+            });
         }
-        clock.in(HEARTBEAT_MILLIS, () -> heartbeat(life, openedIn));
+        clock.in(supervision().heartbeatMillis(), () -> heartbeat(life, openedIn));
+    }
+
+    private void respond(long sentMillis, Leases.Grant grant) {
+        lastResponseAt = Math.max(lastResponseAt, clock.now() + clock.delay(3, 40));
+        clock.at(lastResponseAt, () -> {
+            if (hears() && grant.revocation() > 0) {
+                leasedUntil = 0;
+                revocation = grant.revocation();
+            } else if (hears() && grant.millis() > 0) {
+                leasedUntil = sentMillis + grant.millis();
+            }
+        });
+    }
+
+    private Supervision supervision() {
+        return simulation.metadata().supervision();
+    }
+
+    boolean leased() {
+        return clock.now() < leasedUntil;
+    }
+
+    SimHardware hardware() {
+        return hardware;
     }
 
     /** Whether images come in. */

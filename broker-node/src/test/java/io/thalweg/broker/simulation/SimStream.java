@@ -93,7 +93,9 @@ final class SimStream {
                 return;
             }
             for (Runnable arrival : held) {
-                last = Math.max(last, clock.now() + clock.delay(4, 120));
+                last = Math.max(
+                        last,
+                        clock.now() + clock.delay(4, 120) + network.retransmissionMillis(sender.id(), receiver.id()));
                 deliver(receiver, life, last, arrival);
             }
             held.clear();

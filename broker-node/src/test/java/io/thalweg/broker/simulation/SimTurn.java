@@ -110,7 +110,8 @@ final class SimTurn {
         }
         syncing = true;
         long life = broker.life();
-        clock.in(stallMillis + clock.between(1, simulation.plan().syncMillis()), () -> {
+        long delay = stallMillis + broker.session().hardware().syncDelayMillis();
+        clock.in(delay + clock.between(1, simulation.plan().syncMillis()), () -> {
             if (broker.life() != life) {
                 return;
             }

@@ -5,6 +5,7 @@ import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.action.ReplicaRole;
 import io.thalweg.broker.replication.view.ReplicaPositions;
 import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.controller.Supervision;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Partition;
@@ -63,7 +64,7 @@ final class Simulation {
         this.rules = rules;
         this.oracle = new Oracle(this);
         this.network = new SimNetwork(clock, plan.laneBytes(), brokers);
-        this.metadata = new SimMetadata(clock, plan, brokers, oracle, rare);
+        this.metadata = new SimMetadata(clock, plan, variant.supervision(), brokers, oracle, rare);
         this.chaos = new Chaos(this);
         this.operator = new SimOperator(this);
         this.rescuer = new SimRescuer(this);
@@ -117,8 +118,8 @@ final class Simulation {
 
     /** Runs a script in place of random faults, on one partition whose producers write only when the script says so. */
     static Result runScript(long seed, ReplicationRules rules, String durability, Consumer<SimScript> script) {
-        Simulation simulation =
-                new Simulation(new SimClock(seed, false), clock -> SimPlan.SCRIPTED, new SimVariant(0, false), rules);
+        Simulation simulation = new Simulation(
+                new SimClock(seed, false), clock -> SimPlan.SCRIPTED, new SimVariant(0, false, null), rules);
         simulation.idle = true;
         return run(simulation, seed, () -> {
             simulation.startBrokers();
@@ -126,6 +127,34 @@ final class Simulation {
             script.accept(new SimScript(simulation));
             simulation.heal();
         });
+    }
+
+    /** Runs a script on three brokers with demotions. Each broker leads one partition, which is under load. */
+    static Result runSupervised(long seed, Supervision supervision, boolean tracing, Consumer<Simulation> script) {
+        Simulation simulation = new Simulation(
+                new SimClock(seed, tracing),
+                clock -> SimPlan.SCRIPTED,
+                new SimVariant(0, false, supervision),
+                ReplicationRules.ALL);
+        return run(simulation, seed, () -> {
+            simulation.startBrokers();
+            simulation.runUntil(5_000);
+            simulation.createTopic(1, "ledger", "fsync", 3);
+            script.accept(simulation);
+            simulation.heal();
+        });
+    }
+
+    /** Runs random faults with demotions, and with reassignments for even seeds. The caller schedules more faults. */
+    static Result runDemoting(long seed, boolean tracing, Consumer<Simulation> faults) {
+        var variant = new SimVariant(0, seed % 3 == 0, Supervision.of(SimMetadata.SESSION_MILLIS, true, 25, 200));
+        Simulation simulation = new Simulation(
+                new SimClock(seed, tracing),
+                clock -> SimPlan.draw(clock, seed % 2 == 0, false),
+                variant,
+                ReplicationRules.ALL);
+        faults.accept(simulation);
+        return run(simulation, seed);
     }
 
     private static Result run(Simulation simulation, long seed) {
@@ -138,6 +167,8 @@ final class Simulation {
             steps.run();
         } catch (RuntimeException e) {
             failure = e;
+        } catch (AssertionError e) {
+            failure = new IllegalStateException(e);
         }
         return new Result(seed, simulation.clock.executed(), failure, simulation.clock.trace(), simulation.rare);
     }

@@ -1,5 +1,6 @@
 package io.thalweg.metadata.apply;
 
+import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.HandOffProposal;
 import io.thalweg.metadata.command.HolderProposal;
@@ -62,6 +63,8 @@ public final class RandomCommands {
         int dice = random.nextInt(100);
         if (dice < 8) {
             return register(image);
+        } else if (dice < 12) {
+            return demotion(image);
         } else if (dice < 30) {
             return new Command.ActivateBroker(identity(image));
         } else if (dice < 36) {
@@ -106,6 +109,12 @@ public final class RandomCommands {
         return random.nextBoolean()
                 ? new Command.FinaliseFeatures(random.nextInt(3))
                 : new Command.Undecodable("noise");
+    }
+
+    private Command demotion(ClusterImage image) {
+        Degradation.Cause[] causes = Degradation.Cause.values();
+        Degradation.Cause cause = causes[random.nextBoolean() ? 0 : random.nextInt(causes.length)];
+        return random.nextBoolean() ? new Command.MoveLeaders(identity(image)) : new Command.DegradeBroker(brokerId(), cause, "detail", image.index() - random.nextInt(3));
     }
 
     private Command move(ClusterImage image, @Nullable Partition partition) {

@@ -20,6 +20,7 @@ import java.util.UUID;
 public final class LeaderFixture {
 
     public ClusterImage image = ClusterImage.empty(new UUID(7, 7));
+    int featureLevel = 1;
 
     public Applied apply(Command command) {
         Applied applied = CommandApply.apply(image, command, image.index() + 1);
@@ -38,7 +39,7 @@ public final class LeaderFixture {
                 BrokerEpoch.NONE,
                 0,
                 List.of(),
-                1)));
+featureLevel)));
         return new BrokerIdentity(new BrokerId(id), new BrokerEpoch(image.index()));
     }
 

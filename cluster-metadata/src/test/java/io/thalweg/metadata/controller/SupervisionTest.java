@@ -1,0 +1,123 @@
+package io.thalweg.metadata.controller;
+
+import io.thalweg.metadata.model.BrokerId;
+import java.util.Random;
+import io.thalweg.metadata.model.Broker;
+import org.junit.jupiter.api.Test;
+import io.thalweg.metadata.model.Vitals;
+import java.util.stream.IntStream;
+import io.thalweg.metadata.model.Degradation;
+import java.util.Map;
+import java.util.Objects;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.function.IntToLongFunction;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.metadata.model.Degradation.Cause;
+
+/** Runs the duties of a metadata leader over long virtual times, with scripted heartbeats. */
+final class SupervisionTest {
+    private static final Supervision DEFAULTS = Supervision.of(2_000, false, 200, 30_000);
+    private static final long SILENT = -1;
+
+    private final LeaderFixture cluster = new LeaderFixture();
+    private long now;
+
+    private LeaderDuties lead(Supervision settings, int level, int brokers) {
+        cluster.featureLevel = level;
+        IntStream.rangeClosed(1, brokers).forEach(cluster::activated);
+        return new LeaderDuties(settings.atLevel(level), new TermStart(1, 2, 0, 0, cluster.image.index()));
+    }
+
+    /** @param disk the delay that a broker reports, or {@link #SILENT} */
+    private void pass(LeaderDuties duties, long millis, IntToLongFunction disk) {
+        for (long end = now + millis; now < end; now += 100) {
+            for (Broker broker : cluster.image.brokers()) {
+                long delay = disk.applyAsLong(broker.id().value());
+                if (delay != SILENT) {
+                    duties.opened(broker.identity(), now);
+                    duties.sessions().heartbeat(broker.identity(), cluster.image.index(), broker.storage(), now);
+                    duties.sessions().measured(broker.identity(), new Vitals(delay, Map.of()));
+                }
+            }
+            duties.due(cluster.image, now, now).forEach(cluster::apply);
+        }
+    }
+
+    private Broker broker(int id) {
+        return Objects.requireNonNull(cluster.image.broker(new BrokerId(id)));
+    }
+
+    private void assertNeverDemoted() {
+        assertThat(cluster.image.brokers()).allMatch(Broker::active).extracting(Broker::degradation).containsOnly(Degradation.NEVER);
+    }
+
+    @Test
+    void shouldDoubleTheProbationUpToALimitAndForgetOldRelapses() {
+        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+
+        for (long seconds : new long[] {30, 60, 120, 240, 480, 960, 1_800, 30}) {
+            pass(duties, 500, id -> id == 3 ? 1_500 : 2);
+            pass(duties, seconds * 1_000 - 500, id -> 2);
+            assertThat(broker(3).degradation().cause()).isEqualTo(Cause.STALLED_DISK);
+
+            pass(duties, 1_000 + (seconds == 1_800 ? Degradation.RELAPSE_MILLIS : 0), id -> 2);
+            assertThat(broker(3).degraded()).isFalse();
+        }
+    }
+
+    @Test
+    void shouldDemoteNobodyInAnHourOfErraticDelaysEverywhere() {
+        Random random = new Random(1);
+
+        pass(lead(DEFAULTS, 4, 3), 3_600_000, id -> random.nextInt(5) < 2 ? SILENT : (long) (900 * Math.pow(random.nextDouble(), 20)));
+
+        assertNeverDemoted();
+    }
+
+    @Test
+    void shouldDemoteNobodyIfAMajorityIsSlow() {
+        pass(lead(DEFAULTS, 4, 3), 60_000, id -> id == 1 ? 2 : 1_500);
+
+        assertNeverDemoted();
+    }
+
+    @Test
+    void shouldMarkEachOfTwoStalledBrokersOnceInALargeCluster() {
+        LeaderDuties duties = lead(DEFAULTS, 4, 30);
+        pass(duties, 500, id -> id > 28 ? 1_500 : 2);
+        List<Broker> marked = List.of(broker(29), broker(30));
+
+        pass(duties, 60_000, id -> id > 28 ? 1_500 : 2);
+
+        assertThat(cluster.image.brokers()).filteredOn(Broker::degraded).containsExactlyElementsOf(marked);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 2000, false", "4, 6000, true"})
+    void shouldTolerateLongerPausesBelowTheLevelOrWithAnExplicitTimeout(int level, long sessionMillis, boolean fixed) {
+        LeaderDuties duties = lead(Supervision.of(sessionMillis, fixed, 200, 30_000), level, 3);
+
+        for (int pause = 0; pause < 5; pause++) {
+            pass(duties, 1_000, id -> 2);
+            pass(duties, 5_800, id -> id == 3 ? SILENT : 2);
+            assertNeverDemoted();
+        }
+
+        pass(duties, 200, id -> id == 3 ? SILENT : 2);
+        assertThat(broker(3).active()).isFalse();
+    }
+
+    @Test
+    void shouldFenceItsPredecessorSoonerThanABrokerThatMayStillBeSearching() {
+        LeaderDuties duties = lead(DEFAULTS, 4, 5);
+
+        pass(duties, 2_100, id -> id == 2 || id == 3 ? SILENT : 2);
+
+        assertThat(broker(2).active()).isFalse();
+        assertThat(broker(2).degradation().cause()).isEqualTo(Cause.UNRESPONSIVE);
+        assertThat(broker(3).active()).isTrue();
+    }
+}
