@@ -19,6 +19,7 @@ import io.thalweg.broker.metrics.MetricsRegistry;
 import io.thalweg.broker.metrics.RoomMeters;
 import io.thalweg.broker.metrics.RuntimeMeters;
 import io.thalweg.broker.metrics.StoreMeters;
+import io.thalweg.broker.metrics.named.ClientMeters;
 import io.thalweg.broker.net.http.HttpEndpoints;
 import io.thalweg.broker.net.http.WebConsole;
 import io.thalweg.broker.replication.message.Lane;
@@ -148,6 +149,7 @@ final class NodeBuilder {
         var sources = serviceSources(runtime, appends, membership, producerIds, groups, events, listeners);
         SecurityCensus census = createSecurityCensus(membership);
         NodeStatistics statistics = startStatistics(groups, runtime, listeners);
+        metrics.add(new ClientMeters(security.authorization().activity(), statistics.seriesLimit()));
         NodeQueues queues = startQueues(sources, runtime, peerChannels, statistics, timer);
         var coordinators = transactions.coordinators();
         var authorization = security.authorization();

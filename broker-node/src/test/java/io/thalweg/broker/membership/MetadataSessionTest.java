@@ -1,6 +1,5 @@
 package io.thalweg.broker.membership;
 
-import io.thalweg.proto.v1.BeatAnswer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,6 +15,7 @@ import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.RestartKind;
 import io.thalweg.metadata.model.Vitals;
 import io.thalweg.metadata.model.VoterSet;
+import io.thalweg.proto.v1.BeatAnswer;
 import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.FeedEntries;
 import io.thalweg.proto.v1.FeedEntry;
@@ -130,7 +130,8 @@ final class MetadataSessionTest implements MetadataTransport, MembershipListener
         }
 
         void respond(BeatAnswer.Builder response) {
-            executor.execute(() -> handler.onEvent(SessionEvent.newBuilder().setBeat(response).build()));
+            executor.execute(() ->
+                    handler.onEvent(SessionEvent.newBuilder().setBeat(response).build()));
         }
 
         void feed(long index, Command command) {
@@ -178,7 +179,8 @@ final class MetadataSessionTest implements MetadataTransport, MembershipListener
 
         stream.respond(BeatAnswer.newBuilder().setRevocation(3));
 
-        await().until(() -> stream.received.stream().anyMatch(request -> request.getBeat().getRevocation() == 3));
+        await().until(() ->
+                stream.received.stream().anyMatch(request -> request.getBeat().getRevocation() == 3));
         assertThat(session.leased()).isFalse();
     }
 

@@ -1,23 +1,24 @@
 package io.thalweg.broker.membership;
 
-import io.thalweg.metadata.model.BrokerId;
-import java.util.UUID;
-import io.thalweg.metadata.model.Broker;
-import java.util.TreeMap;
-import io.thalweg.metadata.model.BrokerRegistration;
-import io.thalweg.metadata.command.Command;
-import io.thalweg.metadata.model.RestartKind;
-import org.junit.jupiter.api.Test;
-import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.apply.CommandApply;
-import java.util.stream.IntStream;
-import java.util.ArrayList;
-import io.thalweg.metadata.model.FeatureLevel;
-import io.thalweg.metadata.model.BrokerIdentity;
-import io.thalweg.metadata.model.BrokerEpoch;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.metadata.apply.CommandApply;
+import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Broker;
+import io.thalweg.metadata.model.BrokerEpoch;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.BrokerIdentity;
+import io.thalweg.metadata.model.BrokerRegistration;
+import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.RestartKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 final class WatchdogTest implements Watchdog.Probes {
     private final List<CompletableFuture<Boolean>> writes = new ArrayList<>();
@@ -37,10 +38,22 @@ final class WatchdogTest implements Watchdog.Probes {
 
     private void join(int id) {
         UUID uuid = new UUID(0, id);
-        var registration = new BrokerRegistration(new BrokerId(id), uuid, uuid, new TreeMap<>(), "", RestartKind.CLEAN, BrokerEpoch.NONE, 0, List.of(), FeatureLevel.DEMOTION);
-        image = CommandApply.apply(image, new Command.RegisterBroker(registration), image.index() + 1).image();
+        var registration = new BrokerRegistration(
+                new BrokerId(id),
+                uuid,
+                uuid,
+                new TreeMap<>(),
+                "",
+                RestartKind.CLEAN,
+                BrokerEpoch.NONE,
+                0,
+                List.of(),
+                FeatureLevel.DEMOTION);
+        image = CommandApply.apply(image, new Command.RegisterBroker(registration), image.index() + 1)
+                .image();
         var identity = new BrokerIdentity(registration.id(), new BrokerEpoch(image.index()));
-        image = CommandApply.apply(image, new Command.ActivateBroker(identity), image.index() + 1).image();
+        image = CommandApply.apply(image, new Command.ActivateBroker(identity), image.index() + 1)
+                .image();
     }
 
     @Test
@@ -102,7 +115,8 @@ final class WatchdogTest implements Watchdog.Probes {
 
     @Override
     public CompletableFuture<?> disk() {
-        CompletableFuture<Boolean> write = diskHangs ? new CompletableFuture<>() : CompletableFuture.completedFuture(true);
+        CompletableFuture<Boolean> write =
+                diskHangs ? new CompletableFuture<>() : CompletableFuture.completedFuture(true);
         writes.add(write);
         return write;
     }

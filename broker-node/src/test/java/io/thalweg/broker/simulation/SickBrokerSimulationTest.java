@@ -1,9 +1,9 @@
 package io.thalweg.broker.simulation;
 
-import io.thalweg.harness.Slow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.replication.action.Acks;
+import io.thalweg.harness.Slow;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.controller.Supervision;
 import io.thalweg.metadata.model.Broker;
@@ -194,7 +194,8 @@ final class SickBrokerSimulationTest {
     }
 
     private static void scripted(Consumer<Simulation> script) {
-        forSeeds(1,
+        forSeeds(
+                1,
                 (seed, tracing) -> Simulation.runSupervised(seed, DEFAULTS, tracing, simulation -> {
                     pass(simulation, WARM_UP_MILLIS);
                     assertThat(simulation.brokers())

@@ -1,18 +1,18 @@
 package io.thalweg.metadata.apply;
 
-import io.thalweg.metadata.command.RejectionReason;
-import io.thalweg.metadata.model.BrokerId;
-import io.thalweg.metadata.model.FeatureLevel;
-import io.thalweg.metadata.command.Command;
-import io.thalweg.metadata.model.RestartKind;
-import org.junit.jupiter.api.BeforeEach;
-import io.thalweg.metadata.model.BrokerSecurity;
-import org.junit.jupiter.api.Test;
-import io.thalweg.metadata.model.Partition;
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.command.RejectionReason;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.BrokerSecurity;
 import io.thalweg.metadata.model.Degradation.Cause;
+import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.RestartKind;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 final class DemotionTest {
     private final ClusterFixture cluster = new ClusterFixture();
@@ -23,12 +23,16 @@ final class DemotionTest {
     }
 
     private void start(int id, long incarnation) {
-        cluster.accept(AccessFixture.register(ClusterFixture.registration(id, incarnation, RestartKind.LOSSY, 0, 0), FeatureLevel.DEMOTION, BrokerSecurity.NONE));
+        cluster.accept(AccessFixture.register(
+                ClusterFixture.registration(id, incarnation, RestartKind.LOSSY, 0, 0),
+                FeatureLevel.DEMOTION,
+                BrokerSecurity.NONE));
         cluster.activate(id);
     }
 
     private Command mark(int id, Cause cause) {
-        return new Command.DegradeBroker(new BrokerId(id), cause, "", cluster.image().index());
+        return new Command.DegradeBroker(
+                new BrokerId(id), cause, "", cluster.image().index());
     }
 
     @Test
@@ -108,6 +112,7 @@ final class DemotionTest {
 
     @Test
     void shouldNeedItsFeatureLevel() {
-        assertThat(ClusterFixture.withBrokers(3).reject(mark(1, Cause.OPERATOR))).isEqualTo(RejectionReason.FEATURE_LEVEL_UNSUPPORTED);
+        assertThat(ClusterFixture.withBrokers(3).reject(mark(1, Cause.OPERATOR)))
+                .isEqualTo(RejectionReason.FEATURE_LEVEL_UNSUPPORTED);
     }
 }

@@ -1,6 +1,5 @@
 package io.thalweg.metadata.apply;
 
-import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.HandOffProposal;
 import io.thalweg.metadata.command.HolderProposal;
@@ -13,6 +12,7 @@ import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
+import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.RecoveryEvidence;
@@ -114,7 +114,9 @@ public final class RandomCommands {
     private Command demotion(ClusterImage image) {
         Degradation.Cause[] causes = Degradation.Cause.values();
         Degradation.Cause cause = causes[random.nextBoolean() ? 0 : random.nextInt(causes.length)];
-        return random.nextBoolean() ? new Command.MoveLeaders(identity(image)) : new Command.DegradeBroker(brokerId(), cause, "detail", image.index() - random.nextInt(3));
+        return random.nextBoolean()
+                ? new Command.MoveLeaders(identity(image))
+                : new Command.DegradeBroker(brokerId(), cause, "detail", image.index() - random.nextInt(3));
     }
 
     private Command move(ClusterImage image, @Nullable Partition partition) {

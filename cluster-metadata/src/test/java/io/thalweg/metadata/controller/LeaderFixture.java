@@ -39,7 +39,7 @@ public final class LeaderFixture {
                 BrokerEpoch.NONE,
                 0,
                 List.of(),
-featureLevel)));
+                featureLevel)));
         return new BrokerIdentity(new BrokerId(id), new BrokerEpoch(image.index()));
     }
 

@@ -1,8 +1,9 @@
 package io.thalweg.metadata.controller;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.thalweg.metadata.model.BrokerId;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 final class LeasesTest {
     private static final BrokerId BROKER = new BrokerId(1);

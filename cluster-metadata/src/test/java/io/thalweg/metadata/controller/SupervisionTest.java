@@ -1,21 +1,21 @@
 package io.thalweg.metadata.controller;
 
-import io.thalweg.metadata.model.BrokerId;
-import java.util.Random;
-import io.thalweg.metadata.model.Broker;
-import org.junit.jupiter.api.Test;
-import io.thalweg.metadata.model.Vitals;
-import java.util.stream.IntStream;
-import io.thalweg.metadata.model.Degradation;
-import java.util.Map;
-import java.util.Objects;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.function.IntToLongFunction;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.metadata.model.Broker;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Degradation.Cause;
+import io.thalweg.metadata.model.Vitals;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the duties of a metadata leader over long virtual times, with scripted heartbeats. */
 final class SupervisionTest {
@@ -51,7 +51,10 @@ final class SupervisionTest {
     }
 
     private void assertNeverDemoted() {
-        assertThat(cluster.image.brokers()).allMatch(Broker::active).extracting(Broker::degradation).containsOnly(Degradation.NEVER);
+        assertThat(cluster.image.brokers())
+                .allMatch(Broker::active)
+                .extracting(Broker::degradation)
+                .containsOnly(Degradation.NEVER);
     }
 
     @Test
@@ -72,7 +75,10 @@ final class SupervisionTest {
     void shouldDemoteNobodyInAnHourOfErraticDelaysEverywhere() {
         Random random = new Random(1);
 
-        pass(lead(DEFAULTS, 4, 3), 3_600_000, id -> random.nextInt(5) < 2 ? SILENT : (long) (900 * Math.pow(random.nextDouble(), 20)));
+        pass(
+                lead(DEFAULTS, 4, 3),
+                3_600_000,
+                id -> random.nextInt(5) < 2 ? SILENT : (long) (900 * Math.pow(random.nextDouble(), 20)));
 
         assertNeverDemoted();
     }
