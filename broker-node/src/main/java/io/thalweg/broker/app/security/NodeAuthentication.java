@@ -11,7 +11,6 @@ import io.thalweg.broker.rpc.authentication.ConnectionLogins;
 import io.thalweg.broker.rpc.authentication.LoginEndpoint;
 import io.thalweg.broker.rpc.authentication.OpenSessions;
 import io.thalweg.broker.rpc.authentication.PasswordPace;
-import io.thalweg.broker.security.audit.AuditLog;
 import io.thalweg.broker.security.authentication.CertificatePart;
 import io.thalweg.broker.security.authentication.CertificateUsers;
 import io.thalweg.broker.security.authentication.FailedLogins;
@@ -40,13 +39,17 @@ final class NodeAuthentication {
     private final OpenSessions openSessions;
 
     NodeAuthentication(
-            SecuritySettings settings, NodeSecurity.Sources sources, AuthenticationMeters meters, AuditLog audit) {
+            SecuritySettings settings,
+            NodeSecurity.Sources sources,
+            AuthenticationMeters meters,
+            NodeAuthorization authorization) {
         SecureRandom random = new SecureRandom();
         SessionTokens sessions = new SessionTokens(random);
         AuthenticationParts parts = new AuthenticationParts(
                 () -> sources.view().image().access(),
                 new FailedLogins(),
-                audit,
+                authorization.audit(),
+                authorization.activity(),
                 meters,
                 sources.clock().wallMillis(),
                 sources.clock().nanos());

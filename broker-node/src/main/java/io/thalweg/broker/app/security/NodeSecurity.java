@@ -57,8 +57,7 @@ public final class NodeSecurity implements AutoCloseable {
                 timer,
                 sources.timers().apply("audit"));
         AuthenticationMeters meters = new AuthenticationMeters(sources.metrics());
-        NodeAuthentication authentication =
-                new NodeAuthentication(settings.security(), sources, meters, authorization.audit());
+        NodeAuthentication authentication = new NodeAuthentication(settings.security(), sources, meters, authorization);
         sources.files().schedule(sources.timers(), meters);
         authentication.schedule(sources.view(), timer);
         InsecureWarning warning = new InsecureWarning(settings, LoggerFactory.getLogger(NodeSecurity.class)::warn);

@@ -7,6 +7,9 @@ import io.thalweg.broker.security.authentication.AuthenticationListener;
 import io.thalweg.broker.security.authentication.Credential;
 import io.thalweg.broker.security.authentication.FailedLogins;
 import io.thalweg.broker.security.authentication.Verdict;
+import io.thalweg.broker.security.quota.ClientActivity;
+import io.thalweg.broker.security.quota.ClientEvent;
+import io.thalweg.broker.security.quota.ClientIdentity;
 import io.thalweg.metadata.image.AccessImage;
 import io.thalweg.metadata.model.access.AccessMode;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +27,7 @@ public record AuthenticationParts(
         Supplier<AccessImage> access,
         FailedLogins failures,
         AuditLog audit,
+        ClientActivity activity,
         AuthenticationListener listener,
         LongSupplier wallMillis,
         LongSupplier nanos) {
@@ -51,6 +55,7 @@ public record AuthenticationParts(
 
     void auditFailure(Verdict verdict, CallOrigin origin) {
         Actor actor = new Actor(verdict.user(), verdict.kind().label(), origin.address());
+        activity.record(ClientEvent.FAILED_LOGINS, new ClientIdentity("", "", origin.address()));
         audit.record(AuditEvent.loginFailed(actor, origin.method(), verdict.reason()));
     }
 }

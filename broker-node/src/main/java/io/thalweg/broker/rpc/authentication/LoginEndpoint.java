@@ -142,7 +142,11 @@ public final class LoginEndpoint extends AuthServiceGrpc.AuthServiceImplBase {
         private void takeProof(String message) {
             proof = message;
             if (parts.failures().isFlooding(origin.address())) {
-                pace.add(origin.connection(), this);
+                pace.add(
+                        origin.connection(),
+                        origin.address(),
+                        Objects.requireNonNull(exchange).claimedUser(),
+                        this);
             } else {
                 checkProof();
             }
@@ -165,6 +169,7 @@ public final class LoginEndpoint extends AuthServiceGrpc.AuthServiceImplBase {
                     .finish(Objects.requireNonNull(proof), parts.access().get(), nowMillis);
             parts.listener().onVerdict(CredentialKind.PASSWORD, result.verdict().outcome());
             User user = result.user();
+            pace.onChecked(origin.address(), exchange.claimedUser(), user != null);
             if (user == null) {
                 refuse(result.verdict());
                 return;

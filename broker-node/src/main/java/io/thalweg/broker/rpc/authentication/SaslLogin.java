@@ -31,6 +31,7 @@ public final class SaslLogin {
     private final CallOrigin origin;
     private final CompletableFuture<LoginStep> end = new CompletableFuture<>();
     private @Nullable ScramExchange scram;
+    private String claimedUser = "";
 
     SaslLogin(ConnectionLogins logins, SaslMechanism mechanism, CallOrigin origin) {
         this.logins = logins;
@@ -59,7 +60,7 @@ public final class SaslLogin {
             readToken(shown, false);
         } else if (origin.isPrivate()) {
             // Also a password that is remembered waits for the thread, or a quick yes would make guesses free.
-            paced(() -> logins.hashes.add(origin, waiting(() -> checkPassword(shown))));
+            paced(shown.user(), () -> logins.hashes.add(origin, waiting(() -> checkPassword(shown))));
         } else {
             refuse(Verdict.invalid(CredentialKind.PASSWORD, "", WITHOUT_TLS));
         }
@@ -69,7 +70,7 @@ public final class SaslLogin {
     private CompletableFuture<LoginStep> takeScram(ScramMechanism function, String message) {
         ScramExchange begun = scram;
         if (begun != null) {
-            paced(() -> checkProof(begun, message));
+            paced(begun.claimedUser(), () -> checkProof(begun, message));
         } else if (origin.isPrivate()) {
             scram = logins.checks
                     .scram()
@@ -84,9 +85,10 @@ public final class SaslLogin {
         return end;
     }
 
-    private void paced(Runnable check) {
+    private void paced(String user, Runnable check) {
+        claimedUser = user;
         if (parts.failures().isFlooding(origin.address())) {
-            logins.pace.add(origin.address(), waiting(check));
+            logins.pace.add(origin.address(), origin.address(), user, waiting(check));
         } else {
             check.run();
         }
@@ -115,6 +117,7 @@ public final class SaslLogin {
     private void endWithPassword(String message, Credential credential) {
         Verdict verdict = parts.judge(credential);
         if (verdict.isAccepted()) {
+            logins.pace.onChecked(origin.address(), claimedUser, true);
             parts.report(verdict, origin, true);
             end.complete(new LoginStep.Admitted(message, credential, verdict.principal()));
         } else {
@@ -123,6 +126,7 @@ public final class SaslLogin {
     }
 
     private void refuse(Verdict verdict) {
+        logins.pace.onChecked(origin.address(), claimedUser, false);
         parts.report(verdict, origin, true);
         var refusal = new LoginStep.Refused(AuthenticationFailures.of(Verdict.Outcome.INVALID, origin));
         if (!parts.failures().delay(origin.address(), parts.monotonicMillis(), () -> end.complete(refusal))) {

@@ -27,6 +27,7 @@ import io.thalweg.broker.security.authentication.Verdict;
 import io.thalweg.broker.security.authentication.jwt.TestIssuer;
 import io.thalweg.broker.security.authentication.scram.Passwords;
 import io.thalweg.broker.security.authentication.scram.ScramServer;
+import io.thalweg.broker.security.quota.ClientActivity;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.proto.v1.ErrorReason;
@@ -79,6 +80,7 @@ final class ScriptedPort implements KafkaTransport, AuthenticationListener, Requ
                 () -> access.view.image().access(),
                 failures,
                 access.audited::add,
+                new ClientActivity(() -> 0),
                 this,
                 () -> nowMillis,
                 () -> nowMillis * 1_000_000);

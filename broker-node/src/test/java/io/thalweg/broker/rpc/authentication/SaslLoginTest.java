@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -189,6 +190,27 @@ final class SaslLoginTest {
         assertThat(guesses).map(SaslLoginTest::outcome).containsOnly(WAITING, REFUSED);
         assertThat(outcome(guessedRight)).isEqualTo(WAITING);
         assertThat(outcome(other)).isEqualTo("user:alice");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bob,127.0.0.250", "alice,127.0.0.251"})
+    void shouldNotQueueALoginBehindAFleetWithAnOutdatedPassword(String fleetUser, String newHost) {
+        for (int round = 0; round < 2; round++) {
+            IntStream.range(0, 100).forEach(tick -> port.pass(LoginEndpoint.TICK_MILLIS));
+            for (int host = 1; host <= 250; host++) {
+                port.from = new InetSocketAddress("127.0.0." + host, 1);
+                assertThat(outcome(scram(fleetUser, TestPassword.OTHER))).isEqualTo(WAITING);
+            }
+        }
+        port.from = new InetSocketAddress(newHost, 2);
+        var good = scram("alice", TestPassword.PENCIL);
+
+        port.pass(LoginEndpoint.TICK_MILLIS);
+
+        assertThat(outcome(good)).isEqualTo("user:alice");
+        assertThat(port.activity.findings())
+                .map(finding -> finding.event().label())
+                .containsExactly("failed_logins");
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.thalweg.broker.security.authentication.Verdict;
 import io.thalweg.broker.security.authentication.jwt.TestIssuer;
 import io.thalweg.broker.security.authentication.scram.Passwords;
 import io.thalweg.broker.security.authentication.scram.ScramServer;
+import io.thalweg.broker.security.quota.ClientActivity;
 import io.thalweg.metadata.image.AccessEdit;
 import io.thalweg.metadata.image.AccessImage;
 import io.thalweg.proto.v1.FetchCommand;
@@ -39,6 +40,7 @@ final class TestPort implements AuthenticationListener {
 
     final List<AuditEvent> audit = new ArrayList<>();
     final Deque<Runnable> verifying = new ArrayDeque<>();
+    final ClientActivity activity = new ClientActivity(() -> 0);
     final AdminSecret admin = new AdminSecret();
     final Deque<Runnable> hashing = new ArrayDeque<>();
     final LoginEndpoint login;
@@ -70,7 +72,13 @@ final class TestPort implements AuthenticationListener {
         admin.replace(TestUsers.ADMIN_SECRET);
         SessionTokens sessions = new SessionTokens(new Random(1));
         var parts = new AuthenticationParts(
-                () -> access, new FailedLogins(), audit::add, this, () -> nowMillis, () -> nowMillis * 1_000_000);
+                () -> access,
+                new FailedLogins(),
+                audit::add,
+                activity,
+                this,
+                () -> nowMillis,
+                () -> nowMillis * 1_000_000);
         var checks = new ConnectionLogins.Checks(
                 new BearerTokens(admin, sessions, TestIssuer.FIRST.verifier("sub")),
                 new CertificateUsers(CertificatePart.CN, any -> false),

@@ -50,6 +50,11 @@ public final class ScramExchange {
         this.function = ScramServer.hashFunction(verifier.mechanism());
     }
 
+    /** The name that the client has sent. It is unverified, and must not be logged. */
+    public String claimedUser() {
+        return first.user();
+    }
+
     /** The answer to the client's first message. */
     public String serverFirst() {
         return "r=" + nonce + ",s=" + encode(verifier.salt().toByteArray()) + ",i=" + verifier.iterations();
