@@ -38,7 +38,7 @@ final class ArchitectureTest implements ArchitectureRules {
                 .shell("membership", "runtime", MODEL, COMMAND, IMAGE, APPLY, CODEC, PROTO)
                 .shell("metrics", "log", "transaction", "share", "security", "runtime", MODEL, IMAGE)
                 .shell("config", "security", MODEL)
-                .shell("net", "config", "rpc", "membership", "metrics", MODEL, PROTO, STREAM)
+                .shell("net", "security", "config", "rpc", "membership", "metrics", MODEL, PROTO, STREAM)
                 .shell("kafka", ABOVE, "rpc", "net", COMPRESSION, MODEL, IMAGE, PLANNING, CODEC, PROTO, STREAM)
                 .shell("credential", "config", "security", "metrics", STREAM)
                 .shell("check", "config", "net", "storage", MODEL)

@@ -118,6 +118,10 @@ final class ClientServices {
         return listener;
     }
 
+    ImageView view() {
+        return sources.view();
+    }
+
     NodeQueues queues() {
         return queues;
     }

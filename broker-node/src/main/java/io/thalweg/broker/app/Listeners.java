@@ -13,6 +13,7 @@ import io.thalweg.broker.kafka.socket.KafkaPort;
 import io.thalweg.broker.metrics.MemoryMeters;
 import io.thalweg.broker.metrics.MetricsRegistry;
 import io.thalweg.broker.metrics.RoomMeters;
+import io.thalweg.broker.net.ClientConnections;
 import io.thalweg.broker.net.ConnectionBound;
 import io.thalweg.broker.net.EventLoops;
 import io.thalweg.broker.net.FreePorts;
@@ -145,11 +146,12 @@ final class Listeners {
         HostPort bind = settings.peer().bind();
         GrpcPorts.Port port = new GrpcPorts.Port(
                 bind,
-                connections("peer", mostConnections.peer()),
+                connections("peer", new ConnectionBound(mostConnections.peer())),
                 PEER_WINDOW_BYTES,
                 MOST_UNFINISHED_OF_PEERS,
                 peers.handlers(),
-                tls.peerPort(threads));
+                tls.peerPort(threads),
+                null);
         try {
             List<BindableService> served =
                     services.stream().map(PeerMethods::of).toList();
@@ -171,15 +173,19 @@ final class Listeners {
     ClientPort openClientPort(ClientServices services, NodeSecurity security, LongSupplier nanos) throws StartRefusal {
         ClientPort client = new ClientPort(clients.loops(), services, security, nanos);
         assembly.add("client port", client, () -> client.close(Duration.ZERO));
+        var limits = new ConnectionLimits(
+                services.view(), security.authorization().activity(), settings.reconnectsPerSecond(), nanos);
+        ClientConnections connections = limits.grpcConnections(clients.loops(), metrics);
         TlsAcceptor acceptor = tls.clientPort(threads);
         for (ListenerSettings listener : settings.forGrpcClients()) {
             GrpcPorts.Port port = new GrpcPorts.Port(
                     listener.bind(),
-                    clientConnections(listener),
+                    clientConnections(listener, limits),
                     CLIENT_WINDOW_BYTES,
                     MOST_UNFINISHED_OF_CLIENTS / settings.forGrpcClients().size(),
                     clients.handlers(),
-                    acceptor);
+                    acceptor,
+                    connections);
             try {
                 client.bind(listener.name(), port);
             } catch (IOException e) {
@@ -189,17 +195,18 @@ final class Listeners {
         KafkaSettings kafka = settings.kafka();
         if (kafka != null) {
             KafkaService service = NodeKafka.service(kafka, services, security, clients.handlers(), metrics);
-            client.add(bindKafka(kafka.listener(), service));
+            client.add(bindKafka(kafka.listener(), service, limits));
         }
         return client;
     }
 
-    private KafkaPort bindKafka(ListenerSettings listener, KafkaService service) throws StartRefusal {
+    private KafkaPort bindKafka(ListenerSettings listener, KafkaService service, ConnectionLimits limits)
+            throws StartRefusal {
         try {
             KafkaPort port = new KafkaPort(
                     GrpcPorts.address(listener.bind()),
                     clients.loops(),
-                    clientConnections(listener),
+                    clientConnections(listener, limits),
                     service,
                     tls.kafkaPort(threads, metrics));
             MemoryMeters.register(metrics, "kafka", port::heldBytes, KafkaPort.MAX_TOTAL_BYTES);
@@ -209,14 +216,14 @@ final class Listeners {
         }
     }
 
-    private ConnectionBound clientConnections(ListenerSettings listener) {
+    private ConnectionBound clientConnections(ListenerSettings listener, ConnectionLimits limits) {
         return connections(
                 listener.name(),
-                Math.max(1, mostConnections.client() / settings.forClients().size()));
+                limits.bound(Math.max(
+                        1, mostConnections.client() / settings.forClients().size())));
     }
 
-    private ConnectionBound connections(String port, int most) {
-        ConnectionBound connections = new ConnectionBound(most);
+    private ConnectionBound connections(String port, ConnectionBound connections) {
         RoomMeters.connections(metrics, port, connections::open, connections.most());
         return connections;
     }

@@ -2,6 +2,8 @@ package io.thalweg.broker.kafka;
 
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.broker.rpc.authorization.Caller;
+import io.thalweg.broker.security.quota.ClientEvent;
 import io.thalweg.proto.v1.ErrorReason;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
@@ -76,6 +78,7 @@ public final class KafkaConnection {
     private boolean bare;
 
     private @Nullable Receiving receiving;
+    private volatile @Nullable Caller consumer;
     private volatile boolean namesSoftware;
     private volatile boolean closed;
 
@@ -145,8 +148,16 @@ public final class KafkaConnection {
 
     /** Counts a large answer against that room from now on, not only when it is sent; from any thread. */
     public void holdAnswer(KafkaCall call, long bytes) {
+        consumer = call.caller();
         transport.holdAnswer(bytes);
         call.whenOver(() -> transport.holdAnswer(0));
+    }
+
+    /** The connection is about to be closed for its memory. */
+    public void onEvicted() {
+        if (consumer != null && unsentAnswers > 0) {
+            consumer.recordRejected(ClientEvent.STALLED_FETCHES);
+        }
     }
 
     /** What a handler keeps from one request to the next, made at the first call; from any thread. */

@@ -52,6 +52,11 @@ public final class EventLoops implements AutoCloseable {
         return group;
     }
 
+    /** Runs a task, which must not block, on one of the loops until they are closed. */
+    public void every(long millis, Runnable task) {
+        group.scheduleWithFixedDelay(task, millis, millis, TimeUnit.MILLISECONDS);
+    }
+
     /** Where connections get their buffers from. */
     public ByteBufAllocator memory() {
         return memory;

@@ -51,6 +51,7 @@ public final class GrpcPorts {
      * @param mostUnfinishedBytes how much messages may hold that are not whole, all together
      * @param executor runs the handlers of all calls but the data path's streams; they never block for long
      * @param tls null for plaintext
+     * @param clients null for the peer port
      */
     public record Port(
             HostPort bind,
@@ -58,7 +59,8 @@ public final class GrpcPorts {
             int windowBytes,
             long mostUnfinishedBytes,
             Executor executor,
-            @Nullable TlsAcceptor tls) {}
+            @Nullable TlsAcceptor tls,
+            @Nullable ClientConnections clients) {}
 
     /**
      * Opens a port.
@@ -74,6 +76,11 @@ public final class GrpcPorts {
         List<ServerInterceptor> lastFirst = new ArrayList<>(interceptors);
         Collections.reverse(lastFirst);
         lastFirst.add(unfinished);
+        ClientConnections clients = port.clients();
+        if (clients != null) {
+            bound.onRegistered(clients::watch);
+            lastFirst.add(clients);
+        }
         StreamPort directStreams = new StreamPort(services, CallThreads.ON_EVENT_LOOP, lastFirst, unfinished);
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address(port.bind()))
                 .bossEventLoopGroup(loops.group())
@@ -94,6 +101,9 @@ public final class GrpcPorts {
                 .permitKeepAliveTime(SHORTEST_PING_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
                 .addStreamTracerFactory(unfinished);
+        if (clients != null) {
+            builder.addStreamTracerFactory(clients);
+        }
         services.forEach(builder::addService);
         lastFirst.forEach(builder::intercept);
         return builder.build().start();

@@ -6,7 +6,12 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ConnectionBoundTest {
 
@@ -57,6 +62,34 @@ final class ConnectionBoundTest {
 
         assertThat(connection.isOpen()).isFalse();
         assertThat(bound.open()).isZero();
+    }
+
+    @Test
+    void shouldFreeThePlaceOfAConnectionThatItCloses() {
+        EmbeddedChannel connection = accept();
+
+        bound.close(connection.remoteAddress());
+        connection.runPendingTasks();
+
+        assertThat(bound.open()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldGiveTheNewestPlaceOfALeakingAddressToAnother(boolean enabled) {
+        List<String> reported = new ArrayList<>();
+        var port = new EmbeddedChannel(new ConnectionBound(3, () -> enabled, reported::add));
+        var connections = Stream.of("leak", "leak", "leak", "leak", "other", "other")
+                .map(ChannelFrom::new)
+                .toList();
+
+        connections.forEach(port::writeInbound);
+        connections.forEach(EmbeddedChannel::runPendingTasks);
+
+        assertThat(connections)
+                .map(EmbeddedChannel::isOpen)
+                .containsExactly(true, true, !enabled, false, enabled, false);
+        assertThat(reported).containsOnly("leak");
     }
 
     private EmbeddedChannel accept() {

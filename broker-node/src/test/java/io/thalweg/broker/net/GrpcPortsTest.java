@@ -1,14 +1,19 @@
 package io.thalweg.broker.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.Server;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.thalweg.broker.config.HostPort;
+import io.thalweg.broker.rpc.fetch.ResponseBudget;
 import io.thalweg.proto.v1.FetchCommand;
 import io.thalweg.proto.v1.FetchEvent;
+import io.thalweg.proto.v1.FetchRequest;
+import io.thalweg.proto.v1.FetchResponse;
 import io.thalweg.proto.v1.FetchServiceGrpc;
 import io.thalweg.proto.v1.ListOffsetsRequest;
 import io.thalweg.proto.v1.ListOffsetsResponse;
@@ -23,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Which threads handle calls. */
+/** Which threads handle calls, and when. */
 @Timeout(30)
 final class GrpcPortsTest {
 
@@ -36,7 +41,14 @@ final class GrpcPortsTest {
     @BeforeEach
     void open() throws Exception {
         server = GrpcPorts.open(
-                new GrpcPorts.Port(new HostPort("127.0.0.1", 0), new ConnectionBound(10), 1 << 20, 1 << 20, pool, null),
+                new GrpcPorts.Port(
+                        new HostPort("127.0.0.1", 0),
+                        new ConnectionBound(10),
+                        1 << 20,
+                        1 << 20,
+                        pool,
+                        null,
+                        new ClientConnections(new ResponseBudget(1 << 20), evicted -> {})),
                 loops,
                 List.of(new Fetches()),
                 List.of());
@@ -77,7 +89,30 @@ final class GrpcPortsTest {
         assertThat(handlers.poll(10, TimeUnit.SECONDS)).isEqualTo("test-pool");
     }
 
+    @Test
+    void shouldSlowAConnectionWhoseCallsAllFailToAuthenticate() {
+        failToAuthenticate(ClientConnections.MAX_REJECTIONS);
+        long startNanos = System.nanoTime();
+
+        failToAuthenticate(6);
+
+        assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos))
+                .isGreaterThanOrEqualTo(4 * ClientConnections.PAUSE_MILLIS);
+    }
+
+    private void failToAuthenticate(int times) {
+        for (int count = 0; count < times; count++) {
+            assertThatThrownBy(() -> FetchServiceGrpc.newBlockingStub(client).fetch(FetchRequest.getDefaultInstance()))
+                    .hasMessage("UNAUTHENTICATED");
+        }
+    }
+
     private final class Fetches extends FetchServiceGrpc.FetchServiceImplBase {
+
+        @Override
+        public void fetch(FetchRequest request, StreamObserver<FetchResponse> response) {
+            response.onError(Status.UNAUTHENTICATED.asException());
+        }
 
         @Override
         public StreamObserver<FetchCommand> fetchStream(StreamObserver<FetchEvent> events) {

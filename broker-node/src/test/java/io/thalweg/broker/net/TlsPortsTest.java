@@ -106,7 +106,8 @@ final class TlsPortsTest {
 
     private int listen(@Nullable PortTls tls) throws IOException {
         TlsAcceptor acceptor = tls == null ? null : new TlsAcceptor(tls, library, pool);
-        var port = new GrpcPorts.Port(new HostPort(HOST, 0), new ConnectionBound(20), 1 << 20, 1 << 20, pool, acceptor);
+        var port = new GrpcPorts.Port(
+                new HostPort(HOST, 0), new ConnectionBound(20), 1 << 20, 1 << 20, pool, acceptor, null);
         Pushing service = new Pushing();
         Server server = GrpcPorts.open(port, loops, List.of(service), List.of(service));
         servers.add(server);

@@ -2,6 +2,7 @@ package io.thalweg.stream;
 
 import com.google.protobuf.MessageLite;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.thalweg.proto.v1.StreamControl;
@@ -14,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +38,7 @@ final class Outgoing {
     private volatile long readyBelow = 32 << 10;
     private volatile @Nullable ChannelHandlerContext connection;
     private volatile boolean over;
+    private volatile @Nullable LongConsumer unsentBytes;
     private Runnable onReady = () -> {};
     private @Nullable SslHandler tls;
     private boolean wasFull;
@@ -52,7 +55,12 @@ final class Outgoing {
 
     /** Sends a message, which knows its length. */
     void send(InputStream message) {
-        waitingBytes.addAndGet(length(message));
+        long length = length(message);
+        waitingBytes.addAndGet(length);
+        LongConsumer unsent = unsentBytes;
+        if (unsent != null) {
+            unsent.accept(length + StreamPort.MESSAGE_OVERHEAD_BYTES);
+        }
         if (message instanceof FileMessage fromFiles) {
             files.add(fromFiles.payload());
         }
@@ -135,6 +143,7 @@ final class Outgoing {
     /** The connection stands. On its event loop, like the rest. */
     void connected(ChannelHandlerContext context, Runnable ready) {
         onReady = ready;
+        unsentBytes = context.channel().attr(StreamPort.UNSENT_BYTES).get();
         tls = context.pipeline().get(SslHandler.class);
         connection = context;
         write();
@@ -182,9 +191,9 @@ final class Outgoing {
         if (next instanceof InputStream message) {
             int length = length(message);
             if (message instanceof FileMessage fromFiles) {
-                files.write(open, fromFiles);
+                files.write(open, fromFiles, promise(open, length).unvoid());
             } else {
-                open.write(Frame.of(message, open.alloc()), open.voidPromise());
+                open.write(Frame.of(message, open.alloc()), promise(open, length));
             }
             wasFull |= waitingBytes.getAndAdd(-length) >= readyBelow;
         } else if (next instanceof StreamControl control && control.hasEnd()) {
@@ -196,6 +205,16 @@ final class Outgoing {
         } else {
             open.write(Frame.of((MessageLite) next, open.alloc()), open.voidPromise());
         }
+    }
+
+    /** Like a void promise, it passes a failure to the pipeline. */
+    private ChannelPromise promise(ChannelHandlerContext open, long length) {
+        LongConsumer unsent = unsentBytes;
+        return unsent == null
+                ? open.voidPromise()
+                : open.voidPromise()
+                        .unvoid()
+                        .addListener(sent -> unsent.accept(-length - StreamPort.MESSAGE_OVERHEAD_BYTES));
     }
 
     /** Whether the end of the call is written; what still comes is dropped. */

@@ -11,10 +11,12 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler.Sharable;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.util.AttributeKey;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,12 @@ import org.jspecify.annotations.Nullable;
  */
 @Sharable
 public final class StreamPort extends ChannelInboundHandlerAdapter {
+    /** If set on an accepted connection, receives each change in the memory of its stream's unsent messages. */
+    public static final AttributeKey<LongConsumer> UNSENT_BYTES = AttributeKey.valueOf("thalweg-unsent-bytes");
+
+    /** An estimate of the objects that an unsent message keeps on the heap. */
+    public static final int MESSAGE_OVERHEAD_BYTES = 256;
+
     private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
     private final ServerStreamTracer.Factory tracers;
 

@@ -1,6 +1,7 @@
 package io.thalweg.stream;
 
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -35,11 +36,11 @@ final class UnsentFiles {
     }
 
     /** Passes a message to the channel, which releases it. */
-    void write(ChannelHandlerContext channel, FileMessage message) {
+    void write(ChannelHandlerContext channel, FileMessage message, ChannelPromise promise) {
         long bytes = message.payload().count();
         bytesInChannel += bytes;
         channel.write(message.frameHead(channel.alloc()), channel.voidPromise());
-        channel.write(message.payload()).addListener(sent -> {
+        channel.write(message.payload(), promise).addListener(sent -> {
             boolean wasFull = !hasRoom();
             bytesInChannel -= bytes;
             if (!sent.isSuccess()) {

@@ -46,6 +46,7 @@ final class PartitionFetch {
     private boolean onFollower;
     private long countedTo;
     private long countedBytes;
+    private int firstBatchBytes;
 
     /** Where the client stands after the answer. */
     private long nextOffset;
@@ -157,6 +158,19 @@ final class PartitionFetch {
             fail(e.error());
             return 0;
         }
+    }
+
+    /** The stored size of the batch that the client gets next; 0 if there is none. */
+    int firstBatchBytes() {
+        if (firstBatchBytes == 0 && !hasFailed() && available(1) > 0) {
+            try {
+                firstBatchBytes =
+                        read(wanted.fetchOffset(), 1, ByteBuffer::allocate).bytes();
+            } catch (LedPartitions.Refused e) {
+                fail(e.error());
+            }
+        }
+        return firstBatchBytes;
     }
 
     /**

@@ -5,6 +5,7 @@ import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.kafka.fetch.SessionPartition.TopicKey;
 import io.thalweg.broker.rpc.SerialTask;
 import io.thalweg.broker.rpc.fetch.ReadMemory;
+import io.thalweg.broker.rpc.fetch.ResponseBudget;
 import io.thalweg.broker.security.authorization.Right;
 import io.thalweg.broker.security.quota.Direction;
 import io.thalweg.broker.security.quota.Throttle;
@@ -40,6 +41,12 @@ final class PendingFetch {
 
     private static final long ROOM_LOOK_MILLIS = 20;
 
+    /** The interval doubles up to this, or thousands of waiting fetches would occupy the reader threads. */
+    private static final long MAX_ROOM_LOOK_MILLIS = 320;
+
+    /** How far small responses may exceed the room, so that stalled consumers do not stop the others. */
+    private static final long RESERVE_BYTES = 16 << 20;
+
     /** The topic that a request names, or the reason why the client cannot read it. */
     private record Lookup(@Nullable Topic topic, Errors error) {}
 
@@ -61,6 +68,8 @@ final class PendingFetch {
 
     /** A full fetch watches only if it must wait, because some clients ask for a new session in every request. */
     private boolean watches;
+
+    private long roomLookMillis = ROOM_LOOK_MILLIS;
 
     PendingFetch(
             PartitionFetch.Context context,
@@ -144,7 +153,7 @@ final class PendingFetch {
         addActivePartitions();
         boolean throttled = throttle.waitNanos() > 0;
         long room = call.connection().roomForAnswers();
-        boolean heldBack = throttled || room <= 0;
+        boolean heldBack = throttled || room <= -RESERVE_BYTES || (room <= 0 && startsWithLargeBatch());
         if (waitIsOver || isReady(heldBack)) {
             endsOfWaiting.forEach(Runnable::run);
             complete(heldBack ? 0 : mostBytes(room));
@@ -153,12 +162,24 @@ final class PendingFetch {
         if (throttled) {
             throttle.later(task::signal);
         }
-        if (room <= 0 && awaitsRoom.compareAndSet(false, true)) {
-            parts.timer().schedule(this::lookForRoom, ROOM_LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        if (heldBack && room <= 0 && awaitsRoom.compareAndSet(false, true)) {
+            parts.timer().schedule(this::lookForRoom, roomLookMillis, TimeUnit.MILLISECONDS);
+            roomLookMillis = Math.min(2 * roomLookMillis, MAX_ROOM_LOOK_MILLIS);
         }
         if (endsOfWaiting.isEmpty()) {
             beginWaiting();
         }
+    }
+
+    /** Only the first batch of a response can exceed its size limit. */
+    private boolean startsWithLargeBatch() {
+        for (PartitionFetch partition : partitions.values()) {
+            int bytes = partition.firstBatchBytes();
+            if (bytes > 0) {
+                return bytes > ResponseBudget.SMALL_BYTES;
+            }
+        }
+        return false;
     }
 
     private void complete(int maxBytes) {
@@ -201,7 +222,7 @@ final class PendingFetch {
     }
 
     private int mostBytes(long room) {
-        long share = Math.min(MOST_BYTES, room / PART_OF_ROOM);
+        long share = Math.min(MOST_BYTES, Math.max(ResponseBudget.SMALL_BYTES, room / PART_OF_ROOM));
         return Math.max(1, throttle.portion((int) Math.max(1, Math.min(request.maxBytes(), share))));
     }
 

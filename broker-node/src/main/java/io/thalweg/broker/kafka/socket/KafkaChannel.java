@@ -358,6 +358,7 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
 
     @Override
     public void evict() {
+        execute(connection::onEvicted);
         execute(() -> connection.refuse(Failure.of(
                 ErrorReason.ERROR_REASON_OVERLOADED,
                 "The broker was low on memory, and this connection had the oldest incomplete request or response.")));

@@ -121,6 +121,11 @@ public final class KafkaPort {
         open = true;
     }
 
+    /** Closes all connections; the port stays open. */
+    public void disconnectAll() {
+        connections.closeAll();
+    }
+
     /** Frees the port and ends all connections. Repeatable. */
     public void close() {
         open = false;

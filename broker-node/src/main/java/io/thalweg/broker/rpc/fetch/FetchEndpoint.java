@@ -13,7 +13,6 @@ import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.StatusMapper;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.authorization.TopicCheck;
-import io.thalweg.broker.security.quota.Direction;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.proto.v1.ErrorReason;
@@ -75,13 +74,7 @@ public final class FetchEndpoint implements BindableService {
         try {
             PartitionId partition =
                     names.resolve(rights, request.getTopicId(), request.getTopic(), request.getPartition());
-            new UnaryFetch(
-                            request,
-                            partition,
-                            (ServerCallStreamObserver<FetchResponse>) client,
-                            parts,
-                            rights,
-                            caller.throttle(Direction.FETCH))
+            new UnaryFetch(request, partition, (ServerCallStreamObserver<FetchResponse>) client, parts, rights, caller)
                     .start(CallDeadline.patienceNanos());
         } catch (RejectedException e) {
             fail(e, client);

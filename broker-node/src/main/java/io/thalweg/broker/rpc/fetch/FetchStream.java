@@ -47,7 +47,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The memory that a client can occupy is bounded: commands are read from the connection only as fast as they are
  * executed, no command is executed while the client is not reading its responses, and the number of subscriptions is
- * limited. After each round of work, the stream yields the thread to other streams.
+ * limited. {@link ResponseBudget} bounds the responses of all streams together. After each round of work, the stream
+ * yields the thread to other streams.
  */
 final class FetchStream implements StreamObserver<FetchCommand> {
 
@@ -75,6 +76,8 @@ final class FetchStream implements StreamObserver<FetchCommand> {
     private final Queue<FetchCommand> commands = new ConcurrentLinkedQueue<>();
     private final Set<Integer> woken = ConcurrentHashMap.newKeySet();
     private final SerialTask task;
+    private final ResponseBudget.Account responses;
+    private final Runnable onRoom;
     private volatile boolean halfClosed;
     private volatile boolean cancelled;
     private volatile boolean reviewDue;
@@ -85,6 +88,10 @@ final class FetchStream implements StreamObserver<FetchCommand> {
     private final ByteCredit credit = new ByteCredit();
     private final TopicCheck rights;
     private long accessIndex;
+
+    /** The size of the response that was dropped for lack of memory, until it is read again. */
+    private int deferredBytes;
+
     private boolean ended;
     private @Nullable Future<?> reviews;
 
@@ -100,10 +107,12 @@ final class FetchStream implements StreamObserver<FetchCommand> {
         this.names = names;
         this.allSubscriptions = allSubscriptions;
         this.caller = caller;
+        this.responses = ResponseBudget.current(caller);
         this.throttle = caller.throttle(Direction.FETCH);
         this.rights = new TopicCheck(caller, Operation.READ);
         this.accessIndex = caller.accessIndex();
         this.task = SerialTask.yielding(parts.readers(), () -> !ended && stepSafely());
+        this.onRoom = task::signal;
         client.disableAutoRequest();
         client.setOnReadyThreshold(READY_THRESHOLD_BYTES);
         client.setOnReadyHandler(task::signal);
@@ -198,7 +207,7 @@ final class FetchStream implements StreamObserver<FetchCommand> {
             throttle.later(task::signal);
             return false;
         }
-        return wanted;
+        return wanted && responses.admits(deferredBytes, onRoom);
     }
 
     /** After a change of rules or mode, ends the subscriptions that are no longer allowed. The others go on. */
@@ -240,6 +249,7 @@ final class FetchStream implements StreamObserver<FetchCommand> {
 
     private void release() {
         ended = true;
+        responses.stopWaiting(onRoom);
         if (reviews != null) {
             reviews.cancel(false);
         }
@@ -322,10 +332,15 @@ final class FetchStream implements StreamObserver<FetchCommand> {
     }
 
     private void push(FetchSubscription subscription) {
-        int bytes = credit.upTo(throttle.portion(MESSAGE_BYTES));
+        deferredBytes = 0;
+        int bytes = credit.upTo(throttle.portion(responses.portion(MESSAGE_BYTES)));
         FileReads fileReads = subscription.fileReads();
         CommittedFiles files = fileReads == null ? null : fileReads.open(subscription, bytes);
         if (fileReads != null && files != null) {
+            if (defer(subscription, files.batches().bytes())) {
+                files.batches().close();
+                return;
+            }
             account(
                     subscription,
                     files.positions(),
@@ -344,9 +359,24 @@ final class FetchStream implements StreamObserver<FetchCommand> {
                             memory,
                             subscription.mode())
                     .dispatch(
-                            stored -> send(subscription, readable(subscription, stored, bytes, memory), memory),
+                            stored -> {
+                                CommittedBatches data = readable(subscription, stored, bytes, memory);
+                                if (!defer(subscription, data.bytes())) {
+                                    send(subscription, data, memory);
+                                }
+                            },
                             refusal -> refuse(subscription, refusal));
         }
+    }
+
+    /** Returns true if there is no memory for a response of this size, so that it must be read again later. */
+    private boolean defer(FetchSubscription subscription, int bytes) {
+        if (bytes == 0 || responses.admits(bytes, onRoom)) {
+            return false;
+        }
+        deferredBytes = bytes;
+        turns.add(subscription);
+        return true;
     }
 
     private CommittedBatches readable(

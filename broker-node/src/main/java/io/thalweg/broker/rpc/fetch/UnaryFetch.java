@@ -6,9 +6,11 @@ import io.thalweg.broker.rpc.RefusalMapper;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.SerialTask;
 import io.thalweg.broker.rpc.StatusMapper;
+import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.authorization.TopicCheck;
 import io.thalweg.broker.runtime.access.CommittedBatches;
 import io.thalweg.broker.runtime.access.Subscription;
+import io.thalweg.broker.security.quota.Direction;
 import io.thalweg.broker.security.quota.Throttle;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.proto.v1.ErrorReason;
@@ -25,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /**
  * One unary fetch that may wait for data. It reads at once, after each wake-up, and when the wait is over, on one
  * reader thread at a time. Over the user's quota it waits first; if that would outlast the call, it answers in time,
- * without batches.
+ * without batches. It waits for the {@link ResponseBudget} in the same way.
  */
 final class UnaryFetch {
 
@@ -42,6 +44,8 @@ final class UnaryFetch {
     private final TopicCheck rights;
     private final Throttle throttle;
     private final SerialTask task;
+    private final ResponseBudget.Account responses;
+    private final Runnable onRoom;
     private volatile boolean waitIsOver;
     private volatile boolean patienceIsOver;
     private volatile boolean cancelled;
@@ -59,15 +63,17 @@ final class UnaryFetch {
             ServerCallStreamObserver<FetchResponse> client,
             FetchParts parts,
             TopicCheck rights,
-            Throttle throttle) {
+            Caller caller) {
         this.request = request;
         this.partition = partition;
         this.client = client;
         this.parts = parts;
         this.rights = rights;
-        this.throttle = throttle;
+        this.throttle = caller.throttle(Direction.FETCH);
+        this.responses = ResponseBudget.current(caller);
         this.waitIsOver = request.getMaxWaitMillis() <= 0;
         this.task = SerialTask.on(parts.readers(), this::readSafely);
+        this.onRoom = task::signal;
         client.setOnCancelHandler(() -> {
             cancelled = true;
             task.signal();
@@ -102,13 +108,14 @@ final class UnaryFetch {
         rights.require(request.getTopicId(), request.getTopic());
         boolean throttled = throttle.waitNanos() > 0;
         if (throttled && !patienceIsOver) {
-            awaitQuota();
+            limitWait();
+            throttle.later(task::signal);
             return;
         }
         boolean last = waitIsOver || patienceIsOver;
         OptionalLong epoch =
                 request.hasPositionEpoch() ? OptionalLong.of(request.getPositionEpoch()) : OptionalLong.empty();
-        int maxBytes = throttle.portion(maxBytes());
+        int maxBytes = throttle.portion(responses.portion(maxBytes()));
         parts.partitions()
                 .read(
                         partition,
@@ -119,7 +126,10 @@ final class UnaryFetch {
                         NativeBatches.mode(request.getReadUncommitted()))
                 .dispatch(
                         data -> {
-                            if (throttled) {
+                            boolean lacksMemory = data.bytes() > 0 && !responses.admits(data.bytes(), onRoom);
+                            if (lacksMemory && !patienceIsOver) {
+                                limitWait();
+                            } else if (throttled || lacksMemory) {
                                 answer(FetchAnswers.withoutBatches(data));
                             } else if (data.bytes() > 0 || last) {
                                 send(data, maxBytes);
@@ -155,7 +165,7 @@ final class UnaryFetch {
         client.onError(StatusMapper.exception(failure));
     }
 
-    private void awaitQuota() {
+    private void limitWait() {
         if (patience == null) {
             Runnable giveUp = () -> {
                 patienceIsOver = true;
@@ -163,7 +173,6 @@ final class UnaryFetch {
             };
             patience = parts.timer().schedule(giveUp, patienceNanos, TimeUnit.NANOSECONDS);
         }
-        throttle.later(task::signal);
     }
 
     private void await() {
@@ -184,6 +193,7 @@ final class UnaryFetch {
 
     private void release() {
         answered = true;
+        responses.stopWaiting(onRoom);
         if (subscription != null) {
             subscription.close();
         }

@@ -44,7 +44,7 @@ final class KafkaBadInputIT {
     @BeforeAll
     static void start() {
         cluster = KafkaCluster.start(folder, 1);
-        cluster.createTopic("large", 1, Map.of());
+        cluster.createTopic("large", 2, Map.of());
         for (int batch = 0; batch < 8; batch++) {
             new RawClient(cluster.brokers().channel(1)).produce("large", 0, "x".repeat(1_000_000));
         }
@@ -168,6 +168,35 @@ final class KafkaBadInputIT {
             assertThat(heldBytes()).isLessThanOrEqualTo(KafkaPort.MAX_HELD_BYTES);
         } finally {
             deaf.forEach(RawKafka::close);
+        }
+        TestCluster.soon(() -> assertThat(heldBytes()).isZero());
+    }
+
+    @Test
+    void shouldSendSmallBatchesWhileStalledConsumersFillItsMemory() {
+        new RawClient(cluster.brokers().channel(1)).produce("large", 1, "x");
+        FetchRequestData small = fetch(0, 0);
+        small.topics().get(0).partitions().get(0).setPartition(1);
+        List<RawKafka> stalled = new ArrayList<>();
+        try (RawKafka healthy = cluster.raw(1)) {
+            for (int client = 0; client < 60; client++) {
+                stalled.add(cluster.raw(1));
+                for (int request = 0; request < 10; request++) {
+                    stalled.get(client).send(fetch(0, 60_000).setMaxBytes(1), 11);
+                }
+
+                var response = healthy.ask(small, 11, FetchResponseData.class);
+
+                assertThat(response.responses()
+                                .get(0)
+                                .partitions()
+                                .get(0)
+                                .records()
+                                .sizeInBytes())
+                        .isPositive();
+            }
+        } finally {
+            stalled.forEach(RawKafka::close);
         }
         TestCluster.soon(() -> assertThat(heldBytes()).isZero());
     }

@@ -21,7 +21,6 @@ import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.access.Subscription;
-import io.thalweg.broker.security.quota.Direction;
 import io.thalweg.codec.compression.Codec;
 import io.thalweg.metadata.apply.Applied;
 import io.thalweg.metadata.apply.CommandApply;
@@ -386,7 +385,7 @@ final class FetchStreamTest {
                         unary,
                         parts,
                         new TopicCheck(caller, Operation.READ),
-                        caller.throttle(Direction.FETCH))
+                        caller)
                 .start(1);
         work();
         assertThat(unary.heard).isEmpty();
