@@ -87,7 +87,12 @@ public final class BrokerNode implements AutoCloseable {
      * Takes no longer than the timeout and a few seconds for closing. Repeatable.
      */
     public void stop(Duration timeout) {
-        graceful.stop(timeout);
+        stop(timeout, () -> {});
+    }
+
+    /** @param onClosing runs after the leadership transfers, before the steps that need the disk */
+    void stop(Duration timeout, Runnable onClosing) {
+        graceful.stop(timeout, onClosing);
     }
 
     /** Stops as a crash would: nothing is handed over, nobody is told, no orderly stop is marked. For tests. */

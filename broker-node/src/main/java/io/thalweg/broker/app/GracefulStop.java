@@ -27,7 +27,7 @@ final class GracefulStop {
         this.parts = parts;
     }
 
-    void stop(Duration timeout) {
+    void stop(Duration timeout, Runnable onClosing) {
         if (!begun.compareAndSet(false, true)) {
             done.join();
             return;
@@ -36,6 +36,7 @@ final class GracefulStop {
         parts.client().announceStop();
         VoterAccess voters = parts.membership().voters();
         new OrderlyStop(new StopRules(parts.self()), parts.view(), this::propose, voters::list, timeout).await();
+        onClosing.run();
         sayFarewell();
         closeClient(CALL_GRACE);
         parts.voter().close();

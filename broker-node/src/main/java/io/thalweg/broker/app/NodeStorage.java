@@ -27,9 +27,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +47,8 @@ final class NodeStorage {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeStorage.class);
 
+    private static final long MEASURE_WAIT_MILLIS = 1_000;
+    private static final long CLOSE_WAIT_SECONDS = 10;
     private static final StorageSettings SETTINGS = StorageSettings.ofProcess();
 
     /** For tests: this system property makes garbage collection run every second, and copy tables without a reason. */
@@ -50,6 +61,19 @@ final class NodeStorage {
     private final List<StoredLog> recovered;
     private final ShutdownKind kind;
     private final long recoveredSequence;
+    /** Runs what may block on a hung disk, on behalf of threads that must not. At most one task of each kind waits. */
+    private final ExecutorService background = new ThreadPoolExecutor(
+            0,
+            1,
+            1,
+            TimeUnit.MINUTES,
+            new LinkedBlockingQueue<>(),
+            NodeStorage::backgroundThread,
+            new ThreadPoolExecutor.DiscardPolicy());
+
+    private final AtomicReference<@Nullable String> unwrittenVoters = new AtomicReference<>();
+    private final AtomicBoolean measuring = new AtomicBoolean();
+    private volatile long memoryBytes;
 
     private NodeStorage(
             DataFolder folder,
@@ -155,9 +179,29 @@ final class NodeStorage {
         return direct.writtenBytes();
     }
 
-    /** Bytes that the store holds outside the heap. */
+    /** Bytes that the store holds outside the heap; the previous value while RocksDB is blocked. */
     long memoryBytes() {
-        return rocks.memoryBytes();
+        if (measuring.compareAndSet(false, true)) {
+            CompletableFuture.supplyAsync(this::measureMemory, background)
+                    .completeOnTimeout(0L, MEASURE_WAIT_MILLIS, TimeUnit.MILLISECONDS)
+                    .join();
+        }
+        return memoryBytes;
+    }
+
+    private long measureMemory() {
+        try {
+            memoryBytes = rocks.memoryBytes();
+            return memoryBytes;
+        } finally {
+            measuring.set(false);
+        }
+    }
+
+    private static Thread backgroundThread(Runnable task) {
+        Thread thread = new Thread(task, "thalweg-data-directory");
+        thread.setDaemon(true);
+        return thread;
     }
 
     /** Bound on them. */
@@ -195,14 +239,33 @@ final class NodeStorage {
         return List.copyOf(known);
     }
 
-    /** Others vote now: the next start looks for the metadata leader there. Writes to the disk. */
-    void onVoters(VoterSet voters) {
+    /** Others vote now: the next start looks for the metadata leader there. Does not wait for the disk. */
+    void onVoters(VoterSet voters, Consumer<Throwable> onFatal) {
         StringBuilder text = new StringBuilder();
         voters.peers().stream()
                 .map(VoterPeer::voter)
                 .forEach(voter -> text.append(new HostPort(voter.host(), voter.peerPort()))
                         .append('\n'));
-        folder.recordVoters(text.toString());
+        if (unwrittenVoters.getAndSet(text.toString()) == null) {
+            background.execute(() -> {
+                try {
+                    folder.recordVoters(Objects.requireNonNull(unwrittenVoters.getAndSet(null)));
+                } catch (StorageFault fault) {
+                    onFatal.accept(fault);
+                }
+            });
+        }
+    }
+
+    private void stopBackground() {
+        background.shutdown();
+        try {
+            if (!background.awaitTermination(CLOSE_WAIT_SECONDS, TimeUnit.SECONDS)) {
+                LOG.warn("An operation on the data directory is still running after {} s", CLOSE_WAIT_SECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Folder of a voter's metadata log. */
@@ -235,7 +298,7 @@ final class NodeStorage {
                 .toList();
     }
 
-    /** The restart was reported and this epoch given. Writes to the disk. */
+    /** The restart was reported and this epoch given. Writes to the disk, but not when a session is resumed. */
     void onRegistered(BrokerEpoch epoch) {
         if (folder.previousEpoch() != epoch.value() || folder.lastShutdown() != ShutdownKind.CLEAN) {
             folder.registered(epoch.value());
@@ -244,12 +307,14 @@ final class NodeStorage {
 
     /** Syncs, closes the store and marks an orderly stop. */
     void closeCleanly() {
+        stopBackground();
         store.close();
         folder.closeCleanly();
     }
 
     /** Closes the store without marking an orderly stop, as a crash would have left it. */
     void abandon() {
+        stopBackground();
         store.close();
         folder.close();
     }

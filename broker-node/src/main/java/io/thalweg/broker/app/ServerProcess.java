@@ -1,7 +1,11 @@
 package io.thalweg.broker.app;
 
 import io.thalweg.broker.config.ServerSettings;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -9,9 +13,12 @@ import org.slf4j.LoggerFactory;
 final class ServerProcess {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerProcess.class);
+    private static final long CLOSE_TIMEOUT_SECONDS = 30;
 
     private final ServerSettings settings;
     private final boolean dev;
+    private final LogOutput output = new LogOutput(
+            System.err, count -> LOG.warn("Dropped {} log and audit messages while standard error was blocked", count));
 
     /** @param dev whether to log how to connect, once the broker is ready */
     ServerProcess(ServerSettings settings, boolean dev) {
@@ -23,9 +30,21 @@ final class ServerProcess {
      * Ends the process when it is told to stop; throws why the cluster will not have this broker, or not any longer.
      */
     void run() throws StartRefusal, InterruptedException {
-        Thread.setDefaultUncaughtExceptionHandler(ServerProcess::onThreadEnded);
+        PrintStream original = System.err;
+        output.start();
+        System.setErr(new PrintStream(output, false, StandardCharsets.UTF_8));
+        try {
+            serve();
+        } finally {
+            System.setErr(original);
+            output.close();
+        }
+    }
+
+    private void serve() throws StartRefusal, InterruptedException {
+        Thread.setDefaultUncaughtExceptionHandler(this::onThreadEnded);
         InstalledJars.retain();
-        BrokerNode node = BrokerNode.start(settings, ServerProcess::halt);
+        BrokerNode node = BrokerNode.start(settings, this::halt);
         Thread onSignal = new Thread(() -> stop(node), "thalweg-stop");
         Runtime.getRuntime().addShutdownHook(onSignal);
         try {
@@ -51,20 +70,40 @@ final class ServerProcess {
     /** The cluster does without this broker: nobody misses it, so all that is left is to stop in order. */
     private void leave(BrokerNode node, StartRefusal why) {
         LOG.warn("leaving: broker {}: {}", settings.node().broker(), why.why());
-        node.stop(settings.shutdownTimeout());
+        node.stop(settings.shutdownTimeout(), this::haltUnlessClosedInTime);
         LOG.info("stopped: broker {}", settings.node().broker());
     }
 
     private void stop(BrokerNode node) {
         LOG.info("stopping: broker {}", settings.node().broker());
-        node.stop(settings.shutdownTimeout());
+        node.stop(settings.shutdownTimeout(), this::haltUnlessClosedInTime);
         LOG.info("stopped: broker {}", settings.node().broker());
         // A process that ends by a signal would report the signal, but this one has stopped in order.
-        Runtime.getRuntime().halt(ServerMain.STOPPED);
+        exit(ServerMain.STOPPED);
+    }
+
+    /** A hung disk blocks the closing of the store forever. Halting is as safe as a crash. */
+    private void haltUnlessClosedInTime() {
+        CompletableFuture.delayedExecutor(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS, Runnable::run)
+                .execute(() -> {
+                    LOG.error(
+                            "halting: the broker did not close within {} s. Check the disk of data.dir. The next start"
+                                    + " recovers as after a crash",
+                            CLOSE_TIMEOUT_SECONDS);
+                    exit(ServerMain.FAULT);
+                });
+    }
+
+    private void exit(int code) {
+        try {
+            output.close();
+        } finally {
+            Runtime.getRuntime().halt(code);
+        }
     }
 
     /** Ends the process whatever happens: without memory not even the log may work. */
-    private static void halt(Throwable cause) {
+    private void halt(Throwable cause) {
         boolean refused = cause instanceof StartRefusal;
         try {
             if (cause instanceof StartRefusal refusal) {
@@ -73,12 +112,12 @@ final class ServerProcess {
                 LOG.error("halting after an unrecoverable error", cause);
             }
         } finally {
-            Runtime.getRuntime().halt(refused ? ServerMain.REFUSED : ServerMain.FAULT);
+            exit(refused ? ServerMain.REFUSED : ServerMain.FAULT);
         }
     }
 
     /** A thread of any library that ends for want of memory leaves something undone that nobody else does. */
-    private static void onThreadEnded(Thread thread, Throwable cause) {
+    private void onThreadEnded(Thread thread, Throwable cause) {
         if (cause instanceof OutOfMemoryError) {
             halt(cause);
         }

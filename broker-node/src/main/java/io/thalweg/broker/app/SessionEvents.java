@@ -66,7 +66,7 @@ final class SessionEvents implements MembershipListener {
     @Override
     public void onVoters(VoterSet voters) {
         knownVoters = voters;
-        storage.onVoters(voters);
+        storage.onVoters(voters, onFatal);
         voter.onVoters(voters);
     }
 
