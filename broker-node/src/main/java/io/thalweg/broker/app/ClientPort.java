@@ -84,6 +84,11 @@ final class ClientPort {
         health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.SERVING);
     }
 
+    /** Closes all client connections without waiting. The ports stay open. */
+    void disconnectAll() {
+        connections.values().forEach(ConnectionBound::closeAll);
+    }
+
     /** Tells load balancers to look elsewhere; clients still get in. */
     void announceStop() {
         health.enterTerminalState();

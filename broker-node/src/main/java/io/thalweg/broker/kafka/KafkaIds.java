@@ -2,6 +2,7 @@ package io.thalweg.broker.kafka;
 
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
+import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.TopicId;
 import java.util.UUID;
@@ -41,6 +42,20 @@ public final class KafkaIds {
     /** A member's address as Kafka reports it: in the notation of {@code InetAddress}, without a host name. */
     public static String clientHost(String address) {
         return address.isEmpty() ? "" : "/" + address;
+    }
+
+    /** Every broker accepts administrative requests, so a broker names itself unless it is degraded. */
+    public static int controller(ClusterImage image, BrokerId self) {
+        Broker own = image.broker(self);
+        int ownId = endpoint(own) == null ? UNKNOWN : self.value();
+        if (own == null || !own.degraded()) {
+            return ownId;
+        }
+        return image.brokers().stream()
+                .filter(other -> !other.degraded() && endpoint(other) != null)
+                .mapToInt(other -> other.id().value())
+                .min()
+                .orElse(ownId);
     }
 
     /** Where Kafka's clients reach a broker; null if it is fenced or has no Kafka port. */

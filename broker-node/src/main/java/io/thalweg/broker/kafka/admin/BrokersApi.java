@@ -62,10 +62,9 @@ final class BrokersApi {
                     .setErrorMessage("Thalweg has no separate controllers: use --bootstrap-server."));
         }
         ClusterImage image = parts.view().image();
-        boolean reachable = KafkaIds.endpoint(image.broker(parts.self())) != null;
         DescribeClusterResponseData response = new DescribeClusterResponseData()
                 .setClusterId(KafkaIds.clusterId(image))
-                .setControllerId(reachable ? parts.self().value() : KafkaIds.UNKNOWN);
+                .setControllerId(KafkaIds.controller(image, parts.self()));
         for (Broker broker : image.brokers()) {
             Endpoint endpoint = broker.listener(KafkaParts.LISTENER);
             if (endpoint != null && (broker.active() || request.includeFencedBrokers())) {

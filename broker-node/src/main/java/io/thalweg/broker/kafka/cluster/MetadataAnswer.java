@@ -49,11 +49,10 @@ final class MetadataAnswer {
         this.whyMissing = whyMissing;
     }
 
-    /** Every broker takes changes, so it names itself as the controller. */
     MetadataResponseData build(BrokerId self) {
         MetadataResponseData answer = new MetadataResponseData()
                 .setClusterId(KafkaIds.clusterId(image))
-                .setControllerId(KafkaIds.endpoint(image.broker(self)) == null ? KafkaIds.UNKNOWN : self.value());
+                .setControllerId(KafkaIds.controller(image, self));
         for (Broker broker : image.brokers()) {
             Endpoint endpoint = KafkaIds.endpoint(broker);
             if (endpoint != null) {

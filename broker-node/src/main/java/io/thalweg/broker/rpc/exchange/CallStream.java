@@ -4,6 +4,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.thalweg.broker.rpc.peer.Outbound;
+import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerIdentity;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -52,8 +53,8 @@ final class CallStream<Q, R> {
         return closed.get();
     }
 
-    void send(PeerCall<Q, R> call) {
-        calls.add(call, nanoClock.getAsLong()).ifPresent(number -> requests.send(call.request(number)));
+    void send(PeerCall<Q, R> call, PendingCalls.Target target) {
+        calls.add(call, target, nanoClock.getAsLong()).ifPresent(number -> requests.send(call.request(number)));
         if (closed.get()) {
             call.fail("is not reachable");
         }
@@ -67,6 +68,10 @@ final class CallStream<Q, R> {
         if (calls.expire(nowNanos) && calls.isTimedOut(heardNanos, nowNanos)) {
             close("did not respond");
         }
+    }
+
+    void failDemoted(ClusterImage image) {
+        calls.failDemoted(image, peer.id());
     }
 
     /** Fails all pending calls. Repeatable. */

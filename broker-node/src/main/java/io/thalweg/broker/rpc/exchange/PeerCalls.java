@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
 /**
  * Sends the calls of one protocol to the leader of a partition: by a method call if that is this broker, and otherwise
  * on one stream for each broker. No request waits for a timer or another thread. A call fails when its stream breaks,
- * when its receiver is fenced or has restarted, or after the protocol's timeout. Thread-safe.
+ * when its receiver is fenced, demoted or restarted, or after the protocol's timeout. Thread-safe.
  */
 public final class PeerCalls<Q, R> implements AutoCloseable {
     /** How often {@link #expire} is to be called. */
@@ -47,12 +47,13 @@ public final class PeerCalls<Q, R> implements AutoCloseable {
         BrokerId leaderId = partition == null ? null : partition.leader();
         Broker leader = leaderId == null ? null : image.broker(leaderId);
         Endpoint endpoint = leader == null ? null : leader.listener(PeerSettings.LISTENER);
+        var target = new PendingCalls.Target(receiver, image.index());
         if (self.equals(leaderId)) {
-            localCalls.add(call, nanoClock.getAsLong()).ifPresent(number -> runLocally.run());
+            localCalls.add(call, target, nanoClock.getAsLong()).ifPresent(number -> runLocally.run());
         } else if (leader == null || endpoint == null || closed) {
             call.fail("currently has no leader");
         } else {
-            stream(image, leader, endpoint).send(call);
+            stream(image, leader, endpoint).send(call, target);
         }
         if (closed) {
             close();
@@ -72,15 +73,18 @@ public final class PeerCalls<Q, R> implements AutoCloseable {
                                 protocol, leader.identity(), channels.open(endpoint), image.clusterId(), nanoClock));
     }
 
-    /** Fails the calls to brokers that have been fenced or have restarted, so that they go to the new leaders. */
+    /** Fails the calls to brokers that have been fenced, demoted or restarted, so that they go to the new leaders. */
     public void onImage(ClusterImage image) {
         for (CallStream<Q, R> stream : List.copyOf(streams.values())) {
             Broker broker = image.broker(stream.peer().id());
             if (broker == null || !broker.active() || !broker.identity().equals(stream.peer())) {
                 stream.close("has left the cluster");
                 streams.remove(stream.peer().id(), stream);
+            } else {
+                stream.failDemoted(image);
             }
         }
+        localCalls.failDemoted(image, self);
     }
 
     /** Fails the calls that have timed out. */

@@ -1,5 +1,10 @@
 package io.thalweg.broker.rpc.exchange;
 
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Broker;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.PartitionId;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The undecided calls to one broker, by call number. Bounded in size and age. Thread-safe. */
 final class PendingCalls<Q, R> {
-    private record Pending<Q, R>(PeerCall<Q, R> call, long sentNanos) {}
+    private record Pending<Q, R>(PeerCall<Q, R> call, Target target, long sentNanos) {}
+
+    /** The partition whose leader is called, and the index of the image that named the leader. */
+    record Target(PartitionId partition, long imageIndex) {}
 
     private final Map<Long, Pending<Q, R>> calls = new ConcurrentHashMap<>();
     private final AtomicLong numbers = new AtomicLong();
@@ -20,13 +28,13 @@ final class PendingCalls<Q, R> {
     }
 
     /** Returns the call's number, or fails the call if too many are pending. */
-    OptionalLong add(PeerCall<Q, R> call, long nowNanos) {
+    OptionalLong add(PeerCall<Q, R> call, Target target, long nowNanos) {
         if (calls.size() >= PeerCalls.MAX_CALLS) {
             call.fail("has too many pending requests");
             return OptionalLong.empty();
         }
         long number = numbers.incrementAndGet();
-        calls.put(number, new Pending<>(call, nowNanos));
+        calls.put(number, new Pending<>(call, target, nowNanos));
         call.decided().whenComplete((result, failure) -> calls.remove(number));
         return OptionalLong.of(number);
     }
@@ -51,6 +59,20 @@ final class PendingCalls<Q, R> {
 
     boolean isTimedOut(long sinceNanos, long nowNanos) {
         return nowNanos - sinceNanos >= TimeUnit.SECONDS.toNanos(timeoutSeconds);
+    }
+
+    /** Fails the calls for partitions that the receiver has lost, if it is degraded and so may never respond. */
+    void failDemoted(ClusterImage image, BrokerId receiver) {
+        Broker broker = image.broker(receiver);
+        if (broker == null || !broker.degraded()) {
+            return;
+        }
+        for (Pending<Q, R> pending : calls.values()) {
+            Partition partition = image.partition(pending.target().partition());
+            if (image.index() > pending.target().imageIndex() && (partition == null || !partition.ledBy(receiver))) {
+                pending.call().fail("has moved away from a degraded broker");
+            }
+        }
     }
 
     void failAll(String cause) {

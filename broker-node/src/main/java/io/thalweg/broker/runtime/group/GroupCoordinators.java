@@ -11,7 +11,9 @@ import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.ReadRights;
 import io.thalweg.broker.group.TopicShape;
 import io.thalweg.broker.replication.action.Rejection;
+import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionAccess;
+import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.link.CommittedApplier;
 import io.thalweg.broker.runtime.link.PartitionMailbox;
@@ -61,6 +63,7 @@ public final class GroupCoordinators implements GroupAccess {
     private final TransactionContext context;
     private final TransactionAccess transactions;
     private final ShareCoordinators shares;
+    private volatile @Nullable PartitionAccess replicas;
 
     /**
      * @param image the newest image of this broker
@@ -93,6 +96,7 @@ public final class GroupCoordinators implements GroupAccess {
     /** Makes the applier of a coordinator partition that appears here; on its loop. */
     public CommittedApplier host(
             PartitionId partition, TableReader tables, PartitionMailbox mailbox, PartitionAccess partitions) {
+        replicas = partitions;
         var created = new GroupPartition(
                 partition,
                 tables,
@@ -333,8 +337,15 @@ public final class GroupCoordinators implements GroupAccess {
             }
         });
         if (!taken) {
-            refused.accept(overloaded(id));
+            refused.accept(leads(id) ? overloaded(id) : new GroupRefusal.NotCoordinator(id));
         }
+    }
+
+    private boolean leads(PartitionId id) {
+        PartitionAccess access = replicas;
+        return access != null
+                && access.positions(id) instanceof Outcome.Found<PartitionPositions> found
+                && found.value().leading();
     }
 
     /** Something that only touches sessions. */

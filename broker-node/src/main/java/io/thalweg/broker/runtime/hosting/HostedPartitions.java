@@ -3,6 +3,9 @@ package io.thalweg.broker.runtime.hosting;
 import io.thalweg.broker.runtime.loop.PartitionLoop;
 import io.thalweg.broker.runtime.partition.HostedPartition;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Broker;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.PartitionUid;
 import java.util.Collection;
@@ -16,6 +19,8 @@ public final class HostedPartitions {
     private final Map<PartitionId, HostedPartition> byId = new ConcurrentHashMap<>();
     private final Map<PartitionUid, HostedPartition> byUid = new ConcurrentHashMap<>();
     private volatile @Nullable ClusterImage image;
+    /** This broker while it is degraded, otherwise null. */
+    private volatile @Nullable BrokerId degraded;
 
     public @Nullable HostedPartition get(PartitionId id) {
         return byId.get(id);
@@ -37,6 +42,39 @@ public final class HostedPartitions {
     /** The newest image; null before the first. It may be ahead of what the partitions have acted on. */
     public @Nullable ClusterImage image() {
         return image;
+    }
+
+    /**
+     * Whether this broker is degraded and, by the newest image, does not lead the partition. Requests for the leader
+     * are then rejected without the partition's loop, which may be blocked on the disk and unaware of the change.
+     */
+    public boolean isDemoted(PartitionId id) {
+        BrokerId self = degraded;
+        ClusterImage newest = image;
+        if (self == null || newest == null) {
+            return false;
+        }
+        Partition partition = newest.partition(id);
+        return partition == null || !partition.ledBy(self);
+    }
+
+    /** Returns the replica for a request that needs the leader's loop; null if it is absent or demoted. */
+    @Nullable
+    HostedPartition forLeader(PartitionId id) {
+        HostedPartition found = get(id);
+        // A coordinator's own appends stay in order: a definite rejection would also fail those that may be stored.
+        return found != null && isDemoted(id) && !found.loop().isCurrent() ? null : found;
+    }
+
+    /** Returns the replica for a read; null if it is absent, or is demoted and still acts as the leader. */
+    @Nullable
+    HostedPartition forReader(PartitionId id) {
+        HostedPartition found = get(id);
+        return found != null && isDemoted(id) && found.reader().isLeading() ? null : found;
+    }
+
+    void self(@Nullable Broker broker) {
+        degraded = broker != null && broker.degraded() ? broker.id() : null;
     }
 
     void image(ClusterImage next) {

@@ -59,7 +59,8 @@ public final class Hosting {
             List<StoredLog> logs = recovered.stream()
                     .filter(log -> loops.of(log.id().owner()) == loop)
                     .toList();
-            PartitionFactory factory = new PartitionFactory(loop, environment, new LoopProposals(metadata));
+            PartitionFactory factory =
+                    new PartitionFactory(loop, environment, new LoopProposals(metadata), hosted::isDemoted);
             hostings.add(new LoopHosting(loop, hosted, factory, appliers, logs));
         }
         return new ImageDispatcher(

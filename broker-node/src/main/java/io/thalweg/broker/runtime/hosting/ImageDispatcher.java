@@ -10,7 +10,10 @@ import io.thalweg.metadata.image.ImageChanges;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +27,7 @@ public final class ImageDispatcher {
     private final UUID incarnation;
     private final LoopGroup loops;
     private final HostedPartitions hosted;
-    private final List<LoopHosting> hostings;
+    private final Map<LoopHosting, ImageBacklog> backlogs = new LinkedHashMap<>();
     private final PeerLinks peers;
     private final RuntimeListener listener;
     private final AppliedImages applied;
@@ -46,7 +49,7 @@ public final class ImageDispatcher {
         this.incarnation = identity.incarnation();
         this.loops = loops;
         this.hosted = hosted;
-        this.hostings = List.copyOf(hostings);
+        hostings.forEach(hosting -> backlogs.put(hosting, new ImageBacklog()));
         this.peers = peers;
         this.listener = listener;
         this.applied = new AppliedImages(appliedImageIndex);
@@ -55,6 +58,7 @@ public final class ImageDispatcher {
     /** The next image. Returns at once; the listener hears when every loop has acted on it. */
     public void onImage(ClusterImage image, ImageChanges changes) {
         hosted.image(image);
+        hosted.self(image.broker(self));
         BrokerIdentity identity = identity(image);
         if (identity == null) {
             registered = null;
@@ -72,20 +76,25 @@ public final class ImageDispatcher {
             return;
         }
         peers.onImage(image, identity.epoch());
-        applied.begin(image.index(), hostings.size());
-        hostings.forEach(hosting -> hosting.loop().post(turn -> act(turn, hosting, image, seen, identity)));
+        List<Runnable> posts = new ArrayList<>();
+        backlogs.forEach((hosting, backlog) -> {
+            if (backlog.add(image, seen, identity)) {
+                posts.add(() -> hosting.loop().post(turn -> act(turn, hosting, backlog.take())));
+            }
+        });
+        applied.begin(image.index(), posts.size());
+        posts.forEach(Runnable::run);
         listener.hosted(
                 image.partitionsLedBy(self).size(), image.partitionsOf(self).size());
     }
 
-    private void act(
-            Turn turn, LoopHosting hosting, ClusterImage image, ImageChanges changes, BrokerIdentity identity) {
-        boolean deleted =
-                hosting.onImage(turn, image, changes, identity, uid -> loops.of(uid.value()) == hosting.loop());
+    private void act(Turn turn, LoopHosting hosting, ImageBacklog.Entry entry) {
+        boolean deleted = hosting.onImage(
+                turn, entry.image(), entry.changes(), entry.identity(), uid -> loops.of(uid.value()) == hosting.loop());
         if (deleted) {
-            turn.touch(new SyncedDeletion(hosting, image.index()));
+            turn.touch(new SyncedDeletion(hosting, entry.firstIndex()));
         } else {
-            turn.atEnd(() -> applied.finish(image.index()));
+            turn.atEnd(() -> applied.finish(entry.firstIndex()));
         }
     }
 

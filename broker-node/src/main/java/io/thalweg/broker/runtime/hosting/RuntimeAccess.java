@@ -69,7 +69,7 @@ public final class RuntimeAccess implements PartitionAccess {
             listener.refused(new Refusal.NotReady());
             return;
         }
-        HostedPartition partition = hosted.get(request.partition());
+        HostedPartition partition = hosted.forLeader(request.partition());
         if (partition == null) {
             listener.refused(notHosted(request.partition()));
         } else if (!partition.loop().offer(new AppendTask(partition, request, listener))) {
@@ -89,7 +89,7 @@ public final class RuntimeAccess implements PartitionAccess {
 
     @Override
     public void endTransaction(PartitionId partition, TransactionMarker marker, AppendListener listener) {
-        HostedPartition found = hosted.get(partition);
+        HostedPartition found = hosted.forLeader(partition);
         if (closed || found == null) {
             listener.refused(closed ? new Refusal.NotReady() : notHosted(partition));
         } else if (!found.loop().offer(turn -> found.onMarker(turn, marker, listener))) {
@@ -111,7 +111,7 @@ public final class RuntimeAccess implements PartitionAccess {
             int maxBytes,
             IntFunction<ByteBuffer> memory,
             ReadMode mode) {
-        HostedPartition found = hosted.get(partition);
+        HostedPartition found = hosted.forReader(partition);
         if (found == null) {
             return new Outcome.Refused<>(notHosted(partition));
         }
@@ -131,7 +131,7 @@ public final class RuntimeAccess implements PartitionAccess {
     @Override
     public @Nullable CommittedFiles openFiles(
             PartitionId partition, long offset, OptionalLong positionEpoch, int maxBytes, ReadMode mode) {
-        HostedPartition found = hosted.get(partition);
+        HostedPartition found = hosted.forReader(partition);
         if (found == null || (mode.allowsFollower() && !found.reader().isLeading() && !admitsAsFollower(found))) {
             return null;
         }
@@ -145,7 +145,7 @@ public final class RuntimeAccess implements PartitionAccess {
 
     @Override
     public Outcome<Long> offsetForTime(PartitionId partition, long timeMillis) {
-        HostedPartition found = hosted.get(partition);
+        HostedPartition found = hosted.forReader(partition);
         if (found == null) {
             return new Outcome.Refused<>(notHosted(partition));
         }
@@ -164,7 +164,7 @@ public final class RuntimeAccess implements PartitionAccess {
 
     @Override
     public CompletableFuture<Outcome<Long>> trim(PartitionId partition, long offset) {
-        HostedPartition found = hosted.get(partition);
+        HostedPartition found = hosted.forLeader(partition);
         if (closed || found == null) {
             Refusal refusal = closed ? new Refusal.NotReady() : notHosted(partition);
             return CompletableFuture.completedFuture(new Outcome.Refused<>(refusal));
@@ -174,7 +174,7 @@ public final class RuntimeAccess implements PartitionAccess {
 
     @Override
     public CompletableFuture<Outcome<List<ActiveProducer>>> producers(PartitionId partition) {
-        HostedPartition found = hosted.get(partition);
+        HostedPartition found = hosted.forLeader(partition);
         if (closed || found == null) {
             Refusal refusal = closed ? new Refusal.NotReady() : notHosted(partition);
             return CompletableFuture.completedFuture(new Outcome.Refused<>(refusal));
@@ -211,7 +211,7 @@ public final class RuntimeAccess implements PartitionAccess {
 
     @Override
     public Outcome<PartitionPositions> positions(PartitionId partition) {
-        HostedPartition found = hosted.get(partition);
+        HostedPartition found = hosted.forReader(partition);
         return found == null
                 ? new Outcome.Refused<>(notHosted(partition))
                 : new Outcome.Found<>(found.reader().positions());
@@ -245,7 +245,7 @@ public final class RuntimeAccess implements PartitionAccess {
 
     @Override
     public @Nullable BrokerId readReplica(PartitionId id, String rack, long offset) {
-        HostedPartition found = rack.isEmpty() ? null : hosted.get(id);
+        HostedPartition found = rack.isEmpty() ? null : hosted.forReader(id);
         ClusterImage image = hosted.image();
         Partition partition = found == null || image == null ? null : image.partition(id);
         if (found == null || image == null || partition == null) {
@@ -257,7 +257,7 @@ public final class RuntimeAccess implements PartitionAccess {
 
     @Override
     public Outcome<EpochEnd> endOfEpoch(PartitionId partition, long epoch) {
-        HostedPartition found = hosted.get(partition);
+        HostedPartition found = hosted.forReader(partition);
         return found == null
                 ? new Outcome.Refused<>(notHosted(partition))
                 : found.reader().endOfEpoch(epoch);
@@ -273,7 +273,7 @@ public final class RuntimeAccess implements PartitionAccess {
 
     @Override
     public OptionalLong recordsFrom(PartitionId partition, long offset) {
-        HostedPartition found = hosted.get(partition);
+        HostedPartition found = hosted.forReader(partition);
         if (found == null) {
             return OptionalLong.empty();
         }

@@ -7,7 +7,8 @@ public interface PartitionMailbox {
      * Runs a short task on the loop, after everything posted before it. An accepted task also runs if the replica has
      * stopped or was removed; the applier no longer leads then.
      *
-     * @return false if the mailbox is full; the task will not run then
+     * @return false if the mailbox is full, or if this broker is degraded and does not lead the partition; the task
+     *     will not run then
      */
     boolean offer(Runnable task);
 }

@@ -49,6 +49,11 @@ public final class PartitionLoop {
         return turn.loop();
     }
 
+    /** Whether the caller runs on this loop. */
+    public boolean isCurrent() {
+        return thread.equals(Thread.currentThread());
+    }
+
     /** Puts a task of a client into the mailbox. @return false if it is full or the loop has ended */
     public boolean offer(LoopTask task) {
         return mailbox.offer(task);

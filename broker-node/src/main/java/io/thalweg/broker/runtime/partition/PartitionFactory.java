@@ -15,7 +15,9 @@ import io.thalweg.broker.runtime.loop.Turn;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.PartitionId;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,11 +26,17 @@ public final class PartitionFactory {
     private final PartitionLoop loop;
     private final PartitionEnvironment environment;
     private final LoopProposals proposals;
+    private final Predicate<PartitionId> demoted;
 
-    public PartitionFactory(PartitionLoop loop, PartitionEnvironment environment, LoopProposals proposals) {
+    public PartitionFactory(
+            PartitionLoop loop,
+            PartitionEnvironment environment,
+            LoopProposals proposals,
+            Predicate<PartitionId> demoted) {
         this.loop = loop;
         this.environment = environment;
         this.proposals = proposals;
+        this.demoted = demoted;
     }
 
     /**
@@ -88,7 +96,7 @@ public final class PartitionFactory {
         };
     }
 
-    private static PartitionMailbox mailbox(HostedPartition hosted) {
-        return task -> hosted.loop().offer(turn -> hosted.run(turn, task));
+    private PartitionMailbox mailbox(HostedPartition hosted) {
+        return task -> !demoted.test(hosted.name().id()) && hosted.loop().offer(turn -> hosted.run(turn, task));
     }
 }

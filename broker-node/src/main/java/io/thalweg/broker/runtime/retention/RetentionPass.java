@@ -58,11 +58,15 @@ public final class RetentionPass {
         boolean anyHeldBack = false;
         for (HostedPartition partition : hosted.all()) {
             PartitionPositions positions = partition.reader().positions();
-            if (positions.leading() && positions.epochCommitted()) {
+            if (positions.leading()
+                    && positions.epochCommitted()
+                    && !hosted.isDemoted(partition.name().id())) {
                 anyHeldBack |= consider(partition, positions);
             }
             long appendedBeforeMillis = time.earliestMillis() - producerExpiryMillis;
-            partition.loop().post(turn -> partition.onProducerExpiry(turn, appendedBeforeMillis));
+            partition
+                    .loop()
+                    .postUnlessWaiting(partition, turn -> partition.onProducerExpiry(turn, appendedBeforeMillis));
         }
         tell(anyHeldBack);
     }

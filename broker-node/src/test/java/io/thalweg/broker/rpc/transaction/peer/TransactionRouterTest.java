@@ -21,7 +21,9 @@ import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.BrokerRegistration;
+import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Endpoint;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.RestartKind;
 import io.thalweg.metadata.model.TopicId;
@@ -29,6 +31,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -39,6 +42,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Broker 1 sends; it leads partition 0 of each topic, and broker 2 leads partition 1. */
 final class TransactionRouterTest {
@@ -171,6 +175,30 @@ final class TransactionRouterTest {
         assertThat(responses).hasExactlyElementsOfTypes(EnlistResponse.Accepted.class, EnlistResponse.Refused.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void shouldFailOnlyTheCallsForPartitionsThatADegradedReceiverLoses(int receiver) {
+        BrokerId sick = new BrokerId(receiver);
+        TopicId replicated = new TopicId(new UUID(2, 9));
+        metadata.apply(new Command.FinaliseFeatures(FeatureLevel.DEMOTION));
+        metadata.apply(new Command.CreateTopic(
+                replicated,
+                "replicated",
+                false,
+                Map.of("min.insync.replicas", "1"),
+                List.of(List.of(sick, new BrokerId(3 - receiver)))));
+        CompletableFuture<Boolean> moved = router.writeMarker(new PartitionId(replicated, 0), MARKER);
+        CompletableFuture<Boolean> kept = router.writeMarker(new PartitionId(ORDERS, receiver - 1), MARKER);
+
+        metadata.apply(new Command.DegradeBroker(
+                sick, Degradation.Cause.STALLED_DISK, "", metadata.image().index()));
+        metadata.apply(new Command.MoveLeaders(
+                Objects.requireNonNull(metadata.image().broker(sick)).identity()));
+
+        assertThat(moved).isCompletedWithValue(false);
+        assertThat(kept).isNotDone();
+    }
+
     @Test
     void shouldFailCallsAtOnceWhenTheirReceiverIsFenced() {
         CompletableFuture<Boolean> written = router.writeMarker(REMOTE, MARKER);
@@ -275,7 +303,7 @@ final class TransactionRouterTest {
                 BrokerEpoch.NONE,
                 0,
                 List.of(),
-                1);
+                FeatureLevel.SUPPORTED);
         var reply = (CommandReply.Accepted) metadata.apply(new Command.RegisterBroker(registration));
         BrokerIdentity identity = new BrokerIdentity(new BrokerId(id), reply.brokerEpoch());
         metadata.apply(new Command.ActivateBroker(identity));
