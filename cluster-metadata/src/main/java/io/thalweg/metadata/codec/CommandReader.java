@@ -35,7 +35,8 @@ final class CommandReader {
             case DRAIN_BROKER ->
                 new Command.DrainBroker(
                         new BrokerId(message.getDrainBroker().getBrokerId()),
-                        message.getDrainBroker().getDrain());
+                        message.getDrainBroker().getDrain(),
+                        message.getDrainBroker().getDecommission());
             case DEGRADE_BROKER -> degradeBroker(message.getDegradeBroker());
             case MOVE_LEADERS ->
                 new Command.MoveLeaders(

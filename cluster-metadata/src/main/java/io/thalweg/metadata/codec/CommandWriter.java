@@ -46,7 +46,8 @@ final class CommandWriter implements Command.Handler<io.thalweg.proto.v1.Command
         return message()
                 .setDrainBroker(io.thalweg.proto.v1.DrainBroker.newBuilder()
                         .setBrokerId(command.broker().value())
-                        .setDrain(command.drain()))
+                        .setDrain(command.drain())
+                        .setDecommission(command.decommission()))
                 .build();
     }
 

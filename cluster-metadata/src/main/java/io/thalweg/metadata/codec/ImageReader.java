@@ -91,6 +91,9 @@ final class ImageReader {
         if (message.getStopping()) {
             return Drain.STOPPING;
         }
+        if (message.getDecommissioning()) {
+            return Drain.DECOMMISSION;
+        }
         return message.getDraining() ? Drain.OPERATOR : Drain.NONE;
     }
 

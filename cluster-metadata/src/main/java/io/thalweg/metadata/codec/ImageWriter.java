@@ -64,6 +64,7 @@ final class ImageWriter {
                 .setState(broker.active() ? ACTIVE : FENCED)
                 .setDraining(broker.draining())
                 .setStopping(broker.drain() == Drain.STOPPING)
+                .setDecommissioning(broker.drain() == Drain.DECOMMISSION)
                 .setStorageSynced(broker.storage().synced())
                 .setStorageWritten(broker.storage().written())
                 .setLastProducerRequest(broker.producerBlock().request())

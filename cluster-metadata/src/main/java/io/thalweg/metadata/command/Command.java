@@ -144,7 +144,12 @@ public sealed interface Command {
     }
 
     /** Gives the broker no new leaders and replicas, or lifts that. Sent for an operator. */
-    record DrainBroker(BrokerId broker, boolean drain) implements Command {
+    record DrainBroker(BrokerId broker, boolean drain, boolean decommission) implements Command {
+
+        /** A drain that is not part of a decommission. */
+        public DrainBroker(BrokerId broker, boolean drain) {
+            this(broker, drain, false);
+        }
 
         @Override
         public <R> R dispatch(Handler<R> handler) {

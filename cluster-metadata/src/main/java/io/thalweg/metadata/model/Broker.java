@@ -63,7 +63,7 @@ public record Broker(
         return state == BrokerState.ACTIVE;
     }
 
-    /** Gets no new leaders and no new replicas. */
+    /** Hands off its leaderships, and is the last resort for new replicas. */
     public boolean draining() {
         return drain != Drain.NONE;
     }

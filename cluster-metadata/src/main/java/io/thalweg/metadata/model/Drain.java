@@ -4,8 +4,10 @@ package io.thalweg.metadata.model;
 public enum Drain {
     /** It may. */
     NONE,
-    /** It gets no new leaders and replicas, and hands off those that it leads, until an operator says otherwise. */
+    /** It hands off its leaderships, and gets only those new replicas that no other broker can take. */
     OPERATOR,
     /** As {@link #OPERATOR}, because its process stops. One active broker at a time. */
-    STOPPING
+    STOPPING,
+    /** As {@link #OPERATOR}, but it gets no new replicas at all. From {@link FeatureLevel#FULL_PLACEMENT}. */
+    DECOMMISSION
 }
