@@ -142,7 +142,7 @@ final class NodeBuilder {
         NodeGroups groups = new NodeGroups(view, clock);
         ProducerIds producerIds = new ProducerIds(self, membership.proposer());
         NodeTransactions transactions = startTransactions(membership, groups, peerChannels, producerIds, timer);
-        BrokerRuntime runtime = startRuntime(membership, peers, events, groups, transactions, timer);
+        BrokerRuntime runtime = startRuntime(membership, peers, events, groups, transactions);
         AppendBudget appends = startAppendBudget(timer);
 
         // The services and their ports.
@@ -164,6 +164,7 @@ final class NodeBuilder {
         MetadataSession session = createSession(membership, runtime, events, registration(listeners, bound, voter));
         events.connect(session, producerIds);
         admitClientsWhenServing(clientPort);
+        new ClientEviction(self, view, events::appliedIndex, clientPort::disconnectAll).start(timer);
         membership.startUpkeep(state, view, events, voter);
         startSession(session, voter);
         preloadDescriptors(readers);
@@ -285,10 +286,10 @@ final class NodeBuilder {
             PeerStreams peers,
             SessionEvents events,
             NodeGroups groups,
-            NodeTransactions transactions,
-            ScheduledExecutorService timer) {
+            NodeTransactions transactions) {
         DiskWatch disk = new DiskWatch(new FreeSpace(settings.node().dataDirectory()));
-        timer.scheduleWithFixedDelay(disk::look, DISK_LOOK_MILLIS, DISK_LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        threads.timer("disk-space")
+                .scheduleWithFixedDelay(disk::look, DISK_LOOK_MILLIS, DISK_LOOK_MILLIS, TimeUnit.MILLISECONDS);
         RoomMeters.disk(metrics, disk::freeBytes);
         RuntimePorts ports = new RuntimePorts(
                 storage.store(),

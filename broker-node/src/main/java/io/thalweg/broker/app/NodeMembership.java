@@ -22,11 +22,13 @@ import io.thalweg.metadata.controller.Supervision;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerRegistration;
 import io.thalweg.metadata.model.Endpoint;
+import io.thalweg.metadata.model.Vitals;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +46,7 @@ final class NodeMembership {
     private final VoterCalls voterCalls;
     private final SplittableRandom random;
     private final List<Endpoint> known;
+    private volatile Supplier<Vitals> vitals = () -> Vitals.NONE;
 
     /**
      * @param known where voters were when this broker last heard of them
@@ -92,6 +95,11 @@ final class NodeMembership {
         return proposer;
     }
 
+    /** The disk delay that the heartbeats report. */
+    long diskDelayMillis() {
+        return vitals.get().diskMillis();
+    }
+
     VoterAccess voters() {
         return new VoterAccess(voterCalls);
     }
@@ -110,6 +118,7 @@ final class NodeMembership {
             MembershipListener listener,
             HeartbeatSource heartbeats,
             EvidenceSource evidence) {
+        vitals = heartbeats::vitals;
         MembershipSettings membership = new MembershipSettings(
                 settings.node().clusterId(), knownVoters(), registration, 2 * longestSessionMillis());
         OwnAddressCheck addresses =
