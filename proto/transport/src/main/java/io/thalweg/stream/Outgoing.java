@@ -191,9 +191,9 @@ final class Outgoing {
         if (next instanceof InputStream message) {
             int length = length(message);
             if (message instanceof FileMessage fromFiles) {
-                files.write(open, fromFiles, promise(open, length).unvoid());
+                files.write(open, fromFiles, counted(open.newPromise(), length));
             } else {
-                open.write(Frame.of(message, open.alloc()), promise(open, length));
+                open.write(Frame.of(message, open.alloc()), counted(open.voidPromise(), length));
             }
             wasFull |= waitingBytes.getAndAdd(-length) >= readyBelow;
         } else if (next instanceof StreamControl control && control.hasEnd()) {
@@ -207,12 +207,12 @@ final class Outgoing {
         }
     }
 
-    /** Like a void promise, it passes a failure to the pipeline. */
-    private ChannelPromise promise(ChannelHandlerContext open, long length) {
+    /** Returns a promise that also subtracts the message from the unsent bytes. */
+    private ChannelPromise counted(ChannelPromise promise, long length) {
         LongConsumer unsent = unsentBytes;
         return unsent == null
-                ? open.voidPromise()
-                : open.voidPromise()
+                ? promise
+                : promise
                         .unvoid()
                         .addListener(sent -> unsent.accept(-length - StreamPort.MESSAGE_OVERHEAD_BYTES));
     }
