@@ -24,7 +24,7 @@ import java.util.function.LongSupplier;
  */
 public final class ReconnectPace {
 
-    static final int TLS_COST = 5;
+    static final int TLS_COST = 10;
     static final int BURST_SECONDS = 3;
 
     /** A connection that ends sooner is short-lived. The counts of such connections are halved at this interval. */

@@ -212,9 +212,7 @@ final class Outgoing {
         LongConsumer unsent = unsentBytes;
         return unsent == null
                 ? promise
-                : promise
-                        .unvoid()
-                        .addListener(sent -> unsent.accept(-length - StreamPort.MESSAGE_OVERHEAD_BYTES));
+                : promise.unvoid().addListener(sent -> unsent.accept(-length - StreamPort.MESSAGE_OVERHEAD_BYTES));
     }
 
     /** Whether the end of the call is written; what still comes is dropped. */
