@@ -88,7 +88,7 @@ public final class SettingCatalogue {
                     "1000",
                     CONNECTIONS,
                     "The rate at which each client port serves the new connections of addresses that keep"
-                            + " reconnecting; a TLS connection counts as five."),
+                            + " reconnecting; a TLS connection counts as ten. Requires feature level 4."),
             new Setting(
                     EXTERNAL_BIND,
                     "",
