@@ -23,6 +23,12 @@ final class Hysteresis {
         }
     }
 
+    /** Records a fault that needs no confirmation. */
+    void trip() {
+        faulty = true;
+        tripped = true;
+    }
+
     boolean tripped() {
         return tripped;
     }

@@ -41,7 +41,7 @@ final class NodeState {
         return serving;
     }
 
-    /** Completes when the broker is first ready; fails when it never will be. */
+    /** Completes when the broker is first ready or degraded; fails when it never will be. */
     CompletableFuture<Void> ready() {
         return ready;
     }
@@ -81,6 +81,12 @@ final class NodeState {
         }
         if (next.ready()) {
             ready.complete(null);
+        }
+    }
+
+    void onStarted() {
+        if (ready.complete(null)) {
+            LOG.warn("Broker {} has started, but is not ready: {}", self, whileServing.reason());
         }
     }
 

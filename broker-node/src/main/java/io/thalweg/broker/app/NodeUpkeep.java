@@ -71,6 +71,9 @@ final class NodeUpkeep {
             vote.poll();
         }
         state.onReadiness(rules.check(view.image(), vote.status(), leader, nowMillis.getAsLong()));
+        if (rules.started()) {
+            state.onStarted();
+        }
     }
 
     /** A proposal that fails or is rejected is planned again in the next round. */

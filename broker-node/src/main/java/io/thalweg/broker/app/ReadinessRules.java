@@ -1,5 +1,6 @@
 package io.thalweg.broker.app;
 
+import io.thalweg.broker.rpc.cluster.DegradationText;
 import io.thalweg.broker.membership.VoteStatus;
 import io.thalweg.broker.net.http.Readiness;
 import io.thalweg.metadata.image.ClusterImage;
@@ -24,7 +25,7 @@ import java.util.Set;
  * <ul>
  *   <li>A partition without a leader does not count, because no replica can join its in-sync set.
  *   <li>A vote counts as unreachable only on the word of a metadata leader, which has a majority without it.
- *   <li>If every broker has replicas out of sync, the metadata leader stays ready.
+ *   <li>If every broker is degraded or has replicas out of sync, the metadata leader stays ready.
  * </ul>
  *
  * <p>Pure; used by one thread.
@@ -48,7 +49,7 @@ final class ReadinessRules {
 
     private Set<BrokerId> lagging = Set.of();
     private long scannedIndex = -1;
-    private boolean wasReady;
+    private boolean started;
     private boolean metadataLeader;
 
     ReadinessRules(BrokerId self) {
@@ -64,18 +65,31 @@ final class ReadinessRules {
         if (leader != 0) {
             metadataLeader = leader == self.value();
         }
-        if (!wasReady) {
+        Broker broker = image.broker(self);
+        Readiness degraded = broker != null && broker.degraded() ? Readiness.not("degraded: " + DegradationText.of(broker)) : null;
+        if (degraded != null) {
+            started = true;
+        } else if (!started) {
             Readiness first = atStartup(image, vote);
-            wasReady = first.ready();
+            started = first.ready();
             return first;
         }
         trackLag(image, nowMillis);
         voteFault.update(vote == VoteStatus.MISSING || vote == VoteStatus.UNREACHABLE, nowMillis);
+        boolean lastResort = metadataLeader && otherLags.values().stream().allMatch(Hysteresis::tripped);
+        if (degraded != null) {
+            ownLag.trip();
+            return lastResort ? Readiness.serving() : degraded;
+        }
         if (voteFault.tripped()) {
             return withoutVote(vote);
         }
-        boolean lastResort = metadataLeader && otherLags.values().stream().allMatch(Hysteresis::tripped);
         return ownLag.tripped() && !lastResort ? OUT_OF_SYNC : Readiness.serving();
+    }
+
+    /** Whether the startup is over: the broker has been ready, or is degraded and so will not join the in-sync sets. */
+    boolean started() {
+        return started;
     }
 
     /** A broker that starts needs positive evidence, and is ready as soon as it has it. */
@@ -101,7 +115,9 @@ final class ReadinessRules {
         for (Broker broker : image.brokers()) {
             if (broker.active() && !broker.stopping() && !broker.id().equals(self)) {
                 serving.add(broker.identity());
-                if (!lagging.contains(broker.id())) {
+                if (broker.degraded()) {
+                    otherLags.computeIfAbsent(broker.identity(), identity -> new Hysteresis()).trip();
+                } else if (!lagging.contains(broker.id())) {
                     otherLags.computeIfAbsent(broker.identity(), identity -> new Hysteresis());
                 }
             }

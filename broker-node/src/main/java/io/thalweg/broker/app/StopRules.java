@@ -33,10 +33,10 @@ record StopRules(BrokerId self) {
                 .orElse(null);
     }
 
-    /** Partitions led by this broker that another one can lead. */
+    /** Partitions led by this broker that it can hand off. A degraded broker leads only after an election. */
     long leadersToMove(ClusterImage image) {
         return image.partitionsLedBy(self).stream()
-                .filter(partition -> image.inSync(partition).stream().anyMatch(replica -> stays(image.broker(replica))))
+                .filter(partition -> image.inSync(partition).stream().map(image::broker).anyMatch(broker -> broker != null && stays(broker) && !broker.degraded()))
                 .count();
     }
 

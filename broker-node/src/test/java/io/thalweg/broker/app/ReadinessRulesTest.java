@@ -1,5 +1,6 @@
 package io.thalweg.broker.app;
 
+import io.thalweg.metadata.model.Degradation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.membership.VoteStatus;
@@ -130,6 +131,35 @@ final class ReadinessRulesTest {
 
         assertThat(cluster.partition(4).reassignment()).isNotNull();
         assertThat(readyAfter(60_000)).containsExactly(1, 2, 3);
+    }
+
+    @Test
+    void shouldBeUnreadyAtOnceWhileDegradedAndUntilInSyncAgain() {
+        step();
+
+        cluster.degrade(3, Degradation.Cause.SLOW_DISK);
+        assertThat(step()).containsExactly(1, 2);
+        assertThat(rules.get(2).check(cluster.image(), VoteStatus.OK, 1, nowMillis).reason()).startsWith("degraded: slow disk");
+
+        cluster.degrade(3, Degradation.Cause.NONE);
+        assertThat(step()).containsExactly(1, 2);
+        cluster.setHolders(1, 1, 2, 3);
+        cluster.setHolders(2, 1, 2, 3);
+        assertThat(readyAfter(SETTLED_MILLIS)).containsExactly(1, 2, 3);
+    }
+
+    @Test
+    void shouldStartAndKeepOneBrokerReadyIfAllAreDegraded() {
+        IntStream.rangeClosed(1, 3).forEach(id -> cluster.degrade(id, Degradation.Cause.OPERATOR));
+
+        assertThat(step()).containsExactly(1);
+        assertThat(readyAfter(60_000)).containsExactly(1);
+        assertThat(rules).allMatch(ReadinessRules::started);
+
+        cluster.degrade(2, Degradation.Cause.NONE);
+        for (int i = 0; i < 100; i++) {
+            assertThat(step()).hasSize(1);
+        }
     }
 
     /** A budget of one unavailable broker allows an eviction only while all the other brokers are ready. */

@@ -1,5 +1,6 @@
 package io.thalweg.broker.app;
 
+import io.thalweg.metadata.model.Degradation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.metadata.command.Command;
@@ -87,5 +88,20 @@ final class StopRulesTest {
         cluster.apply(new Command.RemoveBroker(cluster.identity(4)));
 
         assertThat(fourth.othersServe(cluster.image())).isFalse();
+    }
+
+    @Test
+    void shouldNotWaitToHandOffToADegradedBroker() {
+        cluster.fence(3);
+        cluster.degrade(2, Degradation.Cause.SLOW_DISK);
+
+        assertThat(new StopRules(new BrokerId(1)).leadersToMove(cluster.image())).isZero();
+    }
+
+    @Test
+    void shouldWaitForADegradedBrokerToRejoin() {
+        cluster.degrade(3, Degradation.Cause.SLOW_DISK);
+
+        assertThat(new StopRules(new BrokerId(1)).replicasToAwait(cluster.image())).isOne();
     }
 }

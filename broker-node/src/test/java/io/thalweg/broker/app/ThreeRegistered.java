@@ -1,5 +1,7 @@
 package io.thalweg.broker.app;
 
+import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.Degradation;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.runtime.testing.DirectMetadata;
 import io.thalweg.metadata.command.Command;
@@ -85,6 +87,10 @@ final class ThreeRegistered {
         return metadata.linkOf(1).propose(command).join();
     }
 
+    void degrade(int id, Degradation.Cause cause) {
+        apply(new Command.DegradeBroker(new BrokerId(id), cause, "", image().index()));
+    }
+
     void fence(int id) {
         apply(new Command.FenceBrokers(List.of(identity(id))));
     }
@@ -110,7 +116,7 @@ final class ThreeRegistered {
                 BrokerEpoch.NONE,
                 0,
                 List.of(),
-                1)));
+                FeatureLevel.SUPPORTED)));
         BrokerIdentity identity = new BrokerIdentity(broker, ((CommandReply.Accepted) reply).brokerEpoch());
         brokers.put(id, identity);
         apply(new Command.ActivateBroker(identity));

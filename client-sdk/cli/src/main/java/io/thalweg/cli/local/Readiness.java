@@ -1,5 +1,6 @@
 package io.thalweg.cli.local;
 
+import java.nio.charset.StandardCharsets;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -43,12 +44,19 @@ final class Readiness {
             connection.setConnectTimeout(REQUEST_LIMIT_MILLIS);
             connection.setReadTimeout(REQUEST_LIMIT_MILLIS);
             try {
-                return connection.getResponseCode() == HttpURLConnection.HTTP_OK;
+                return connection.getResponseCode() == HttpURLConnection.HTTP_OK || degraded(connection);
             } finally {
                 connection.disconnect();
             }
         } catch (IOException e) {
             return false;
+        }
+    }
+
+    /** A degraded broker has started, but is not ready until its demotion ends. */
+    private static boolean degraded(HttpURLConnection connection) throws IOException {
+        try (var reason = connection.getErrorStream()) {
+            return reason != null && new String(reason.readAllBytes(), StandardCharsets.UTF_8).startsWith("degraded:");
         }
     }
 
