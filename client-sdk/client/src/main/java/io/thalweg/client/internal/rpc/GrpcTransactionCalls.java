@@ -117,7 +117,7 @@ final class GrpcTransactionCalls implements TransactionCalls {
                 response -> method.accept(
                         TransactionServiceGrpc.newStub(channels.to(broker))
                                 .withDeadlineAfter(attemptMillis, TimeUnit.MILLISECONDS),
-                        new UnlessUnsupported<>(broker, response)),
+                        new UnlessUnsupported<>(broker, "transactions", 3, response)),
                 mapping);
     }
 
@@ -144,31 +144,4 @@ final class GrpcTransactionCalls implements TransactionCalls {
         return new ProducerIdentity(wire.getProducerId(), wire.getProducerEpoch(), wire.getNumber());
     }
 
-    /** Explains the error of a broker whose release has no transaction service. */
-    private record UnlessUnsupported<A>(BrokerAddress broker, StreamObserver<A> next) implements StreamObserver<A> {
-        @Override
-        public void onNext(A response) {
-            next.onNext(response);
-        }
-
-        @Override
-        public void onError(Throwable failure) {
-            if (Status.fromThrowable(failure).getCode() != Status.Code.UNIMPLEMENTED) {
-                next.onError(failure);
-                return;
-            }
-            ThalwegException unsupported = ThalwegException.of(
-                    ErrorReason.FEATURE_LEVEL_UNSUPPORTED,
-                    "the broker at " + broker
-                            + " does not support transactions; upgrade all brokers and finalize feature level 3",
-                    Map.of("level", "3"),
-                    null);
-            next.onError(Status.UNIMPLEMENTED.withCause(unsupported).asRuntimeException());
-        }
-
-        @Override
-        public void onCompleted() {
-            next.onCompleted();
-        }
-    }
 }
