@@ -1,5 +1,6 @@
 package io.thalweg.broker.rpc.admin;
 
+import io.thalweg.broker.security.quota.ClientActivity;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.stub.StreamObserver;
@@ -110,7 +111,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
      * @param voters the metadata leader's voters
      * @param planning places replicas of new topics
      * @param leaders asks other brokers for positions
-     * @param replicas asks other brokers what their replicas have
+     * @param signals what the health check reports of this broker
      * @param metadataLeader broker id of the metadata leader, 0 when unknown
      * @param listener name of the listener whose addresses are told
      */
@@ -122,10 +123,11 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
             VoterGateway voters,
             TopicPlanning planning,
             LeaderAsker leaders,
-            ReplicaAsker replicas,
+            LocalSignals signals,
             IntSupplier metadataLeader,
             String listener) {
         BrokerId self = security.self();
+        ReplicaAsker replicas = security.asker();
         this.security = security;
         this.view = view;
         this.voters = voters;
@@ -144,7 +146,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         this.recovery = new PartitionRecovery(images, proposals, new ReplicaCensus(replicas));
         this.localReplicas = new LocalReplicas(partitions);
         this.condition = new LocalCondition(
-                self, view, partitions, CompletableFuture.delayedExecutor(LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS));
+                self, view, partitions, signals, CompletableFuture.delayedExecutor(LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS));
         this.check = new ClusterCheck(self, condition, replicas);
         this.moves = new ReplicaMoves(images, proposals);
         this.batches = new MoveBatches(images, proposals, MOVE_WAIT_MILLIS);
@@ -155,6 +157,11 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
             view.subscribe(new PartitionJournal(
                     self, view.image(), CompletableFuture.delayedExecutor(JOURNAL_MILLIS, TimeUnit.MILLISECONDS)));
         }
+    }
+
+    /** Creates a service whose health check reports neither disk delays nor clients. */
+    public AdminEndpoint(SecurityCensus security, ImageView view, PartitionAccess partitions, MetadataLink metadata, VoterGateway voters, TopicPlanning planning, LeaderAsker leaders, ReplicaAsker replicas, IntSupplier metadataLeader, String listener) {
+        this(security, view, partitions, metadata, voters, planning, leaders, new LocalSignals(() -> 0, new ClientActivity(() -> 0)), metadataLeader, listener);
     }
 
     @Override
@@ -198,16 +205,16 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         ClusterImage image = view.image();
         Replies.send(
                 request.getCheckHealth()
-                        ? check.problems(image).thenCombine(security.take(image), this::health)
+                        ? check.examine(image, metadataLeader.getAsInt()).thenCombine(security.take(image), this::health)
                         : CompletableFuture.completedFuture(cluster.describe(image, metadataLeader.getAsInt())),
                 client);
     }
 
-    private DescribeClusterResponse health(List<String> problems, List<BrokerSecurityInfo> brokers) {
+    private DescribeClusterResponse health(ClusterCheck.Findings found, List<BrokerSecurityInfo> brokers) {
         ClusterImage image = view.image();
         SecurityFindings findings = SecurityFindings.of(brokers, image.access().mode(), image.timeMillis());
         return cluster.describe(image, metadataLeader.getAsInt()).toBuilder()
-                .addAllProblems(problems)
+                .addAllProblems(found.problems()).addAllWarnings(found.warnings())
                 .addAllProblems(findings.problems())
                 .addAllWarnings(findings.warnings())
                 .setBrokersAsked(true)

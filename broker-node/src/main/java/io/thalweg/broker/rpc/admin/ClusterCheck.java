@@ -1,5 +1,9 @@
 package io.thalweg.broker.rpc.admin;
 
+import java.util.stream.Stream;
+import java.util.Comparator;
+import io.thalweg.metadata.model.Degradation;
+import io.thalweg.broker.rpc.cluster.DegradationText;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.Succession;
 import io.thalweg.metadata.model.Broker;
@@ -26,6 +30,7 @@ final class ClusterCheck {
 
     private static final String PEER = "peer";
     private static final long MOST_WAIT_MILLIS = 2_500;
+    private static final long STALLED_DISK_MILLIS = 2_000;
     private static final long MIB = 1L << 20;
 
     private final BrokerId self;
@@ -41,10 +46,21 @@ final class ClusterCheck {
     /**
      * What one broker said of itself; a condition that is not set comes from a broker that does not know the question.
      */
-    private record Answer(Broker broker, @Nullable BrokerCondition condition, boolean silent) {}
+    private record Answer(Broker broker, @Nullable BrokerCondition condition, boolean silent) {
+        long diskMillis() {
+            return condition == null ? 0 : condition.getDiskDelayMillis();
+        }
+
+        boolean slow() {
+            return silent || diskMillis() > 0;
+        }
+    }
+
+    /** Only the problems make the cluster unhealthy. */
+    record Findings(List<String> problems, List<String> warnings) {}
 
     /** Never fails; a broker that does not answer in time is a problem of its own. */
-    CompletableFuture<List<String>> problems(ClusterImage image) {
+    CompletableFuture<Findings> examine(ClusterImage image, int metadataLeader) {
         CompletableFuture<List<Answer>> all = CompletableFuture.completedFuture(new ArrayList<>());
         for (Broker broker : image.brokers()) {
             if (broker.active()) {
@@ -55,10 +71,12 @@ final class ClusterCheck {
             }
         }
         return all.thenApply(answers -> {
-            List<String> problems = new ArrayList<>();
-            answers.forEach(answer -> ofBroker(answer, problems));
-            ofImage(image, problems);
-            return problems;
+            Findings found = new Findings(new ArrayList<>(), new ArrayList<>());
+            ofDemotions(image, found.problems());
+            answers.forEach(answer -> ofBroker(answer, found));
+            ofStalls(image, answers, metadataLeader, found.problems());
+            ofImage(image, found.problems());
+            return found;
         });
     }
 
@@ -78,10 +96,21 @@ final class ClusterCheck {
                 .exceptionally(problem -> new Answer(broker, null, true));
     }
 
-    private void ofBroker(Answer answer, List<String> problems) {
+    private static void ofDemotions(ClusterImage image, List<String> problems) {
+        for (Broker broker : image.brokers()) {
+            // The caller already reports a fenced broker as not responding.
+            if (broker.degraded() && (broker.active() || broker.degradation().cause() != Degradation.Cause.UNRESPONSIVE)) {
+                problems.add("broker " + broker.id() + " is degraded: " + DegradationText.of(broker));
+            }
+        }
+    }
+
+    private void ofBroker(Answer answer, Findings found) {
+        List<String> problems = found.problems();
+        boolean diagnosed = answer.broker().degradation().cause().automatic();
         BrokerId id = answer.broker().id();
         BrokerCondition condition = answer.condition();
-        if (answer.silent()) {
+        if (answer.silent() && !diagnosed) {
             problems.add("broker " + id + " is registered as active, but broker " + self + " cannot reach it at "
                     + answer.broker().listener(PEER) + ": check listener.peer.advertised of broker " + id
                     + ", its entry in metadata.voters if it is a voter, and firewalls");
@@ -93,13 +122,47 @@ final class ClusterCheck {
             problems.add("broker " + id + " rejects writes: its disk has " + condition.getFreeBytes() / MIB
                     + " MiB of free space left for data.dir; free or add disk space, or shorten retention");
         }
-        if (condition.getStalledPartitions() > 0) {
-            problems.add("broker " + id + " leads " + condition.getStalledPartitions()
-                    + " partitions but does not serve them: "
-                    + names(condition.getStalledList(), condition.getStalledPartitions())
-                    + "; its followers or the metadata leader cannot reach it or cannot keep up: check its log,"
-                    + " or restart it");
+        if (answer.diskMillis() > 0 && !diagnosed) {
+            (answer.diskMillis() >= STALLED_DISK_MILLIS ? problems : found.warnings())
+                    .add("broker " + id + " has a slow disk: a write takes at least " + answer.diskMillis()
+                            + " ms; check the load and the I/O limits of its volume, and the kernel log");
         }
+        condition.getClientWarningsList().forEach(warning -> found.warnings().add("on broker " + id + ", " + warning));
+    }
+
+    /** Attributes stalled partitions to their leader only if no sick broker explains them. */
+    private static void ofStalls(ClusterImage image, List<Answer> answers, int metadataLeader, List<String> problems) {
+        for (Answer leader : answers) {
+            BrokerCondition condition = leader.condition();
+            if (condition == null || condition.getStalledPartitions() == 0) {
+                continue;
+            }
+            int count = condition.getStalledPartitions();
+            String names = names(condition.getStalledList(), count);
+            problems.add(Stream.concat(Stream.of(leader), answers.stream())
+                    .filter(suspect -> explains(image, suspect, condition, metadataLeader))
+                    .max(Comparator.comparingLong(Answer::diskMillis))
+                    .map(sick -> count + " partitions are waiting for broker " + sick.broker().id() + ": " + names
+                            + "; repair or stop that broker")
+                    .orElse("broker " + leader.broker().id() + " leads " + count
+                            + " partitions but does not serve them: " + names
+                            + "; its followers or the metadata leader cannot reach it or cannot keep up: check its log,"
+                            + " or restart it"));
+        }
+    }
+
+    /** A leader waits for its in-sync replicas, and for the metadata leader to renew its lease. */
+    private static boolean explains(ClusterImage image, Answer suspect, BrokerCondition stalled, int metadataLeader) {
+        BrokerId id = suspect.broker().id();
+        if (suspect.slow() && id.value() == metadataLeader) {
+            return true;
+        }
+        return (suspect.slow() || suspect.broker().degradation().cause().automatic())
+                && image.partitionsOf(id).stream()
+                        .filter(partition -> partition.holder(id) != null)
+                        .map(partition -> ClusterDescriber.name(image, partition))
+                        .collect(Collectors.toSet())
+                        .containsAll(stalled.getStalledList());
     }
 
     private static void ofImage(ClusterImage image, List<String> problems) {

@@ -25,6 +25,7 @@ final class LocalCondition {
     /** Looks before a partition is said to stand still. */
     static final int LOOKS = 15;
 
+    private static final long SLOW_DISK_MILLIS = 100;
     private static final long NOT_LEADING = -1;
     private static final long NOT_LEASED = -2;
     private static final long SERVES = -3;
@@ -32,17 +33,19 @@ final class LocalCondition {
     private final BrokerId self;
     private final ImageView view;
     private final PartitionAccess partitions;
+    private final LocalSignals signals;
     private final Executor soon;
 
     /** @param soon runs a task a tenth of a second later */
-    LocalCondition(BrokerId self, ImageView view, PartitionAccess partitions, Executor soon) {
+    LocalCondition(BrokerId self, ImageView view, PartitionAccess partitions, LocalSignals signals, Executor soon) {
         this.self = self;
         this.view = view;
         this.partitions = partitions;
+        this.signals = signals;
         this.soon = soon;
     }
 
-    /** Completes at once while nothing waits for a commit. */
+    /** Completes at once while nothing waits for a commit and the disk is fast. */
     CompletableFuture<BrokerCondition> look() {
         Map<PartitionUid, Long> waiting = new HashMap<>();
         for (Partition partition : view.image().partitionsLedBy(self)) {
@@ -52,13 +55,15 @@ final class LocalCondition {
             }
         }
         CompletableFuture<BrokerCondition> condition = new CompletableFuture<>();
-        lookAgain(waiting, LOOKS, condition);
+        lookAgain(waiting, true, LOOKS, condition);
         return condition;
     }
 
-    private void lookAgain(Map<PartitionUid, Long> waiting, int looks, CompletableFuture<BrokerCondition> condition) {
-        if (waiting.isEmpty() || looks == 0) {
-            condition.complete(describe(waiting));
+    private void lookAgain(Map<PartitionUid, Long> waiting, boolean diskWasSlow, int looks, CompletableFuture<BrokerCondition> condition) {
+        long diskMillis = signals.diskDelayMillis().getAsLong();
+        boolean diskSlow = diskWasSlow && diskMillis >= SLOW_DISK_MILLIS;
+        if ((waiting.isEmpty() && !diskSlow) || looks == 0) {
+            condition.complete(describe(waiting, diskSlow ? diskMillis : 0));
             return;
         }
         soon.execute(() -> {
@@ -67,7 +72,7 @@ final class LocalCondition {
                 Partition partition = image.partition(entry.getKey());
                 return partition == null || !partition.ledBy(self) || standsAt(partition) != entry.getValue();
             });
-            lookAgain(waiting, looks - 1, condition);
+            lookAgain(waiting, diskSlow, looks - 1, condition);
         });
     }
 
@@ -85,12 +90,13 @@ final class LocalCondition {
         return positions.leased() ? SERVES : NOT_LEASED;
     }
 
-    private BrokerCondition describe(Map<PartitionUid, Long> stalled) {
+    private BrokerCondition describe(Map<PartitionUid, Long> stalled, long diskMillis) {
         ClusterImage image = view.image();
         BrokerCondition.Builder condition = BrokerCondition.newBuilder()
                 .setFreeBytes(partitions.disk().freeBytes())
                 .setDiskFull(partitions.disk().nearlyFull())
-                .setStalledPartitions(stalled.size());
+                .setDiskDelayMillis(diskMillis).setStalledPartitions(stalled.size());
+        signals.clients().findings().forEach(finding -> condition.addClientWarnings(finding.describe()));
         stalled.keySet().stream().sorted().limit(ClusterDescriber.MOST_NAMES).forEach(uid -> {
             Partition partition = image.partition(uid);
             if (partition != null) {

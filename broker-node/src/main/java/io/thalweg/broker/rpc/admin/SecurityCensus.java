@@ -39,6 +39,10 @@ public final class SecurityCensus {
         return self;
     }
 
+    ReplicaAsker asker() {
+        return asker;
+    }
+
     /** What this broker tells the others. */
     BrokerSecurityInfo own() {
         return own.get().toBuilder().setBrokerId(self.value()).setAnswered(true).build();

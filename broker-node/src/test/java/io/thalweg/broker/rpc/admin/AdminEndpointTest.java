@@ -1,5 +1,9 @@
 package io.thalweg.broker.rpc.admin;
 
+import io.thalweg.broker.security.quota.ClientActivity;
+import io.thalweg.proto.v1.DemoteBrokerRequest;
+import java.time.Duration;
+import io.thalweg.metadata.command.Command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.rpc.ScriptedClient;
@@ -37,7 +41,7 @@ final class AdminEndpointTest implements ReplicaAsker, TopicPlanning, VoterGatew
             this,
             this,
             (peer, request) -> new CompletableFuture<>(),
-            this,
+            new LocalSignals(() -> 0, new ClientActivity(() -> 0)),
             () -> 2,
             "peer");
 
@@ -99,5 +103,16 @@ final class AdminEndpointTest implements ReplicaAsker, TopicPlanning, VoterGatew
     @Override
     public CompletableFuture<ChangeVotersResponse> change(ChangeVotersRequest request) {
         throw new AssertionError("these tests plan nothing and ask no voters");
+    }
+
+    @Test
+    void shouldNotProposeADemotionThatOlderVotersCannotRead() {
+        var demotions = new Demotions(new FreshImages(metadata.changes), metadata.changes, new DrainWait(metadata.view), new OperatorLog());
+
+        var response = demotions.change(DemoteBrokerRequest.newBuilder().setBrokerId(2).setDemote(true).build(), 0);
+        metadata.catchUp();
+
+        assertThat(response).failsWithin(Duration.ofSeconds(30)).withThrowableThat().withMessageContaining("--finalise 4");
+        assertThat(metadata.proposed).hasOnlyElementsOfType(Command.Barrier.class);
     }
 }

@@ -1,5 +1,12 @@
 package io.thalweg.broker.rpc.admin;
 
+import io.thalweg.broker.security.quota.ClientActivity;
+import java.util.function.LongSupplier;
+import io.thalweg.broker.security.quota.ClientIdentity;
+import io.thalweg.broker.security.quota.ClientEvent;
+import io.thalweg.metadata.model.Degradation;
+import java.util.stream.LongStream;
+import io.thalweg.metadata.model.FeatureLevel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.metadata.command.Command;
@@ -20,12 +27,15 @@ import org.junit.jupiter.api.Timeout;
 /** Broker 1 of three is asked how the cluster is. */
 @Timeout(60)
 final class ClusterCheckTest implements ReplicaAsker {
-    private final LaggingMetadata metadata = new LaggingMetadata(3);
+    private final LaggingMetadata metadata = new LaggingMetadata(3, FeatureLevel.DEMOTION);
     private final StandingPartitions own = new StandingPartitions();
     private final Map<Endpoint, CompletableFuture<ReportReplicasResponse>> others = new HashMap<>();
     private final BrokerId self = new BrokerId(1);
+    private final ClientActivity clients = new ClientActivity(() -> 0);
+    private LongSupplier diskMillis = () -> 0;
+    private final LocalSignals signals = new LocalSignals(() -> diskMillis.getAsLong(), clients);
     private final ClusterCheck check =
-            new ClusterCheck(self, new LocalCondition(self, metadata.view, own, Runnable::run), this);
+            new ClusterCheck(self, new LocalCondition(self, metadata.view, own, signals, Runnable::run), this);
 
     @BeforeEach
     void createATopic() {
@@ -50,7 +60,16 @@ final class ClusterCheckTest implements ReplicaAsker {
     }
 
     private List<String> problems() {
-        return check.problems(metadata.view.image()).join();
+        return findings(1).problems();
+    }
+
+    private ClusterCheck.Findings findings(int metadataLeader) {
+        return check.examine(metadata.view.image(), metadataLeader).join();
+    }
+
+    private void degrade(int broker, Degradation.Cause cause) {
+        metadata.elsewhere(new Command.DegradeBroker(new BrokerId(broker), cause, "300 ms", metadata.image().index()));
+        metadata.catchUp();
     }
 
     @Test
@@ -145,5 +164,51 @@ final class ClusterCheckTest implements ReplicaAsker {
                 .satisfies(problems -> assertThat(problems.get(1))
                         .startsWith("the drain of broker 1 cannot complete")
                         .contains("orders-0"));
+    }
+
+    @Test
+    void shouldNameADegradedBrokerOnceWithItsCause() {
+        degrade(3, Degradation.Cause.SLOW_DISK);
+        answers(3, BrokerCondition.newBuilder().setDiskDelayMillis(3_000).build());
+
+        assertThat(problems()).singleElement().asString().startsWith("broker 3 is degraded: slow disk (300 ms);");
+    }
+
+    @Test
+    void shouldNotBlameALeaderThatWaitsForASickFollower() {
+        own.committed = 0;
+        answers(3, BrokerCondition.newBuilder().setDiskDelayMillis(3_000).build());
+
+        assertThat(String.join("\n", problems()))
+                .contains("broker 3 has a slow disk", "waiting for broker 3: orders-0")
+                .doesNotContain("broker 1");
+    }
+
+    @Test
+    void shouldBlameABrokerOutsideTheInSyncSetOnlyAsMetadataLeader() {
+        own.leased = false;
+        degrade(3, Degradation.Cause.STALLED_DISK);
+        answers(3, BrokerCondition.newBuilder().setDiskDelayMillis(3_000).build());
+
+        assertThat(findings(3).problems()).last().asString().contains("waiting for broker 3");
+        assertThat(findings(2).problems()).last().asString().startsWith("broker 1 leads");
+    }
+
+    @Test
+    void shouldWarnOfASlowDiskOnlyIfItStaysSlow() {
+        diskMillis = LongStream.iterate(300, millis -> millis / 2).iterator()::nextLong;
+        assertThat(findings(1).warnings()).isEmpty();
+
+        diskMillis = () -> 300;
+        assertThat(findings(1).warnings()).singleElement().asString().startsWith("broker 1 has a slow disk");
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void shouldWarnOfACarelessClientAndStayHealthy() {
+        clients.recordRejected(ClientEvent.GROUPS, new ClientIdentity("shop", "checkout", "127.0.0.1"));
+
+        assertThat(findings(1).warnings()).singleElement().asString().contains("on broker 1", "new groups", "checkout");
+        assertThat(problems()).isEmpty();
     }
 }

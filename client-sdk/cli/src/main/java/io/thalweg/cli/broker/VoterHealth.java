@@ -23,7 +23,7 @@ final class VoterHealth {
             live += voter.live() ? 1 : 0;
             if (!voter.live() && runs(cluster, voter.broker())) {
                 problems.add("broker " + voter.broker()
-                        + " is running but not voting: it lost its Raft directory, or the other"
+                        + " is running but not voting: its disk hangs, it lost its Raft directory, or the other"
                         + " voters cannot reach it at " + voter.raft()
                         + "; check its log. After losing its directory, a broker of version 0.2.0 or earlier needs"
                         + " `thalweg cluster voters replace " + voter.broker()
