@@ -366,6 +366,16 @@ test("a browser that calls by another name than loopback reads, and changes noth
   await user.sees("UNKNOWN_HOST");
 });
 
+test("a broker is demoted and restored", async () => {
+  await user.open("");
+  await user.submit("Demote broker 2", {}, "Demote");
+  await user.seesIn("Brokers", /degraded: operator/);
+  await user.submit("Restore broker 2", {}, "Restore");
+  await user.sees("Broker 2 is restored");
+
+  await cluster.healthy();
+});
+
 test("a broker is drained and undrained", async () => {
   await user.open("");
   await user.submit("Drain broker 2", {}, "Drain");

@@ -46,7 +46,13 @@ const BROKERS: Column<Broker>[] = [
   {
     title: "State",
     value: (row) => row.state,
-    cell: (row) => <Badge tone={TONES[row.state]}>{word(row.state, "BROKER_STATE")}</Badge>,
+    cell: ({ state, degradation }) => (
+      <>
+        <Badge tone={TONES[state]}>{word(state, "BROKER_STATE")}</Badge>
+        {degradation && " "}
+        {degradation && <Badge tone="bad">degraded: {degradation.cause.replace("_", " ")}</Badge>}
+      </>
+    ),
   },
   { title: "Leaders", kind: "number", value: (row) => row.leaders, cell: (row) => count(row.leaders) },
   { title: "Replicas", kind: "number minor", value: (row) => row.replicas, cell: (row) => count(row.replicas) },
@@ -72,7 +78,15 @@ const BROKERS: Column<Broker>[] = [
     cell: ({ figures }) => (figures ? duration(figures.uptimeMillis) : "–"),
   },
   { title: "More", kind: "minor", cell: (row) => settingsLink(row, "Settings") },
-  { title: "Changes", kind: "controls", cell: (row) => <Drain {...row} /> },
+  {
+    title: "Changes",
+    kind: "controls",
+    cell: (row) => (
+      <>
+        <Drain {...row} /> <Demote {...row} />
+      </>
+    ),
+  },
 ];
 
 export function Brokers({ loads, statistics }: { loads: BrokerLoad[]; statistics: BrokerStatistics[] }) {
@@ -108,6 +122,24 @@ function Drain({ brokerId, state, leaders }: Broker) {
         {drain
           ? `Other brokers take over leadership of ${plural(leaders, "partition")}. This one keeps its replicas, and gets no new leaders or replicas until you undrain it.`
           : "The broker may lead partitions and get new replicas again."}
+      </p>
+    </Change>
+  );
+}
+
+function Demote({ brokerId, degradation }: Broker) {
+  const demote = !degradation;
+  const label = demote ? "Demote" : "Restore";
+  const apply = async () => {
+    const { leadersLeft } = await call("AdminService/DemoteBroker", { brokerId, demote });
+    return `Broker ${brokerId} is ${demote ? `degraded, and leads ${plural(leadersLeft, "partition")}` : "restored"}`;
+  };
+  return (
+    <Change label={label} title={`${label} broker ${brokerId}`} apply={apply}>
+      <p>
+        {demote
+          ? "Wherever other brokers can replace it, this broker stops leading and leaves the in-sync sets until you restore it."
+          : "The broker may rejoin the in-sync sets and lead partitions again. A fault that persists slows clients again."}
       </p>
     </Change>
   );

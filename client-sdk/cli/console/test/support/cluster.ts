@@ -20,6 +20,7 @@ export class Cluster {
   private readonly env: NodeJS.ProcessEnv = {
     ...process.env,
     THALWEG_SESSION_TIMEOUT: "30s",
+    THALWEG_DEMOTION_AUTOMATIC: "false",
     THALWEG_METADATA_ELECTION_TIMEOUT: "2s",
   };
   private readonly children: ChildProcess[] = [];

@@ -1,5 +1,6 @@
 package io.thalweg.cli.broker;
 
+import io.thalweg.client.api.admin.DegradedBroker;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Terminal;
@@ -7,7 +8,6 @@ import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.BrokerDescription;
 import io.thalweg.client.api.admin.statistics.BrokerStatistics;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,10 +41,11 @@ final class BrokerDescribe implements Callable<Integer> {
             BrokerDescription broker =
                     BrokerView.find(cluster.await(client.admin().describeCluster()), id);
             Optional<BrokerStatistics> statistics = statistics(client.admin());
-            Map<String, @Nullable Object> json = new LinkedHashMap<>(BrokerView.json(broker));
+            List<DegradedBroker> degraded = cluster.await(client.admin().listDegradedBrokers());
+            Map<String, @Nullable Object> json = BrokerView.json(broker, degraded);
             json.put("disk", statistics.map(DiskView::json).orElse(null));
             String disk = statistics.map(found -> "\n" + DiskView.table(found)).orElse("");
-            output.print(terminal, () -> json, () -> BrokerView.table(List.of(broker)) + disk);
+            output.print(terminal, () -> json, () -> BrokerView.table(List.of(broker), degraded) + disk);
         }
         return 0;
     }

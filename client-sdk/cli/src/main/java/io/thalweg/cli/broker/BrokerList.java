@@ -1,5 +1,7 @@
 package io.thalweg.cli.broker;
 
+import java.util.List;
+import io.thalweg.client.api.admin.DegradedBroker;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Terminal;
@@ -27,10 +29,11 @@ final class BrokerList implements Callable<Integer> {
     public Integer call() {
         try (var client = cluster.connect("broker-list")) {
             ClusterDescription description = cluster.await(client.admin().describeCluster());
+            List<DegradedBroker> degraded = cluster.await(client.admin().listDegradedBrokers());
             output.print(
                     terminal,
-                    () -> BrokerView.json(description.brokers()),
-                    () -> BrokerView.table(description.brokers()));
+                    () -> BrokerView.json(description.brokers(), degraded),
+                    () -> BrokerView.table(description.brokers(), degraded));
         }
         return 0;
     }

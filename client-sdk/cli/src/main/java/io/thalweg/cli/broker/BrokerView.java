@@ -1,5 +1,8 @@
 package io.thalweg.cli.broker;
 
+import io.thalweg.client.api.admin.DegradedBroker;
+import java.util.LinkedHashMap;
+import java.util.Optional;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Json;
@@ -17,27 +20,30 @@ import org.jspecify.annotations.Nullable;
 final class BrokerView {
     private BrokerView() {}
 
-    static Map<String, @Nullable Object> json(BrokerDescription broker) {
-        return Json.object(
+    static Map<String, @Nullable Object> json(BrokerDescription broker, List<DegradedBroker> degraded) {
+        Map<String, @Nullable Object> json = new LinkedHashMap<>(Json.object(
                 "id", broker.id(),
                 "epoch", broker.epoch(),
                 "state", state(broker),
                 "client", broker.address().toString(),
                 "rack", broker.rack(),
                 "leaders", broker.leaders(),
-                "replicas", broker.replicas());
+                "replicas", broker.replicas()));
+        degradation(broker, degraded).ifPresent(mark -> json.put("degraded",
+                Json.object("cause", mark.cause(), "detail", mark.detail(), "since", mark.since().toString())));
+        return json;
     }
 
-    static List<Map<String, @Nullable Object>> json(List<BrokerDescription> brokers) {
-        return byId(brokers).stream().map(BrokerView::json).toList();
+    static List<Map<String, @Nullable Object>> json(List<BrokerDescription> brokers, List<DegradedBroker> degraded) {
+        return byId(brokers).stream().map(broker -> json(broker, degraded)).toList();
     }
 
-    static String table(List<BrokerDescription> brokers) {
+    static String table(List<BrokerDescription> brokers, List<DegradedBroker> degraded) {
         Table table = Table.of("BROKER", "STATE", "CLIENT", "RACK", "LEADERS", "REPLICAS", "EPOCH");
         byId(brokers)
                 .forEach(broker -> table.row(
                         broker.id(),
-                        state(broker),
+state(broker) + degradation(broker, degraded).map(mark -> ", degraded (" + mark.cause().replace('_', ' ') + ")").orElse(""),
                         broker.address().toString(),
                         broker.rack(),
                         broker.leaders(),
@@ -56,6 +62,10 @@ final class BrokerView {
                         "broker " + id + " does not exist",
                         "the brokers are " + ids(cluster),
                         Map.of("broker", Integer.toString(id))));
+    }
+
+    private static Optional<DegradedBroker> degradation(BrokerDescription broker, List<DegradedBroker> degraded) {
+        return degraded.stream().filter(mark -> mark.id() == broker.id()).findFirst();
     }
 
     private static String ids(ClusterDescription cluster) {

@@ -1,5 +1,7 @@
 package io.thalweg.cli.broker;
 
+import java.util.List;
+import io.thalweg.client.api.admin.DegradedBroker;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Json;
@@ -28,24 +30,25 @@ final class ClusterStatus implements Callable<Integer> {
     public Integer call() {
         try (var client = cluster.connect("cluster-status")) {
             ClusterDescription description = cluster.await(client.admin().describeCluster());
-            output.print(terminal, () -> json(description), () -> text(description));
+            List<DegradedBroker> degraded = cluster.await(client.admin().listDegradedBrokers());
+            output.print(terminal, () -> json(description, degraded), () -> text(description, degraded));
         }
         return 0;
     }
 
-    static Object json(ClusterDescription cluster) {
+    static Object json(ClusterDescription cluster, List<DegradedBroker> degraded) {
         return Json.object(
                 "clusterId", cluster.clusterId(),
                 "metadataLeader", cluster.metadataLeader(),
                 "metadataIndex", cluster.metadataIndex(),
-                "brokers", BrokerView.json(cluster.brokers()),
+                "brokers", BrokerView.json(cluster.brokers(), degraded),
                 "offlinePartitions", cluster.offlinePartitions(),
                 "underReplicatedPartitions", cluster.underReplicatedPartitions());
     }
 
-    static String text(ClusterDescription cluster) {
+    static String text(ClusterDescription cluster, List<DegradedBroker> degraded) {
         String leader = cluster.metadataLeader() == 0 ? "unknown" : "broker " + cluster.metadataLeader();
         return "cluster " + cluster.clusterId() + "\nmetadata leader " + leader + ", index " + cluster.metadataIndex()
-                + "\n" + BrokerView.table(cluster.brokers());
+                + "\n" + BrokerView.table(cluster.brokers(), degraded);
     }
 }

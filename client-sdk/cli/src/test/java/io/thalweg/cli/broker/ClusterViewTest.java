@@ -1,5 +1,7 @@
 package io.thalweg.cli.broker;
 
+import io.thalweg.client.api.admin.DegradedBroker;
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.cli.terminal.ExitCode;
@@ -35,7 +37,7 @@ final class ClusterViewTest {
 
     @Test
     void shouldShowTheStatusAsJson() {
-        assertThat(Json.text(ClusterStatus.json(cluster(BrokerState.FENCED, 1, 0, 4))))
+        assertThat(Json.text(ClusterStatus.json(cluster(BrokerState.FENCED, 1, 0, 4), List.of())))
                 .isEqualTo("{\"clusterId\":\"c-id\",\"metadataLeader\":1,\"metadataIndex\":99,\"brokers\":["
                         + "{\"id\":1,\"epoch\":5,\"state\":\"active\",\"client\":\"127.0.0.1:7400\",\"rack\":\"\",\"leaders\":3,\"replicas\":6},"
                         + "{\"id\":2,\"epoch\":7,\"state\":\"fenced\",\"client\":\"127.0.0.1:7500\",\"rack\":\"b\",\"leaders\":0,\"replicas\":6}],"
@@ -44,7 +46,7 @@ final class ClusterViewTest {
 
     @Test
     void shouldShowTheStatusInOrderOfBrokers() {
-        assertThat(ClusterStatus.text(cluster(BrokerState.ACTIVE, 1, 0, 0))).isEqualTo("""
+        assertThat(ClusterStatus.text(cluster(BrokerState.ACTIVE, 1, 0, 0), List.of())).isEqualTo("""
                         cluster c-id
                         metadata leader broker 1, index 99
                         BROKER  STATE   CLIENT          RACK  LEADERS  REPLICAS  EPOCH
@@ -168,5 +170,15 @@ final class ClusterViewTest {
                         "2 partitions have no leader: orders-0, ...; run `thalweg partition describe` to see the state of"
                                 + " their replicas",
                         "6 partitions have fewer in-sync replicas than replicas");
+    }
+
+    @Test
+    void shouldShowADegradedBrokerWithItsCause() {
+        ClusterDescription cluster = cluster(BrokerState.ACTIVE, 1, 0, 6);
+        var degraded = List.of(new DegradedBroker(2, "slow_disk", "300 ms", Instant.EPOCH));
+
+        assertThat(ClusterStatus.text(cluster, degraded)).contains("2  active, degraded (slow disk)");
+        assertThat(Json.text(ClusterStatus.json(cluster, degraded)))
+                .containsOnlyOnce("\"degraded\":{\"cause\":\"slow_disk\",\"detail\":\"300 ms\",\"since\":\"1970-");
     }
 }
