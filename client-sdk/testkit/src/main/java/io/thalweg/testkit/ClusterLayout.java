@@ -58,6 +58,9 @@ final class ClusterLayout {
      */
     Map<String, String> settings(int broker) {
         Map<String, String> all = new HashMap<>(shared);
+        // A busy build machine must not cause failovers or demotions that a test does not expect.
+        all.putIfAbsent("session.timeout", "6s");
+        all.putIfAbsent("demotion.automatic", "false");
         if (!racks.isEmpty()) {
             all.put("broker.rack", racks.get((broker - 1) % racks.size()));
         }
