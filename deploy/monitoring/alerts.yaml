@@ -31,6 +31,13 @@ groups:
         annotations:
           summary: "Brokers that are not active: {{ $value }}."
           runbook: docs/operations/alerts.md#thalwegbrokernotactive
+      - alert: ThalwegBrokerDegraded
+        expr: max by (job, broker_id, cause) (thalweg_cluster_broker_degraded) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Broker {{ $labels.broker_id }} is degraded: {{ $labels.cause }}."
+          runbook: docs/operations/alerts.md#thalwegbrokerdegraded
       - alert: ThalwegPartitionOffline
         expr: max by (job) (thalweg_cluster_partitions_offline) > 0
         for: 1m
@@ -111,6 +118,17 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is close to its connection or open file limit."
           runbook: docs/operations/alerts.md#thalwegconnectionsnearlimit
+      # The client is not a label: the instances of a service take turns as the busiest, which would reset the alert.
+      - alert: ThalwegClientOveruse
+        expr: max by (job, kind) (thalweg_client_top_events) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            Too many {{ $labels.kind }}
+            {{- range printf "topk(1, thalweg_client_top_events{job=%q,kind=%q})" $labels.job $labels.kind | query }},
+            most from client '{{ .Labels.client_id }}' of user '{{ .Labels.user }}' at {{ .Labels.address }}{{ end }}.
+          runbook: docs/operations/alerts.md#thalwegclientoveruse
       - alert: ThalwegTransactionOpenTooLong
         expr: >-
           max by (job) (thalweg_transactions_oldest_age_seconds) > 900
@@ -177,11 +195,15 @@ groups:
           summary: "{{ $labels.instance }} keeps deleted records for longer than storage.erase.after."
           runbook: docs/operations/alerts.md#thalwegerasureoverdue
       - alert: ThalwegSlowDisk
-        expr: histogram_quantile(0.99, rate(thalweg_store_sync_seconds_bucket[5m])) > 0.1
+        expr: >-
+          histogram_quantile(0.99, rate(thalweg_store_sync_seconds_bucket[5m])) > 0.1
+          or quantile_over_time(0.5, thalweg_disk_delay_seconds[5m]) > 0.1
+          or max_over_time(thalweg_disk_delay_seconds[5m]) > 1
+          or max_over_time(thalweg_store_sync_seconds_max[5m]) > 1
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "The p99 fsync latency of {{ $labels.instance }} is above 100 ms."
+          summary: "The disk of {{ $labels.instance }} is slow, stalls or hangs."
           runbook: docs/operations/alerts.md#thalwegslowdisk
       - alert: ThalwegReplicaDamaged
         expr: >-

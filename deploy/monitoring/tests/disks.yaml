@@ -55,7 +55,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: thalweg, instance: b1}
             exp_annotations:
-              summary: The p99 fsync latency of b1 is above 100 ms.
+              summary: The disk of b1 is slow, stalls or hangs.
               runbook: docs/operations/alerts.md#thalwegslowdisk
 
   - interval: 1m

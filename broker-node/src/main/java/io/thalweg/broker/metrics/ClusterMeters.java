@@ -1,5 +1,8 @@
 package io.thalweg.broker.metrics;
 
+import java.util.Locale;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.thalweg.metadata.image.ClusterImage;
@@ -19,6 +22,7 @@ public final class ClusterMeters {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final LongSupplier nanos;
+    private final MultiGauge degraded;
     private final Map<PartitionUid, Long> movingSince = new ConcurrentHashMap<>();
     private final Map<BrokerId, Long> drainingSince = new ConcurrentHashMap<>();
 
@@ -26,6 +30,9 @@ public final class ClusterMeters {
     public ClusterMeters(MetricsRegistry metrics, Supplier<ClusterImage> image, LongSupplier nanos) {
         this.nanos = nanos;
         MeterRegistry registry = metrics.meters();
+        degraded = MultiGauge.builder("thalweg.cluster.broker.degraded")
+                .description("1 for a degraded broker; a healthy broker has 0 and the cause none")
+                .register(registry);
         Gauge.builder("thalweg.cluster.brokers", () -> image.get().brokers().size())
                 .description("Registered brokers")
                 .register(registry);
@@ -64,6 +71,7 @@ public final class ClusterMeters {
             Partition partition = image.partition(uid);
             mark(movingSince, uid, partition != null && partition.reassignment() != null);
         }
+        degraded.register(image.brokers().stream().<MultiGauge.Row<?>>map(ClusterMeters::degradation).toList());
         drainingSince.keySet().removeIf(id -> image.broker(id) == null);
         for (Broker broker : image.brokers()) {
             mark(
@@ -71,6 +79,11 @@ public final class ClusterMeters {
                     broker.id(),
                     broker.draining() && !image.partitionsLedBy(broker.id()).isEmpty());
         }
+    }
+
+    private static MultiGauge.Row<?> degradation(Broker broker) {
+        String cause = broker.degradation().cause().name().toLowerCase(Locale.ROOT);
+        return MultiGauge.Row.of(Tags.of("broker_id", broker.id().toString(), "cause", cause), broker.degraded() ? 1 : 0);
     }
 
     private <K> void mark(Map<K, Long> since, K key, boolean underWay) {

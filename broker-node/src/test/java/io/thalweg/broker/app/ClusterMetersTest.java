@@ -1,5 +1,6 @@
 package io.thalweg.broker.app;
 
+import io.thalweg.metadata.model.Degradation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.metrics.ClusterMeters;
@@ -71,6 +72,15 @@ final class ClusterMetersTest {
         cluster.fence(2);
 
         assertThat(metrics.scrape()).contains("under_min_insync 1.0", "cluster_brokers 3.0", "brokers_active 1.0");
+    }
+
+    @Test
+    void shouldNameADegradedBrokerAndItsCause() {
+        cluster.degrade(2, Degradation.Cause.SLOW_DISK);
+        assertThat(metrics.scrape()).contains("degraded{broker_id=\"2\",cause=\"slow_disk\"} 1.0", "degraded{broker_id=\"1\",cause=\"none\"} 0.0");
+
+        cluster.degrade(2, Degradation.Cause.NONE);
+        assertThat(metrics.scrape()).doesNotContain("slow_disk");
     }
 
     private Partition partition() {

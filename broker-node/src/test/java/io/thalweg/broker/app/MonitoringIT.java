@@ -1,5 +1,8 @@
 package io.thalweg.broker.app;
 
+import io.thalweg.proto.v1.ProduceServiceGrpc;
+import io.thalweg.broker.security.quota.ClientEvent;
+import io.thalweg.proto.v1.InitProducerRequest;
 import static io.thalweg.broker.app.TestCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -246,6 +249,13 @@ final class MonitoringIT {
     void shouldHaveEveryMetricThatAFileNames(String file) throws IOException {
         List<String> named =
                 AlertRulesTest.find("\\b((?:thalweg|process|jvm|system)_\\w+)", Promtool.MONITORING.resolve(file));
+        if (named.contains("thalweg_client_top_events")) {
+            // This metric exists only while a client misbehaves.
+            var producers = ProduceServiceGrpc.newBlockingStub(cluster.channel(1));
+            for (int i = 0; i < ClientEvent.PRODUCER_IDS.threshold(); i++) {
+                producers.initProducer(InitProducerRequest.getDefaultInstance());
+            }
+        }
 
         soon(() -> assertThat(named)
                 .isNotEmpty()
