@@ -96,6 +96,20 @@ finish_listeners() {
   passed "during the upgrade, a listener copied each record exactly once, and a queue delivered each key in order"
 }
 
+check_demotion_is_refused() {
+  [[ $(new cluster features --output json) = *'"finalised":'[123],* ]] || return 0
+  ! new broker demote 3 >"$tmp/out" 2>&1 || fail "a broker was demoted before the feature level was raised"
+  grep -q 'features --finalise' "$tmp/out" || fail "the refusal of a demotion names no remedy:" "$(cat "$tmp/out")"
+}
+
+check_demotion() {
+  quietly new broker demote 3
+  equal "active brokers in the released command line" 3 "$(old broker list | grep -cw active)"
+  check_load old load
+  quietly new broker demote 3 --undo
+  passed "the released command line works while a broker is degraded"
+}
+
 check_feature_level() {
   local level
   level=$(new cluster features | awk 'END { print $2 }')
@@ -138,8 +152,10 @@ check_rolling_upgrade() {
   else
     check_transactions_are_refused
   fi
+  check_demotion_is_refused
   check_feature_level
   check_kafka_records
   check_transactions
+  check_demotion
   down
 }

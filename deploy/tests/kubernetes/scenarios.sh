@@ -22,7 +22,7 @@ scenario_upgrade() { # VERSION
   deploy
   [ "$(k get pods thalweg-{1,2,3} -o 'jsonpath={.items[*].spec.containers[0].image}')" = "$image $image $image" ] ||
     fail "not all pods run the new image"
-  quietly thalweg cluster features --finalise 3
+  quietly thalweg cluster features --finalise 4
   start_kafka_load
 }
 
@@ -56,7 +56,19 @@ drain() { # BROKER
   await "broker $1 to be scheduled" pod_has "$1" .spec.nodeName node1
 }
 
+# The budget protects the healthy brokers while one is degraded, but not the degraded one.
+evict_degraded() {
+  quietly thalweg broker demote 3
+  await "broker 3 to be unready" pod_has 3 '.status.containerStatuses[0].ready' false
+  quietly k wait pdb/thalweg '--for=jsonpath={.status.currentHealthy}=2'
+  ! evict 2 >"$work/output" 2>&1 && grep -q 'disruption budget' "$work/output" || fail "the budget ignores a degraded broker"
+  drain 3
+  quietly thalweg broker demote 3 --undo
+  await_rollout
+}
+
 scenario_eviction() {
+  evict_degraded
   drain 3
   drain 2
   await_rollout
