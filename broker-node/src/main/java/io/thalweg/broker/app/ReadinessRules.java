@@ -1,8 +1,8 @@
 package io.thalweg.broker.app;
 
-import io.thalweg.broker.rpc.cluster.DegradationText;
 import io.thalweg.broker.membership.VoteStatus;
 import io.thalweg.broker.net.http.Readiness;
+import io.thalweg.broker.rpc.cluster.DegradationText;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
@@ -66,7 +66,8 @@ final class ReadinessRules {
             metadataLeader = leader == self.value();
         }
         Broker broker = image.broker(self);
-        Readiness degraded = broker != null && broker.degraded() ? Readiness.not("degraded: " + DegradationText.of(broker)) : null;
+        Readiness degraded =
+                broker != null && broker.degraded() ? Readiness.not("degraded: " + DegradationText.of(broker)) : null;
         if (degraded != null) {
             started = true;
         } else if (!started) {
@@ -116,7 +117,9 @@ final class ReadinessRules {
             if (broker.active() && !broker.stopping() && !broker.id().equals(self)) {
                 serving.add(broker.identity());
                 if (broker.degraded()) {
-                    otherLags.computeIfAbsent(broker.identity(), identity -> new Hysteresis()).trip();
+                    otherLags
+                            .computeIfAbsent(broker.identity(), identity -> new Hysteresis())
+                            .trip();
                 } else if (!lagging.contains(broker.id())) {
                     otherLags.computeIfAbsent(broker.identity(), identity -> new Hysteresis());
                 }

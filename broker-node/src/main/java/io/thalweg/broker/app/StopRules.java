@@ -36,7 +36,9 @@ record StopRules(BrokerId self) {
     /** Partitions led by this broker that it can hand off. A degraded broker leads only after an election. */
     long leadersToMove(ClusterImage image) {
         return image.partitionsLedBy(self).stream()
-                .filter(partition -> image.inSync(partition).stream().map(image::broker).anyMatch(broker -> broker != null && stays(broker) && !broker.degraded()))
+                .filter(partition -> image.inSync(partition).stream()
+                        .map(image::broker)
+                        .anyMatch(broker -> broker != null && stays(broker) && !broker.degraded()))
                 .count();
     }
 

@@ -1,16 +1,16 @@
 package io.thalweg.broker.metrics;
 
-import java.util.Locale;
-import io.micrometer.core.instrument.Tags;
-import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageChanges;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
@@ -71,7 +71,9 @@ public final class ClusterMeters {
             Partition partition = image.partition(uid);
             mark(movingSince, uid, partition != null && partition.reassignment() != null);
         }
-        degraded.register(image.brokers().stream().<MultiGauge.Row<?>>map(ClusterMeters::degradation).toList());
+        degraded.register(image.brokers().stream()
+                .<MultiGauge.Row<?>>map(ClusterMeters::degradation)
+                .toList());
         drainingSince.keySet().removeIf(id -> image.broker(id) == null);
         for (Broker broker : image.brokers()) {
             mark(
@@ -83,7 +85,8 @@ public final class ClusterMeters {
 
     private static MultiGauge.Row<?> degradation(Broker broker) {
         String cause = broker.degradation().cause().name().toLowerCase(Locale.ROOT);
-        return MultiGauge.Row.of(Tags.of("broker_id", broker.id().toString(), "cause", cause), broker.degraded() ? 1 : 0);
+        return MultiGauge.Row.of(
+                Tags.of("broker_id", broker.id().toString(), "cause", cause), broker.degraded() ? 1 : 0);
     }
 
     private <K> void mark(Map<K, Long> since, K key, boolean underWay) {

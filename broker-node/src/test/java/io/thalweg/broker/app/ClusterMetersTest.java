@@ -1,6 +1,5 @@
 package io.thalweg.broker.app;
 
-import io.thalweg.metadata.model.Degradation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.metrics.ClusterMeters;
@@ -10,6 +9,7 @@ import io.thalweg.metadata.command.PartitionVersion;
 import io.thalweg.metadata.command.ReplicaMove;
 import io.thalweg.metadata.image.ImageChanges;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Partition;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -77,7 +77,10 @@ final class ClusterMetersTest {
     @Test
     void shouldNameADegradedBrokerAndItsCause() {
         cluster.degrade(2, Degradation.Cause.SLOW_DISK);
-        assertThat(metrics.scrape()).contains("degraded{broker_id=\"2\",cause=\"slow_disk\"} 1.0", "degraded{broker_id=\"1\",cause=\"none\"} 0.0");
+        assertThat(metrics.scrape())
+                .contains(
+                        "degraded{broker_id=\"2\",cause=\"slow_disk\"} 1.0",
+                        "degraded{broker_id=\"1\",cause=\"none\"} 0.0");
 
         cluster.degrade(2, Degradation.Cause.NONE);
         assertThat(metrics.scrape()).doesNotContain("slow_disk");

@@ -1,8 +1,5 @@
 package io.thalweg.broker.app;
 
-import io.thalweg.proto.v1.ProduceServiceGrpc;
-import io.thalweg.broker.security.quota.ClientEvent;
-import io.thalweg.proto.v1.InitProducerRequest;
 import static io.thalweg.broker.app.TestCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,6 +8,7 @@ import com.google.protobuf.ByteString;
 import io.thalweg.broker.net.certificate.CertificateRequest;
 import io.thalweg.broker.net.certificate.LocalAuthority;
 import io.thalweg.broker.security.authentication.jwt.TestIssuer;
+import io.thalweg.broker.security.quota.ClientEvent;
 import io.thalweg.proto.v1.BrokerStatistics;
 import io.thalweg.proto.v1.DescribeLagRequest;
 import io.thalweg.proto.v1.DescribeLagResponse;
@@ -19,9 +17,11 @@ import io.thalweg.proto.v1.DescribeTopicUsageRequest;
 import io.thalweg.proto.v1.FindCoordinatorRequest;
 import io.thalweg.proto.v1.GroupLag;
 import io.thalweg.proto.v1.GroupServiceGrpc;
+import io.thalweg.proto.v1.InitProducerRequest;
 import io.thalweg.proto.v1.ListQueuesRequest;
 import io.thalweg.proto.v1.OffsetCommit;
 import io.thalweg.proto.v1.PartitionLag;
+import io.thalweg.proto.v1.ProduceServiceGrpc;
 import io.thalweg.proto.v1.QueueAdminServiceGrpc;
 import io.thalweg.proto.v1.ResetOffsetsRequest;
 import io.thalweg.proto.v1.ResetQueueRequest;

@@ -1,12 +1,12 @@
 package io.thalweg.broker.app;
 
-import io.thalweg.metadata.model.Degradation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.membership.VoteStatus;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.ReplicaMove;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Partition;
 import java.util.ArrayList;
 import java.util.List;
@@ -139,7 +139,10 @@ final class ReadinessRulesTest {
 
         cluster.degrade(3, Degradation.Cause.SLOW_DISK);
         assertThat(step()).containsExactly(1, 2);
-        assertThat(rules.get(2).check(cluster.image(), VoteStatus.OK, 1, nowMillis).reason()).startsWith("degraded: slow disk");
+        assertThat(rules.get(2)
+                        .check(cluster.image(), VoteStatus.OK, 1, nowMillis)
+                        .reason())
+                .startsWith("degraded: slow disk");
 
         cluster.degrade(3, Degradation.Cause.NONE);
         assertThat(step()).containsExactly(1, 2);

@@ -1,10 +1,10 @@
 package io.thalweg.broker.app;
 
-import io.thalweg.metadata.model.Degradation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Degradation;
 import io.thalweg.proto.v1.VoterInfo;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -95,13 +95,15 @@ final class StopRulesTest {
         cluster.fence(3);
         cluster.degrade(2, Degradation.Cause.SLOW_DISK);
 
-        assertThat(new StopRules(new BrokerId(1)).leadersToMove(cluster.image())).isZero();
+        assertThat(new StopRules(new BrokerId(1)).leadersToMove(cluster.image()))
+                .isZero();
     }
 
     @Test
     void shouldWaitForADegradedBrokerToRejoin() {
         cluster.degrade(3, Degradation.Cause.SLOW_DISK);
 
-        assertThat(new StopRules(new BrokerId(1)).replicasToAwait(cluster.image())).isOne();
+        assertThat(new StopRules(new BrokerId(1)).replicasToAwait(cluster.image()))
+                .isOne();
     }
 }

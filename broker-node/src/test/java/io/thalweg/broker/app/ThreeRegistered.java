@@ -1,7 +1,5 @@
 package io.thalweg.broker.app;
 
-import io.thalweg.metadata.model.FeatureLevel;
-import io.thalweg.metadata.model.Degradation;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.runtime.testing.DirectMetadata;
 import io.thalweg.metadata.command.Command;
@@ -13,6 +11,8 @@ import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.BrokerRegistration;
+import io.thalweg.metadata.model.Degradation;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;

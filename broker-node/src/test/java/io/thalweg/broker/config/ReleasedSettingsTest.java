@@ -1,8 +1,8 @@
 package io.thalweg.broker.config;
 
-import io.thalweg.metadata.controller.Supervision;
 import io.thalweg.broker.share.ShareSettingCatalogue;
 import io.thalweg.harness.ReleasedList;
+import io.thalweg.metadata.controller.Supervision;
 import io.thalweg.metadata.model.TopicConfig;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -44,7 +44,9 @@ final class ReleasedSettingsTest {
 
     /** Returns the default at the feature levels of the releases. */
     private static @Nullable String releasedDefault(Setting setting) {
-        return setting.names().contains("session.timeout") ? Supervision.LONG_SESSION_MILLIS / 1_000 + "s" : setting.defaultValue();
+        return setting.names().contains("session.timeout")
+                ? Supervision.LONG_SESSION_MILLIS / 1_000 + "s"
+                : setting.defaultValue();
     }
 
     private static String line(String key, @Nullable String defaultValue) {

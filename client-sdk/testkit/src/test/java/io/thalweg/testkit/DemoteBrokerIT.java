@@ -2,12 +2,13 @@ package io.thalweg.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import io.thalweg.client.api.admin.Admin;
+import io.thalweg.client.api.admin.DegradedBroker;
+import io.thalweg.client.api.admin.NewTopic;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import io.thalweg.client.api.admin.Admin;
-import io.thalweg.client.api.admin.NewTopic;
-import io.thalweg.client.api.admin.DegradedBroker;
 
 /** An operator demotes one of three brokers. */
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -18,14 +19,17 @@ final class DemoteBrokerIT {
     void shouldKeepABrokerOutAcrossRestartsUnlessItIsNeededOrRestored() {
         try (ThalwegCluster cluster = ThalwegCluster.start(3)) {
             Admin admin = cluster.client().admin();
-            admin.createTopic(NewTopic.named("orders").partitions(3).replicas(3)).join();
+            admin.createTopic(NewTopic.named("orders").partitions(3).replicas(3))
+                    .join();
 
             await().atMost(WAIT).until(() -> admin.demoteBroker(3).join() == 0);
             awaitInSync(admin, 1, 2);
 
             cluster.broker(3).stop();
             cluster.broker(3).start();
-            assertThat(admin.listDegradedBrokers().join()).map(DegradedBroker::cause).containsExactly("operator");
+            assertThat(admin.listDegradedBrokers().join())
+                    .map(DegradedBroker::cause)
+                    .containsExactly("operator");
             assertThat(admin.checkHealth().join().problems()).anyMatch(line -> line.startsWith("broker 3 is degraded"));
 
             cluster.broker(2).stop();
@@ -39,7 +43,9 @@ final class DemoteBrokerIT {
     }
 
     private static void awaitInSync(Admin admin, Integer... brokers) {
-        await().atMost(WAIT).untilAsserted(() -> assertThat(admin.describeTopic("orders").join().partitions())
-                .allSatisfy(partition -> assertThat(partition.inSync()).containsExactlyInAnyOrder(brokers)));
+        await().atMost(WAIT)
+                .untilAsserted(() -> assertThat(
+                                admin.describeTopic("orders").join().partitions())
+                        .allSatisfy(partition -> assertThat(partition.inSync()).containsExactlyInAnyOrder(brokers)));
     }
 }

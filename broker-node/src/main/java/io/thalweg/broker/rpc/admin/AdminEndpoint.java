@@ -1,6 +1,5 @@
 package io.thalweg.broker.rpc.admin;
 
-import io.thalweg.broker.security.quota.ClientActivity;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.stub.StreamObserver;
@@ -13,6 +12,7 @@ import io.thalweg.broker.rpc.StatusMapper;
 import io.thalweg.broker.rpc.cluster.ImageAnswers;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.link.MetadataLink;
+import io.thalweg.broker.security.quota.ClientActivity;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
@@ -146,7 +146,11 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         this.recovery = new PartitionRecovery(images, proposals, new ReplicaCensus(replicas));
         this.localReplicas = new LocalReplicas(partitions);
         this.condition = new LocalCondition(
-                self, view, partitions, signals, CompletableFuture.delayedExecutor(LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS));
+                self,
+                view,
+                partitions,
+                signals,
+                CompletableFuture.delayedExecutor(LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS));
         this.check = new ClusterCheck(self, condition, replicas);
         this.moves = new ReplicaMoves(images, proposals);
         this.batches = new MoveBatches(images, proposals, MOVE_WAIT_MILLIS);
@@ -160,8 +164,28 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     }
 
     /** Creates a service whose health check reports neither disk delays nor clients. */
-    public AdminEndpoint(SecurityCensus security, ImageView view, PartitionAccess partitions, MetadataLink metadata, VoterGateway voters, TopicPlanning planning, LeaderAsker leaders, ReplicaAsker replicas, IntSupplier metadataLeader, String listener) {
-        this(security, view, partitions, metadata, voters, planning, leaders, new LocalSignals(() -> 0, new ClientActivity(() -> 0)), metadataLeader, listener);
+    public AdminEndpoint(
+            SecurityCensus security,
+            ImageView view,
+            PartitionAccess partitions,
+            MetadataLink metadata,
+            VoterGateway voters,
+            TopicPlanning planning,
+            LeaderAsker leaders,
+            ReplicaAsker replicas,
+            IntSupplier metadataLeader,
+            String listener) {
+        this(
+                security,
+                view,
+                partitions,
+                metadata,
+                voters,
+                planning,
+                leaders,
+                new LocalSignals(() -> 0, new ClientActivity(() -> 0)),
+                metadataLeader,
+                listener);
     }
 
     @Override
@@ -205,7 +229,8 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         ClusterImage image = view.image();
         Replies.send(
                 request.getCheckHealth()
-                        ? check.examine(image, metadataLeader.getAsInt()).thenCombine(security.take(image), this::health)
+                        ? check.examine(image, metadataLeader.getAsInt())
+                                .thenCombine(security.take(image), this::health)
                         : CompletableFuture.completedFuture(cluster.describe(image, metadataLeader.getAsInt())),
                 client);
     }
@@ -214,7 +239,8 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         ClusterImage image = view.image();
         SecurityFindings findings = SecurityFindings.of(brokers, image.access().mode(), image.timeMillis());
         return cluster.describe(image, metadataLeader.getAsInt()).toBuilder()
-                .addAllProblems(found.problems()).addAllWarnings(found.warnings())
+                .addAllProblems(found.problems())
+                .addAllWarnings(found.warnings())
                 .addAllProblems(findings.problems())
                 .addAllWarnings(findings.warnings())
                 .setBrokersAsked(true)

@@ -1,24 +1,24 @@
 package io.thalweg.broker.rpc.admin;
 
-import java.util.stream.Stream;
-import java.util.Comparator;
-import io.thalweg.metadata.model.Degradation;
 import io.thalweg.broker.rpc.cluster.DegradationText;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.Succession;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.proto.v1.BrokerCondition;
 import io.thalweg.proto.v1.PartitionName;
 import io.thalweg.proto.v1.ReportReplicasRequest;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,7 +99,8 @@ final class ClusterCheck {
     private static void ofDemotions(ClusterImage image, List<String> problems) {
         for (Broker broker : image.brokers()) {
             // The caller already reports a fenced broker as not responding.
-            if (broker.degraded() && (broker.active() || broker.degradation().cause() != Degradation.Cause.UNRESPONSIVE)) {
+            if (broker.degraded()
+                    && (broker.active() || broker.degradation().cause() != Degradation.Cause.UNRESPONSIVE)) {
                 problems.add("broker " + broker.id() + " is degraded: " + DegradationText.of(broker));
             }
         }
@@ -142,8 +143,8 @@ final class ClusterCheck {
             problems.add(Stream.concat(Stream.of(leader), answers.stream())
                     .filter(suspect -> explains(image, suspect, condition, metadataLeader))
                     .max(Comparator.comparingLong(Answer::diskMillis))
-                    .map(sick -> count + " partitions are waiting for broker " + sick.broker().id() + ": " + names
-                            + "; repair or stop that broker")
+                    .map(sick -> count + " partitions are waiting for broker "
+                            + sick.broker().id() + ": " + names + "; repair or stop that broker")
                     .orElse("broker " + leader.broker().id() + " leads " + count
                             + " partitions but does not serve them: " + names
                             + "; its followers or the metadata leader cannot reach it or cannot keep up: check its log,"

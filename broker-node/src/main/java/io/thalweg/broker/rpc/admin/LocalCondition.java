@@ -59,7 +59,11 @@ final class LocalCondition {
         return condition;
     }
 
-    private void lookAgain(Map<PartitionUid, Long> waiting, boolean diskWasSlow, int looks, CompletableFuture<BrokerCondition> condition) {
+    private void lookAgain(
+            Map<PartitionUid, Long> waiting,
+            boolean diskWasSlow,
+            int looks,
+            CompletableFuture<BrokerCondition> condition) {
         long diskMillis = signals.diskDelayMillis().getAsLong();
         boolean diskSlow = diskWasSlow && diskMillis >= SLOW_DISK_MILLIS;
         if ((waiting.isEmpty() && !diskSlow) || looks == 0) {
@@ -95,7 +99,8 @@ final class LocalCondition {
         BrokerCondition.Builder condition = BrokerCondition.newBuilder()
                 .setFreeBytes(partitions.disk().freeBytes())
                 .setDiskFull(partitions.disk().nearlyFull())
-                .setDiskDelayMillis(diskMillis).setStalledPartitions(stalled.size());
+                .setDiskDelayMillis(diskMillis)
+                .setStalledPartitions(stalled.size());
         signals.clients().findings().forEach(finding -> condition.addClientWarnings(finding.describe()));
         stalled.keySet().stream().sorted().limit(ClusterDescriber.MOST_NAMES).forEach(uid -> {
             Partition partition = image.partition(uid);

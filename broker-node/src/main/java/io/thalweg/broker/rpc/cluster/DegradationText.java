@@ -14,7 +14,9 @@ public final class DegradationText {
         String returns = ". It returns automatically after a probation without the fault";
         return switch (mark.cause()) {
             case NONE -> "";
-            case OPERATOR -> "demoted by an operator" + detail + "; to restore it, run `thalweg broker demote " + broker.id() + " --undo`";
+            case OPERATOR ->
+                "demoted by an operator" + detail + "; to restore it, run `thalweg broker demote " + broker.id()
+                        + " --undo`";
             case STALLED_DISK -> "stalled disk" + detail + "; check its volume and the kernel log" + returns;
             case SLOW_DISK -> "slow disk" + detail + "; check the load and the I/O limits of its volume" + returns;
             case UNRESPONSIVE -> "unresponsive" + detail + "; check its host for pauses and network loss" + returns;

@@ -1,12 +1,10 @@
 package io.thalweg.broker.rpc.admin;
 
-import io.thalweg.broker.security.quota.ClientActivity;
-import io.thalweg.proto.v1.DemoteBrokerRequest;
-import java.time.Duration;
-import io.thalweg.metadata.command.Command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.rpc.ScriptedClient;
+import io.thalweg.broker.security.quota.ClientActivity;
+import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Endpoint;
@@ -17,11 +15,13 @@ import io.thalweg.proto.v1.BrokerSecurityInfo;
 import io.thalweg.proto.v1.ChangeVotersRequest;
 import io.thalweg.proto.v1.ChangeVotersResponse;
 import io.thalweg.proto.v1.CreateTopicRequest;
+import io.thalweg.proto.v1.DemoteBrokerRequest;
 import io.thalweg.proto.v1.DescribeClusterRequest;
 import io.thalweg.proto.v1.DescribeClusterResponse;
 import io.thalweg.proto.v1.DescribeVotersResponse;
 import io.thalweg.proto.v1.ReportReplicasRequest;
 import io.thalweg.proto.v1.ReportReplicasResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -107,12 +107,17 @@ final class AdminEndpointTest implements ReplicaAsker, TopicPlanning, VoterGatew
 
     @Test
     void shouldNotProposeADemotionThatOlderVotersCannotRead() {
-        var demotions = new Demotions(new FreshImages(metadata.changes), metadata.changes, new DrainWait(metadata.view), new OperatorLog());
+        var demotions = new Demotions(
+                new FreshImages(metadata.changes), metadata.changes, new DrainWait(metadata.view), new OperatorLog());
 
-        var response = demotions.change(DemoteBrokerRequest.newBuilder().setBrokerId(2).setDemote(true).build(), 0);
+        var response = demotions.change(
+                DemoteBrokerRequest.newBuilder().setBrokerId(2).setDemote(true).build(), 0);
         metadata.catchUp();
 
-        assertThat(response).failsWithin(Duration.ofSeconds(30)).withThrowableThat().withMessageContaining("--finalise 4");
+        assertThat(response)
+                .failsWithin(Duration.ofSeconds(30))
+                .withThrowableThat()
+                .withMessageContaining("--finalise 4");
         assertThat(metadata.proposed).hasOnlyElementsOfType(Command.Barrier.class);
     }
 }

@@ -1,17 +1,15 @@
 package io.thalweg.broker.rpc.admin;
 
-import io.thalweg.broker.security.quota.ClientActivity;
-import java.util.function.LongSupplier;
-import io.thalweg.broker.security.quota.ClientIdentity;
-import io.thalweg.broker.security.quota.ClientEvent;
-import io.thalweg.metadata.model.Degradation;
-import java.util.stream.LongStream;
-import io.thalweg.metadata.model.FeatureLevel;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.security.quota.ClientActivity;
+import io.thalweg.broker.security.quota.ClientEvent;
+import io.thalweg.broker.security.quota.ClientIdentity;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Endpoint;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.proto.v1.BrokerCondition;
 import io.thalweg.proto.v1.ReportReplicasRequest;
 import io.thalweg.proto.v1.ReportReplicasResponse;
@@ -20,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -68,7 +68,8 @@ final class ClusterCheckTest implements ReplicaAsker {
     }
 
     private void degrade(int broker, Degradation.Cause cause) {
-        metadata.elsewhere(new Command.DegradeBroker(new BrokerId(broker), cause, "300 ms", metadata.image().index()));
+        metadata.elsewhere(new Command.DegradeBroker(
+                new BrokerId(broker), cause, "300 ms", metadata.image().index()));
         metadata.catchUp();
     }
 

@@ -1,12 +1,12 @@
 package io.thalweg.cli.broker;
 
-import io.thalweg.client.api.admin.DegradedBroker;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.BrokerDescription;
+import io.thalweg.client.api.admin.DegradedBroker;
 import io.thalweg.client.api.admin.statistics.BrokerStatistics;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.thalweg.cli.broker;
 
-import java.util.List;
-import io.thalweg.client.api.admin.DegradedBroker;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.admin.ClusterDescription;
+import io.thalweg.client.api.admin.DegradedBroker;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,18 +1,18 @@
 package io.thalweg.cli.broker;
 
-import io.thalweg.client.api.admin.DegradedBroker;
-import java.util.LinkedHashMap;
-import java.util.Optional;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Table;
 import io.thalweg.client.api.admin.BrokerDescription;
 import io.thalweg.client.api.admin.ClusterDescription;
+import io.thalweg.client.api.admin.DegradedBroker;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +29,16 @@ final class BrokerView {
                 "rack", broker.rack(),
                 "leaders", broker.leaders(),
                 "replicas", broker.replicas()));
-        degradation(broker, degraded).ifPresent(mark -> json.put("degraded",
-                Json.object("cause", mark.cause(), "detail", mark.detail(), "since", mark.since().toString())));
+        degradation(broker, degraded)
+                .ifPresent(mark -> json.put(
+                        "degraded",
+                        Json.object(
+                                "cause",
+                                mark.cause(),
+                                "detail",
+                                mark.detail(),
+                                "since",
+                                mark.since().toString())));
         return json;
     }
 
@@ -43,7 +51,11 @@ final class BrokerView {
         byId(brokers)
                 .forEach(broker -> table.row(
                         broker.id(),
-state(broker) + degradation(broker, degraded).map(mark -> ", degraded (" + mark.cause().replace('_', ' ') + ")").orElse(""),
+                        state(broker)
+                                + degradation(broker, degraded)
+                                        .map(mark ->
+                                                ", degraded (" + mark.cause().replace('_', ' ') + ")")
+                                        .orElse(""),
                         broker.address().toString(),
                         broker.rack(),
                         broker.leaders(),

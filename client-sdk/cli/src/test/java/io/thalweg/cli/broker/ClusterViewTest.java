@@ -1,7 +1,5 @@
 package io.thalweg.cli.broker;
 
-import io.thalweg.client.api.admin.DegradedBroker;
-import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.cli.terminal.ExitCode;
@@ -12,10 +10,12 @@ import io.thalweg.client.api.admin.BrokerDescription;
 import io.thalweg.client.api.admin.BrokerState;
 import io.thalweg.client.api.admin.ClusterDescription;
 import io.thalweg.client.api.admin.ClusterHealth;
+import io.thalweg.client.api.admin.DegradedBroker;
 import io.thalweg.client.api.admin.QuorumDescription;
 import io.thalweg.client.api.admin.VoterDescription;
 import io.thalweg.client.api.admin.reassignment.DecommissionProgress;
 import io.thalweg.client.api.admin.reassignment.PartitionMove;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -46,7 +46,8 @@ final class ClusterViewTest {
 
     @Test
     void shouldShowTheStatusInOrderOfBrokers() {
-        assertThat(ClusterStatus.text(cluster(BrokerState.ACTIVE, 1, 0, 0), List.of())).isEqualTo("""
+        assertThat(ClusterStatus.text(cluster(BrokerState.ACTIVE, 1, 0, 0), List.of()))
+                .isEqualTo("""
                         cluster c-id
                         metadata leader broker 1, index 99
                         BROKER  STATE   CLIENT          RACK  LEADERS  REPLICAS  EPOCH

@@ -234,7 +234,8 @@ final class GrpcAdminCalls implements AdminCalls {
                 .setDemote(demote)
                 .build();
         return UnaryCall.<DemoteBrokerResponse, Integer>start(
-                answer -> stub(broker).demoteBroker(request, new UnlessUnsupported<>(broker, "demotion", 4, answer)), DemoteBrokerResponse::getLeadersLeft);
+                answer -> stub(broker).demoteBroker(request, new UnlessUnsupported<>(broker, "demotion", 4, answer)),
+                DemoteBrokerResponse::getLeadersLeft);
     }
 
     @Override

@@ -1,10 +1,7 @@
 package io.thalweg.client.internal.rpc;
 
-import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.thalweg.client.api.BrokerAddress;
-import io.thalweg.client.api.ErrorReason;
-import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.internal.runtime.port.MemberOffsets;
 import io.thalweg.client.internal.runtime.port.ProducerIdentity;
 import io.thalweg.client.internal.runtime.port.TransactionCalls;
@@ -22,7 +19,6 @@ import io.thalweg.proto.v1.TransactionMember;
 import io.thalweg.proto.v1.TransactionRef;
 import io.thalweg.proto.v1.TransactionServiceGrpc;
 import io.thalweg.proto.v1.TransactionServiceGrpc.TransactionServiceStub;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -143,5 +139,4 @@ final class GrpcTransactionCalls implements TransactionCalls {
     private static ProducerIdentity toIdentity(TransactionRef wire) {
         return new ProducerIdentity(wire.getProducerId(), wire.getProducerEpoch(), wire.getNumber());
     }
-
 }

@@ -7,30 +7,31 @@ import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import java.util.Map;
 
-    /** Explains the error of a broker whose release lacks a method. */
-    record UnlessUnsupported<A>(BrokerAddress broker, String feature, int level, StreamObserver<A> next) implements StreamObserver<A> {
-        @Override
-        public void onNext(A response) {
-            next.onNext(response);
-        }
-
-        @Override
-        public void onError(Throwable failure) {
-            if (Status.fromThrowable(failure).getCode() != Status.Code.UNIMPLEMENTED) {
-                next.onError(failure);
-                return;
-            }
-            ThalwegException unsupported = ThalwegException.of(
-                    ErrorReason.FEATURE_LEVEL_UNSUPPORTED,
-                    "the broker at " + broker
-                            + " does not support " + feature + "; upgrade all brokers and finalize feature level " + level,
-                    Map.of("level", Integer.toString(level)),
-                    null);
-            next.onError(Status.UNIMPLEMENTED.withCause(unsupported).asRuntimeException());
-        }
-
-        @Override
-        public void onCompleted() {
-            next.onCompleted();
-        }
+/** Explains the error of a broker whose release lacks a method. */
+record UnlessUnsupported<A>(BrokerAddress broker, String feature, int level, StreamObserver<A> next)
+        implements StreamObserver<A> {
+    @Override
+    public void onNext(A response) {
+        next.onNext(response);
     }
+
+    @Override
+    public void onError(Throwable failure) {
+        if (Status.fromThrowable(failure).getCode() != Status.Code.UNIMPLEMENTED) {
+            next.onError(failure);
+            return;
+        }
+        ThalwegException unsupported = ThalwegException.of(
+                ErrorReason.FEATURE_LEVEL_UNSUPPORTED,
+                "the broker at " + broker + " does not support " + feature
+                        + "; upgrade all brokers and finalize feature level " + level,
+                Map.of("level", Integer.toString(level)),
+                null);
+        next.onError(Status.UNIMPLEMENTED.withCause(unsupported).asRuntimeException());
+    }
+
+    @Override
+    public void onCompleted() {
+        next.onCompleted();
+    }
+}
