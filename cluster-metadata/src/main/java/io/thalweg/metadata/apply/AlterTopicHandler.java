@@ -66,7 +66,7 @@ final class AlterTopicHandler {
             return refusal;
         }
         List<PartitionUid> all = new ArrayList<>(topic.partitions());
-        all.addAll(added.put(edit));
+        all.addAll(added.put(edit, config.minInsyncReplicas()));
         edit.alter(topic, topic.altered(config, all, edit.index()));
         endReassignments();
         return CommandReply.done();

@@ -78,7 +78,7 @@ final class CreateTopicHandler {
         if (refusal != null) {
             return refusal;
         }
-        List<PartitionUid> uids = partitions.put(edit);
+        List<PartitionUid> uids = partitions.put(edit, config.minInsyncReplicas());
         long index = edit.index();
         edit.create(new Topic(command.topic(), command.name(), command.internal(), config, index, index, uids));
         return CommandReply.done();

@@ -6,11 +6,12 @@ import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.image.ImageEdit;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.Drain;
+import io.thalweg.metadata.model.FeatureLevel;
 import java.util.Map;
 
 /**
  * Marks a broker as draining. Its leaders move by hand-offs of their own accord; nothing is forced here. A broker that
- * stops stays marked as such.
+ * stops stays marked as such, unless it is decommissioned after it has stopped.
  */
 final class DrainBrokerHandler {
 
@@ -24,7 +25,11 @@ final class DrainBrokerHandler {
                     "broker " + command.broker() + " is not registered",
                     Map.of("broker", command.broker().toString()));
         }
-        if (broker.drain() != Drain.STOPPING) {
+        boolean decommission = broker.drain() == Drain.DECOMMISSION
+                || (command.decommission() && edit.counters().featureLevel() >= FeatureLevel.FULL_PLACEMENT);
+        if (command.drain() && decommission && !broker.stopping()) {
+            edit.put(broker.withDrain(Drain.DECOMMISSION));
+        } else if (broker.drain() != Drain.STOPPING) {
             edit.put(broker.withDrain(command.drain() ? Drain.OPERATOR : Drain.NONE));
         }
         return CommandReply.done();

@@ -5,6 +5,9 @@ import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.image.ImageEdit;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.DegradedHolders;
+import io.thalweg.metadata.model.Drain;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
@@ -15,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,19 +57,29 @@ record NewPartitions(TopicId topic, int first, List<List<BrokerId>> replicas) {
     }
 
     private static @Nullable CommandReply brokersRefusal(ImageEdit edit, List<BrokerId> placed) {
-        boolean anyActive = false;
+        boolean full = edit.counters().featureLevel() >= FeatureLevel.FULL_PLACEMENT;
+        boolean anyLeader = false;
+        BrokerId draining = null;
         for (BrokerId id : placed) {
             Broker broker = edit.broker(id);
             if (broker == null) {
                 return refused(RejectionReason.BROKER_NOT_FOUND, id, "is not registered");
             }
-            if (broker.draining()) {
+            if (broker.drain() == Drain.DECOMMISSION) {
+                return refused(
+                        RejectionReason.BROKER_NOT_READY, id, "is being decommissioned and accepts no new replicas");
+            }
+            if (broker.draining() && !full) {
                 return refused(RejectionReason.BROKER_NOT_READY, id, "is draining and accepts no new replicas");
             }
-            anyActive |= broker.active();
+            anyLeader |= broker.active() && !broker.draining();
+            draining = broker.active() && broker.draining() ? id : draining;
+        }
+        if (!anyLeader && draining != null) {
+            return refused(RejectionReason.BROKER_NOT_READY, draining, "is draining, and no other replica can lead");
         }
         String message = "a partition has no replica on an active broker";
-        return anyActive ? null : CommandReply.rejected(RejectionReason.NOT_ENOUGH_BROKERS, message);
+        return anyLeader ? null : CommandReply.rejected(RejectionReason.NOT_ENOUGH_BROKERS, message);
     }
 
     private static CommandReply refused(RejectionReason reason, BrokerId broker, String problem) {
@@ -76,13 +90,14 @@ record NewPartitions(TopicId topic, int first, List<List<BrokerId>> replicas) {
     /**
      * Puts them into the image and returns their uids. To be called once, after {@link #refusal} had nothing to say.
      */
-    List<PartitionUid> put(ImageEdit edit) {
+    List<PartitionUid> put(ImageEdit edit, int minInsyncReplicas) {
         int firstUid = edit.counters().nextPartitionUid();
         List<PartitionUid> uids = new ArrayList<>(replicas.size());
         for (int at = 0; at < replicas.size(); at++) {
             PartitionUid uid = new PartitionUid(firstUid + at);
             uids.add(uid);
-            edit.put(partition(edit, uid, new PartitionId(topic, first + at), replicas.get(at)));
+            Partition created = partition(edit, uid, new PartitionId(topic, first + at), replicas.get(at));
+            edit.put(withoutUnfitHolders(edit, Election.elect(edit, created), minInsyncReplicas));
         }
         edit.counters(edit.counters().withNextPartitionUid(firstUid + uids.size()));
         return uids;
@@ -97,6 +112,23 @@ record NewPartitions(TopicId topic, int first, List<List<BrokerId>> replicas) {
             }
         }
         return Partition.created(uid, id, edit.shared(placed), edit.shared(holders), edit.epoch());
+    }
+
+    /**
+     * Leaves out stopping and degraded brokers, unless they are needed. A drained broker stays, because it could not
+     * join later. Below feature level 4, a new partition has none of these.
+     */
+    private static Partition withoutUnfitHolders(ImageEdit edit, Partition partition, int minInsyncReplicas) {
+        List<Holder> holders = DegradedHolders.without(
+                partition.holders(),
+                minInsyncReplicas,
+                id -> partition.ledBy(id) ? 0 : rank(Objects.requireNonNull(edit.broker(id))),
+                id -> Objects.requireNonNull(edit.broker(id)).stopping());
+        return partition.withHolders(edit.shared(holders), partition.version());
+    }
+
+    private static long rank(Broker broker) {
+        return broker.stopping() ? Long.MAX_VALUE : broker.degradation().rank();
     }
 
     private static CommandReply invalid(String message) {

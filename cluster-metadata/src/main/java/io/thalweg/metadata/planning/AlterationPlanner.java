@@ -64,9 +64,8 @@ public final class AlterationPlanner {
         }
         int replicas = replicas();
         if (wanted > has && replicas > placement.brokers()) {
-            String message =
-                    "new partitions need " + replicas + " replicas, like the topic's existing partitions, but only "
-                            + placement.brokers() + " brokers are active and not draining";
+            String message = "new partitions need " + replicas + " replicas, like the topic's existing partitions, but "
+                    + placement.shortage();
             Map<String, String> details =
                     Map.of("wanted", Integer.toString(replicas), "active", Integer.toString(placement.brokers()));
             return refused(RejectionReason.NOT_ENOUGH_BROKERS, message, details);
@@ -103,6 +102,7 @@ public final class AlterationPlanner {
         }
         List<String> warnings = new ArrayList<>(storable.warnings());
         warnings.addAll(TopicRisks.ofChange(image, topic, after));
+        warnings.addAll(TopicRisks.ofPlacement(image, after.config(), added));
         // With a unit a number can be too long to be read back from a snapshot. The state machine must go on taking it,
         // as that of feature level 1 does, so it is kept out here.
         return TopicConfig.parse(after.config().toMap())

@@ -27,9 +27,7 @@ public final class CoordinatorGrowth {
 
     private CoordinatorGrowth(ClusterImage image) {
         this.image = image;
-        this.usable = image.brokers().stream()
-                .filter(broker -> broker.active() && !broker.draining())
-                .toList();
+        this.usable = image.brokers().stream().filter(Placement::isHealthy).toList();
     }
 
     /**

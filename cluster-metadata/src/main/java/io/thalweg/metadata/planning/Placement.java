@@ -3,7 +3,11 @@ package io.thalweg.metadata.planning;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Drain;
+import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.Partition;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,9 +18,10 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Chooses brokers for new partitions, among the active ones that don't drain. Leaders are spread evenly over the
- * brokers; followers go to racks that the partition has not used yet; within that, to the least loaded. Pure and
- * repeatable: the seed decides between equals. For one topic and one thread.
+ * Chooses brokers for new partitions. Healthy brokers are used first; others only make up the replication factor.
+ * Preferred leaders are spread evenly over the brokers in use, including those that are down, so that leadership is
+ * balanced when they return. Followers go to racks that the partition has not used yet; within that, to the least
+ * loaded. Pure and repeatable: the seed decides between equals. For one topic and one thread.
  */
 public final class Placement {
 
@@ -26,33 +31,89 @@ public final class Placement {
             .thenComparingInt(Candidate::replicas)
             .thenComparingInt(candidate -> candidate.rank);
 
-    private final List<Candidate> candidates;
+    /** The conditions of a broker, in order of preference. */
+    private enum Tier {
+        HEALTHY,
+        DEGRADED,
+        DRAINING,
+        DOWN;
+
+        static Tier of(Broker broker) {
+            if (!broker.active()) {
+                return DOWN;
+            } else if (broker.draining()) {
+                return DRAINING;
+            }
+            return broker.degraded() ? DEGRADED : HEALTHY;
+        }
+    }
+
+    private final ClusterImage image;
+    private final boolean full;
+
+    /** Sorted by tier. */
+    private final List<Broker> usable = new ArrayList<>();
 
     public Placement(ClusterImage image, long seed) {
-        List<Broker> usable = new ArrayList<>();
+        this.image = image;
+        this.full = image.counters().featureLevel() >= FeatureLevel.FULL_PLACEMENT;
         for (Broker broker : image.brokers()) {
-            if (broker.active() && !broker.draining()) {
+            if (full ? broker.drain() != Drain.DECOMMISSION : mayLead(broker)) {
                 usable.add(broker);
             }
         }
         Collections.shuffle(usable, new Random(seed));
-        this.candidates = new ArrayList<>(usable.size());
-        for (Broker broker : usable) {
-            int leaders = image.partitionsLedBy(broker.id()).size();
-            int replicas = image.partitionsOf(broker.id()).size();
-            candidates.add(new Candidate(broker, candidates.size(), leaders, replicas));
-        }
+        usable.sort(Comparator.comparing(Tier::of));
     }
 
-    /** Brokers that can take replicas. */
+    /** Whether a new replica on this broker can join the holder set, which a reassignment needs to complete. */
+    static boolean isHealthy(Broker broker) {
+        return Tier.of(broker) == Tier.HEALTHY;
+    }
+
+    private static boolean mayLead(Broker broker) {
+        return broker.active() && !broker.draining();
+    }
+
+    /** Brokers that can take replicas; 0 if none of them can lead a new partition. */
     public int brokers() {
-        return candidates.size();
+        return usable.stream().anyMatch(Placement::mayLead) ? usable.size() : 0;
     }
 
-    /** Different racks of those brokers; no rack counts as one. */
-    public int racks() {
-        return (int)
-                candidates.stream().map(candidate -> candidate.rack).distinct().count();
+    /** Describes {@link #brokers} for an error message. */
+    String shortage() {
+        return "only " + brokers() + " brokers are "
+                + (full && brokers() > 0 ? "registered and not being decommissioned" : "active and not draining");
+    }
+
+    /** Different racks of the brokers that are used for this replication factor; no rack counts as one. */
+    public int racks(int replicas) {
+        return (int) pool(replicas).stream().map(Broker::rack).distinct().count();
+    }
+
+    /** Returns the brokers of as few tiers as the replication factor needs. */
+    private List<Broker> pool(int replicas) {
+        Tier last = Tier.of(usable.get(replicas - 1));
+        return usable.stream()
+                .filter(broker -> Tier.of(broker).compareTo(last) <= 0)
+                .toList();
+    }
+
+    private List<Candidate> candidates(int replicas) {
+        List<Broker> pool = pool(replicas);
+        Tier last = Tier.of(pool.get(pool.size() - 1));
+        List<Candidate> candidates = new ArrayList<>(pool.size());
+        for (Broker broker : pool) {
+            Collection<Partition> hosted = image.partitionsOf(broker.id());
+            // A broker that is down leads nothing now, and would otherwise become the preferred leader of every topic.
+            int leaders = last == Tier.HEALTHY
+                    ? image.partitionsLedBy(broker.id()).size()
+                    : (int) hosted.stream()
+                            .filter(partition -> partition.replicas().get(0).equals(broker.id()))
+                            .count();
+            candidates.add(new Candidate(broker, candidates.size(), leaders, hosted.size(), Tier.of(broker) != last));
+        }
+        return candidates;
     }
 
     /**
@@ -63,21 +124,22 @@ public final class Placement {
         if (replicas < 1 || replicas > brokers()) {
             throw new IllegalArgumentException(replicas + " replicas on " + brokers() + " brokers");
         }
+        List<Candidate> candidates = candidates(replicas);
         List<List<BrokerId>> result = new ArrayList<>(partitions);
         for (int at = 0; at < partitions; at++) {
-            result.add(placeOne(replicas));
+            result.add(placeOne(candidates, replicas));
         }
         return result;
     }
 
-    private List<BrokerId> placeOne(int replicas) {
+    private static List<BrokerId> placeOne(List<Candidate> candidates, int replicas) {
         Candidate leader = Collections.min(candidates, FEWEST_LEADERS);
         leader.newLeaders++;
         List<Candidate> chosen = new ArrayList<>(replicas);
         Set<String> racks = new HashSet<>();
         choose(leader, chosen, racks);
         while (chosen.size() < replicas) {
-            Candidate follower = bestFollower(leader, chosen, racks);
+            Candidate follower = bestFollower(leader, free(candidates, chosen, replicas), racks);
             if (chosen.size() == 1) {
                 leader.heirs.merge(follower.id, 1, Integer::sum);
             }
@@ -92,10 +154,17 @@ public final class Placement {
         racks.add(candidate.rack);
     }
 
-    /** Rotates who comes second, so that the leaders of a broker that dies go to all others and not to one. */
-    private Candidate bestFollower(Candidate leader, List<Candidate> chosen, Set<String> racks) {
+    /** Returns the candidates for the next replica, keeping enough places for the required ones. */
+    private static List<Candidate> free(List<Candidate> candidates, List<Candidate> chosen, int replicas) {
         List<Candidate> free = new ArrayList<>(candidates);
         free.removeAll(chosen);
+        List<Candidate> required =
+                free.stream().filter(candidate -> candidate.required).toList();
+        return chosen.size() + required.size() == replicas ? required : free;
+    }
+
+    /** Rotates who comes second, so that the leaders of a broker that dies go to all others and not to one. */
+    private static Candidate bestFollower(Candidate leader, List<Candidate> free, Set<String> racks) {
         return Collections.min(
                 free,
                 Comparator.comparing((Candidate candidate) -> racks.contains(candidate.rack))
@@ -113,16 +182,21 @@ public final class Placement {
         private final int rank;
         private final int oldLeaders;
         private final int oldReplicas;
+
+        /** Gets a replica of every partition, because brokers of a worse tier are needed as well. */
+        private final boolean required;
+
         private final Map<BrokerId, Integer> heirs = new HashMap<>();
         private int newLeaders;
         private int newReplicas;
 
-        Candidate(Broker broker, int rank, int oldLeaders, int oldReplicas) {
+        Candidate(Broker broker, int rank, int oldLeaders, int oldReplicas, boolean required) {
             this.id = broker.id();
             this.rack = broker.rack();
             this.rank = rank;
             this.oldLeaders = oldLeaders;
             this.oldReplicas = oldReplicas;
+            this.required = required;
         }
 
         int replicas() {

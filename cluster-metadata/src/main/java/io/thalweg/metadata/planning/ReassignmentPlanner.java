@@ -114,6 +114,12 @@ public final class ReassignmentPlanner {
                         : "is fenced, so it could not catch up: start it first, or choose another broker";
                 return refusal(RejectionReason.BROKER_NOT_USABLE, "broker " + replica + " " + why, broker(replica));
             }
+            if (!partition.replicas().contains(replica) && broker.degraded()) {
+                return refusal(
+                        RejectionReason.BROKER_NOT_USABLE,
+                        "broker " + replica + " is degraded: wait until it is healthy, or choose another broker",
+                        broker(replica));
+            }
         }
         return null;
     }

@@ -52,7 +52,11 @@ final class ReassignmentRisks {
         List<String> waits = new ArrayList<>();
         List<BrokerId> inSync = image.inSync(partition);
         for (BrokerId replica : wanted) {
-            if (partition.replicas().contains(replica) && !inSync.contains(replica)) {
+            Broker broker = image.broker(replica);
+            if (broker != null && broker.degraded()) {
+                waits.add("Broker " + replica + " remains a replica of " + name
+                        + " but is degraded: the move may not complete before the broker is healthy.");
+            } else if (partition.replicas().contains(replica) && !inSync.contains(replica)) {
                 waits.add("Broker " + replica + " remains a replica of " + name
                         + " but is not in sync: the move completes when it has caught up.");
             }
@@ -72,7 +76,7 @@ final class ReassignmentRisks {
     private int usableRacks() {
         Set<String> racks = new HashSet<>();
         for (Broker broker : image.brokers()) {
-            if (broker.active() && !broker.draining() && !broker.id().equals(leaving)) {
+            if (Placement.isHealthy(broker) && !broker.id().equals(leaving)) {
                 racks.add(broker.rack());
             }
         }

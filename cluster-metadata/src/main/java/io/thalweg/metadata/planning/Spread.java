@@ -7,6 +7,7 @@ import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.TopicId;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * partition in as many racks as it can be; even numbers of replicas; fewest copies; even numbers of leaders.
  *
  * <p>A partition that is being moved counts with its goal and stays. So does a replica on a broker that is fenced or
- * drains; and while a broker leaves, everything that is not on it.
+ * drains; and while a broker leaves, everything that is not on it. A rebalance also skips the partitions of a degraded
+ * broker, because their reassignments would wait for that broker to be in sync.
  */
 final class Spread {
 
@@ -31,8 +33,9 @@ final class Spread {
     private final int[] racks;
     private final boolean[] usable;
     private final int leaving;
+    private final List<BrokerId> degraded;
 
-    /** @param leaving null for none; else each of its partitions must have a broker to go to */
+    /** @param leaving null for none; a replica that has no broker to go to stays */
     Spread(ClusterImage image, @Nullable BrokerId leaving) {
         List<Broker> brokers = List.copyOf(image.brokers());
         List<String> rackNames = brokers.stream().map(Broker::rack).toList();
@@ -40,9 +43,11 @@ final class Spread {
         this.ids = brokers.stream().map(Broker::id).toList();
         this.racks = rackNames.stream().mapToInt(rackNames::indexOf).toArray();
         this.leaving = leaving == null ? NOBODY : ids.indexOf(leaving);
+        this.degraded =
+                brokers.stream().filter(Broker::degraded).map(Broker::id).toList();
         this.usable = new boolean[brokers.size()];
         for (int at = 0; at < usable.length; at++) {
-            usable[at] = brokers.get(at).active() && !brokers.get(at).draining() && at != this.leaving;
+            usable[at] = Placement.isHealthy(brokers.get(at)) && at != this.leaving;
         }
     }
 
@@ -64,6 +69,11 @@ final class Spread {
         return moves;
     }
 
+    private boolean movable(Partition partition) {
+        return partition.reassignment() == null
+                && (leaving != NOBODY || Collections.disjoint(partition.replicas(), degraded));
+    }
+
     private List<Assignment> replicas() {
         List<Assignment> all = new ArrayList<>();
         for (Partition partition : partitions) {
@@ -71,11 +81,11 @@ final class Spread {
             int[] brokers = new int[goal.size()];
             Arrays.setAll(brokers, at -> ids.indexOf(goal.get(at)));
             int topic = topics.computeIfAbsent(partition.id().topic(), id -> topics.size());
-            all.add(new Assignment(topic, brokers, partition.reassignment() == null ? this::keepsRacks : STAYS));
+            all.add(new Assignment(topic, brokers, movable(partition) ? this::keepsRacks : STAYS));
         }
         int[] loads = loads(all);
         for (int at = 0; at < all.size(); at++) {
-            if (partitions.get(at).reassignment() == null) {
+            if (movable(partitions.get(at))) {
                 moveWhatMust(all.get(at), loads);
             }
         }
@@ -107,7 +117,7 @@ final class Spread {
             Assignment among = replicas.get(at);
             Assignment.Rule rule = (leader, from, to) -> usable[to] && mayGo(leader, from) && among.has(to);
             int[] preferred = {ids.indexOf(partition.goal().get(0))};
-            all.add(new Assignment(among.topic(), preferred, partition.reassignment() == null ? rule : STAYS));
+            all.add(new Assignment(among.topic(), preferred, movable(partition) ? rule : STAYS));
         }
         int[] loads = loads(all);
         for (int at = 0; at < all.size(); at++) {

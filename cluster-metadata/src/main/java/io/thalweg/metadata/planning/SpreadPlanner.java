@@ -37,6 +37,10 @@ public final class SpreadPlanner {
             if (broker.draining()) {
                 warnings.add("Broker " + broker.id() + " is draining: it keeps its replicas and gets no new ones.");
             }
+            if (broker.degraded()) {
+                warnings.add("Broker " + broker.id()
+                        + " is degraded: its partitions are not moved, and it gets no new ones.");
+            }
             if (racks && broker.rack().isEmpty()) {
                 warnings.add("Broker " + broker.id() + " has no broker.rack: all such brokers count as one more rack.");
             }
@@ -47,7 +51,7 @@ public final class SpreadPlanner {
     /** Moves every replica off a broker, and no other. Partitions that are being moved are left out. */
     public static ReassignmentPlan evacuate(ClusterImage image, BrokerId leaving) {
         List<BrokerId> usable = image.brokers().stream()
-                .filter(broker -> broker.active() && !broker.draining())
+                .filter(Placement::isHealthy)
                 .map(Broker::id)
                 .filter(broker -> !broker.equals(leaving))
                 .toList();
@@ -108,8 +112,8 @@ public final class SpreadPlanner {
         int wanted = partition.replicas().size();
         String message = ReassignmentPlanner.name(image, partition.id()) + " has " + wanted
                 + " replicas, and without broker "
-                + leaving + " only " + usable + " brokers are active and not draining: start another broker, or"
-                + " move the partition to fewer replicas";
+                + leaving + " only " + usable + " brokers are active and not draining or degraded: start another"
+                + " broker, or move the partition to fewer replicas";
         Map<String, String> details = Map.of("wanted", Integer.toString(wanted), "active", Integer.toString(usable));
         return new ReassignmentPlan.Refused(
                 new CommandReply.Rejected(RejectionReason.NOT_ENOUGH_BROKERS, message, details));

@@ -6,6 +6,7 @@ import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.InvalidSetting;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicId;
@@ -66,8 +67,8 @@ public final class TopicPlanner {
     }
 
     /**
-     * Plans {@link #COORDINATOR_TOPIC}. Refused with NOT_ENOUGH_BROKERS while fewer than {@code replicas} brokers are
-     * active, so that a cluster that is just starting does not keep its groups on one disk for ever.
+     * Plans {@link #COORDINATOR_TOPIC}. Refused with NOT_ENOUGH_BROKERS while fewer than {@code replicas} brokers can
+     * take replicas, so that a cluster that is just starting does not keep its groups on one disk for ever.
      *
      * @param replicas 3, or the number of brokers that the cluster will have if it is smaller
      */
@@ -114,8 +115,7 @@ public final class TopicPlanner {
             return refused(RejectionReason.INVALID_REQUEST, message, Map.of());
         }
         if ((replicas > usable && request.placement().isEmpty()) || usable == 0) {
-            String message =
-                    replicas + " replicas requested, but only " + usable + " brokers are active and not draining";
+            String message = replicas + " replicas requested, but " + placement.shortage();
             Map<String, String> details =
                     Map.of("wanted", Integer.toString(replicas), "active", Integer.toString(usable));
             return refused(RejectionReason.NOT_ENOUGH_BROKERS, message, details);
@@ -134,15 +134,18 @@ public final class TopicPlanner {
         }
         warnings.addAll(TopicRisks.ofReplicas(config, replicas));
         warnings.addAll(TopicRisks.ofValues(config));
-        if (!request.placement().isEmpty()) {
-            return checked(new Command.CreateTopic(id, request.name(), internal, config.toMap(), request.placement()));
+        boolean chosen = !request.placement().isEmpty();
+        List<List<BrokerId>> placed = chosen ? request.placement() : placement.place(partitions, replicas);
+        warnings.addAll(TopicRisks.ofPlacement(image, config, placed));
+        Command.CreateTopic command = new Command.CreateTopic(id, request.name(), internal, config.toMap(), placed);
+        if (chosen) {
+            return checked(command);
         }
-        if (placement.racks() > 1 && placement.racks() < replicas) {
-            warnings.add("There are only " + placement.racks() + " racks for " + replicas
+        int racks = placement.racks(replicas);
+        if (racks > 1 && racks < replicas) {
+            warnings.add("There are only " + racks + " racks for " + replicas
                     + " replicas, so some partitions have two in one rack.");
         }
-        Command.CreateTopic command = new Command.CreateTopic(
-                id, request.name(), internal, config.toMap(), placement.place(partitions, replicas));
         return new TopicPlan.Planned(command, warnings);
     }
 

@@ -1,6 +1,8 @@
 package io.thalweg.metadata.planning;
 
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Broker;
+import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.CompactionConfig;
 import io.thalweg.metadata.model.Durability;
 import io.thalweg.metadata.model.Partition;
@@ -38,6 +40,26 @@ final class TopicRisks {
             return List.of("The topic has " + replicas + " replicas; 3 survive a failure during maintenance.");
         }
         return List.of();
+    }
+
+    /** Names the brokers that get new replicas although they are down, and the consequence for writes. */
+    static List<String> ofPlacement(ClusterImage image, TopicConfig config, List<List<BrokerId>> placed) {
+        List<BrokerId> down = image.brokers().stream()
+                .filter(broker -> !broker.active())
+                .map(Broker::id)
+                .filter(id -> placed.stream().anyMatch(replicas -> replicas.contains(id)))
+                .toList();
+        List<String> risks = new ArrayList<>();
+        down.forEach(id -> risks.add("Broker " + id + " is down: its new replicas catch up when it returns."));
+        long waiting = placed.stream()
+                .filter(replicas ->
+                        replicas.stream().filter(id -> !down.contains(id)).count() < config.minInsyncReplicas())
+                .count();
+        if (waiting > 0) {
+            risks.add("Until then, " + waiting + " of " + placed.size() + " new partitions reject writes, because "
+                    + TopicConfig.MIN_INSYNC_REPLICAS + " is " + config.minInsyncReplicas() + ".");
+        }
+        return risks;
     }
 
     /** Values that are allowed and surely a slip: of the unit, most often. */

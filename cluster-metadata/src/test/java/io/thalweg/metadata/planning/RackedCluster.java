@@ -7,9 +7,11 @@ import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.HandOffProposal;
 import io.thalweg.metadata.command.ItemOutcome;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.image.Succession;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerRegistration;
+import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.RestartKind;
@@ -28,6 +30,10 @@ final class RackedCluster {
 
     /** One broker for each name of a rack, with ids from 1. */
     RackedCluster(List<String> racks) {
+        this(racks, 1);
+    }
+
+    RackedCluster(List<String> racks, int featureLevel) {
         for (int id = 1; id <= racks.size(); id++) {
             BrokerRegistration plain = ClusterFixture.registration(id, 1, RestartKind.LOSSY, 0, 0);
             metadata.accept(new Command.RegisterBroker(new BrokerRegistration(
@@ -40,7 +46,7 @@ final class RackedCluster {
                     plain.previousEpoch(),
                     0,
                     List.of(),
-                    1)));
+                    featureLevel)));
             metadata.activate(id);
         }
     }
@@ -68,6 +74,29 @@ final class RackedCluster {
         long index = image().index();
         metadata.accept(new Command.CreateTopic(
                 new TopicId(new UUID(1, index)), "t" + index, false, Map.of("min.insync.replicas", "1"), placed));
+    }
+
+    void degrade(int broker, Degradation.Cause cause) {
+        metadata.accept(new Command.DegradeBroker(new BrokerId(broker), cause, "", image().index()));
+    }
+
+    /** The active replicas of a partition catch up, and its leader hands off if it should. */
+    void catchUp(Partition partition) {
+        Holder[] active = partition.replicas().stream()
+                .filter(id -> metadata.broker(id.value()).active())
+                .map(id -> metadata.entry(id.value()))
+                .toArray(Holder[]::new);
+        metadata.accept(metadata.proposal(partition, active));
+        Partition now = metadata.now(partition);
+        Succession next = Succession.of(image(), now);
+        if (next != null) {
+            var item = new HandOffProposal(
+                    now.uid(),
+                    now.leaderEpoch(),
+                    now.version(),
+                    metadata.identity(next.target().value()));
+            metadata.accept(new Command.HandOff(metadata.identity(metadata.leader(now)), List.of(item)));
+        }
     }
 
     ClusterImage image() {

@@ -11,6 +11,8 @@ import io.thalweg.metadata.command.ReplicaMove;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Drain;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.planning.PlannedMove;
 import io.thalweg.metadata.planning.ReassignmentPlan;
 import io.thalweg.metadata.planning.SpreadPlanner;
@@ -96,7 +98,7 @@ final class BrokerRemoval {
                 .fold(
                         plan -> request.getDryRun()
                                 ? CompletableFuture.completedFuture(dryRun(image, id, plan))
-                                : drained(broker).thenCompose(nothing -> moved(image, id, plan, request)),
+                                : drained(image, broker).thenCompose(nothing -> moved(image, id, plan, request)),
                         rejected -> failed(Replies.failure(rejected)));
     }
 
@@ -112,10 +114,12 @@ final class BrokerRemoval {
                 .build();
     }
 
-    private CompletableFuture<Long> drained(Broker broker) {
-        return broker.draining()
+    private CompletableFuture<Long> drained(ClusterImage image, Broker broker) {
+        boolean marks = image.counters().featureLevel() >= FeatureLevel.FULL_PLACEMENT;
+        boolean done = marks ? broker.drain() == Drain.DECOMMISSION : broker.draining();
+        return done
                 ? CompletableFuture.completedFuture(0L)
-                : proposals.accepted(new Command.DrainBroker(broker.id(), true), false);
+                : proposals.accepted(new Command.DrainBroker(broker.id(), true, marks), false);
     }
 
     private CompletableFuture<DecommissionBrokerResponse> moved(

@@ -69,7 +69,7 @@ public final class PlacedTopics implements TopicPlanning {
     /**
      * Plans the coordinator topic.
      *
-     * @throws RejectedException while fewer brokers than {@code replicas} are active
+     * @throws RejectedException while fewer brokers than {@code replicas} can take replicas
      */
     public Plan planCoordinator(ClusterImage image, int replicas) throws RejectedException {
         return accepted(TopicPlanner.planCoordinator(image, replicas, new TopicId(ids.get()), seeds.getAsLong()));

@@ -82,7 +82,7 @@ final class RebalancePlans {
                     .setLeadersAfter(leaders.getOrDefault(broker.id(), 0)));
         }
         IntSummaryStatistics loads = image.brokers().stream()
-                .filter(broker -> !broker.draining())
+                .filter(broker -> !broker.draining() && !broker.degraded())
                 .mapToInt(broker -> replicas.getOrDefault(broker.id(), 0))
                 .summaryStatistics();
         if (loads.getMax() > loads.getMin() + 1L

@@ -8,6 +8,8 @@ import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.HolderProposal;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Drain;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.Reassignment;
@@ -121,6 +123,22 @@ final class BrokerRemovalTest implements VoterGateway {
         assertThat(step(three()).getRemoved()).isTrue();
         assertThat(metadata.image().broker(new BrokerId(3))).isNull();
         assertRefused(three(), ErrorReason.ERROR_REASON_BROKER_NOT_FOUND, "the brokers are 1, 2, 4");
+    }
+
+    @Test
+    void shouldMarkEvenADrainedBrokerAsBeingDecommissioned() {
+        var current = new LaggingMetadata(4, FeatureLevel.FULL_PLACEMENT);
+        current.elsewhere(current.creation("t"));
+        current.elsewhere(new Command.DrainBroker(new BrokerId(3), true));
+
+        var call = new BrokerRemoval(
+                        current.view, new FreshImages(current.changes), current.changes, this, Runnable::run, 1)
+                .step(three().build());
+        for (int turn = 0; turn < 12 && !call.isDone(); turn++) {
+            current.catchUp();
+        }
+
+        assertThat(current.image().brokers()).extracting(Broker::drain).containsOnlyOnce(Drain.DECOMMISSION);
     }
 
     @Test

@@ -9,7 +9,7 @@ import java.util.Objects;
  *
  * @param name 1 to 249 letters, digits, dots, underscores and dashes
  * @param partitions the number of partitions, or 0 for the default of 1
- * @param replicas the replication factor, or 0 for the default of 3 (fewer if there are fewer active brokers)
+ * @param replicas the replication factor, or 0 for the default of 3 (fewer if the cluster has fewer brokers)
  * @param config settings by name, such as {@code retention.ms}; durations and sizes accept units ({@code 7d},
  *     {@code 10GB})
  */
