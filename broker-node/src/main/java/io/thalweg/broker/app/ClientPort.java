@@ -87,6 +87,9 @@ final class ClientPort {
     /** Closes all client connections without waiting. The ports stay open. */
     void disconnectAll() {
         connections.values().forEach(ConnectionBound::closeAll);
+        if (kafka != null) {
+            kafka.disconnectAll();
+        }
     }
 
     /** Tells load balancers to look elsewhere; clients still get in. */
