@@ -16,6 +16,8 @@ export interface Bound {
   readonly signal?: AbortSignal;
   /** How long the broker may hold the call on purpose. It extends the limit of an attempt. */
   readonly waitMillis?: number;
+  /** The application does not wait for the call, so it does not make the broker `busy`. */
+  readonly background?: boolean;
 }
 
 const MAX_TOKEN_LENGTH = 16 << 10;
@@ -58,7 +60,9 @@ export class Broker {
   readonly fetch;
   readonly group;
   readonly queue;
-  readonly #calls = new Set<grpc.Call>();
+  /** Checks of the `SilenceMonitor` since the last response. */
+  silentChecks = 0;
+  readonly #calls = new Map<grpc.Call, { background: boolean }>();
 
   constructor(
     readonly address: string,
@@ -74,7 +78,7 @@ export class Broker {
 
   /** One attempt of a unary call. */
   call<T>(
-    { deadline, signal, waitMillis = 0 }: Bound,
+    { deadline, signal, waitMillis = 0, background }: Bound,
     start: (options: grpc.CallOptions, done: grpc.requestCallback<T>) => grpc.ClientUnaryCall,
   ): Promise<T> {
     return new Promise((resolve, reject) => {
@@ -83,23 +87,37 @@ export class Broker {
       const cancel = () => call.cancel();
       const call = start({ deadline: Date.now() + millis }, (error, answer) => {
         signal?.removeEventListener('abort', cancel);
+        if (!error) this.silentChecks = 0;
         if (error) reject(fromStatus(error, this.address));
         else resolve(answer as T);
       });
       signal?.addEventListener('abort', cancel);
-      this.track(call);
+      this.track(call, background);
     });
   }
 
   /** Lets `close` cancel the call: closing a channel leaves those running that have begun. */
-  track<C extends grpc.Call>(call: C): C {
-    this.#calls.add(call);
+  track<C extends grpc.Call>(call: C, background = false): C {
+    this.#calls.set(call, { background });
     (call as EventEmitter).once('status', () => this.#calls.delete(call));
     return call;
   }
 
+  get busy(): boolean {
+    return [...this.#calls.values()].some(({ background }) => !background);
+  }
+
+  /** The calls fail with `CONNECTION_LOST`. */
+  cancelCalls(): void {
+    for (const call of this.#calls.keys()) call.cancel();
+  }
+
   close(): void {
-    for (const call of this.#calls) call.cancel();
+    this.cancelCalls();
     this.cluster.close();
   }
+}
+
+export function addressOf({ host, port }: { host: string; port: number }): string {
+  return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }

@@ -1,10 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Broker, credentialsOf, type Bound, type Security } from './broker.js';
+import { addressOf, Broker, credentialsOf, type Bound, type Security } from './broker.js';
 import { hasReason, isRetriable, ThalwegError } from './errors.js';
 import type { FindCoordinatorResponse__Output as Coordinator } from './generated/thalweg/v1/FindCoordinatorResponse.js';
 import type { MetadataUpdate__Output as Metadata } from './generated/thalweg/v1/MetadataUpdate.js';
 import type { TopicInfo__Output as Topic } from './generated/thalweg/v1/TopicInfo.js';
 import type { Partition } from './records.js';
+import { SilenceMonitor } from './silence-monitor.js';
 
 export interface ClusterOptions extends Security {
   /** `HOST:PORT` of some brokers, with commas between. */
@@ -29,6 +30,9 @@ export class Cluster {
   readonly #brokers = new Map<string, Broker>();
   readonly #topics = new Map<string, { topic: Topic; expires: number }>();
   readonly #coordinators = new Map<string, string>();
+  readonly #monitor = new SilenceMonitor(this.#brokers, (silent, bound) => this.#metadataBeside(silent, bound));
+  #avoided = new Set<number>();
+  #detours = 0;
   #metadataIndex = 0n;
   #closed = false;
 
@@ -91,6 +95,7 @@ export class Cluster {
 
   close(): void {
     this.#closed = true;
+    this.#monitor.stop();
     for (const broker of this.#brokers.values()) broker.close();
   }
 
@@ -129,7 +134,7 @@ export class Cluster {
   async #topic(name: string, bound: Bound): Promise<Topic> {
     const known = this.#topics.get(name);
     if (known && performance.now() < known.expires) return known.topic;
-    const metadata = await this.#atAny((broker) => this.#metadata(broker, name, bound));
+    const metadata = await this.#atAny((broker) => this.#metadata(broker, [name], bound));
     const [topic] = metadata.topics;
     if (metadata.forbiddenTopics.length > 0)
       throw new ThalwegError('FORBIDDEN', `no ACL allows access to topic ${name}`);
@@ -138,8 +143,8 @@ export class Cluster {
     return topic;
   }
 
-  async #metadata(broker: Broker, topic: string, bound: Bound): Promise<Metadata> {
-    const request = { topics: [topic], atLeastIndex: String(this.#metadataIndex) };
+  async #metadata(broker: Broker, topics: string[], bound: Bound): Promise<Metadata> {
+    const request = { topics, atLeastIndex: String(this.#metadataIndex) };
     const metadata = await broker.call<Metadata>(bound, (...rest) => broker.cluster.getMetadata(request, ...rest));
     const index = BigInt(metadata.metadataIndex);
     if (index < this.#metadataIndex) throw new ThalwegError('STALE_VERSION', `${broker.address} has stale metadata`);
@@ -148,7 +153,27 @@ export class Cluster {
       this.#addressById.set(each.brokerId, addressOf(each));
       this.#addresses.add(addressOf(each));
     }
+    const sick = metadata.brokers.filter((each) => each.state === 'BROKER_STATE_FENCED' || each.degradation);
+    for (const each of sick) if (!this.#avoided.has(each.brokerId)) this.#avoid(each.brokerId, addressOf(each));
+    this.#avoided = new Set(sick.map((each) => each.brokerId));
     return metadata;
+  }
+
+  async #metadataBeside(silent: Broker, bound: Bound): Promise<Metadata | undefined> {
+    const others = [...this.#addresses].filter((address) => address !== silent.address);
+    const other = others[this.#detours++ % others.length];
+    return other === undefined ? undefined : this.#metadata(this.#broker(other), [], bound);
+  }
+
+  /** Forgets the routes to a fenced or degraded broker, once: it may keep leading as a last resort. */
+  #avoid(brokerId: number, address: string): void {
+    this.#askLast(address);
+    for (const [name, { topic }] of this.#topics) {
+      if (topic.partitions.some(({ leader }) => leader === brokerId)) this.#topics.delete(name);
+    }
+    for (const [group, coordinator] of this.#coordinators) {
+      if (coordinator === address) this.#coordinators.delete(group);
+    }
   }
 
   async #atAny<T>(attempt: Attempt<T>): Promise<T> {
@@ -174,6 +199,7 @@ export class Cluster {
     if (this.#closed) throw new ThalwegError('CLOSED', 'the client is closed');
     const broker = this.#brokers.get(address) ?? new Broker(address, this.#credentials);
     this.#brokers.set(address, broker);
+    this.#monitor.start();
     return broker;
   }
 }
@@ -182,8 +208,4 @@ export function findPartition({ name, topicId, partitions }: Topic, partition: n
   if (partitions[partition]) return { topic: name, topicId, partition };
   const range = `0 to ${partitions.length - 1}`;
   throw new ThalwegError('PARTITION_OUT_OF_RANGE', `topic ${name} has the partitions ${range}, not ${partition}`);
-}
-
-function addressOf({ host, port }: { host: string; port: number }): string {
-  return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }

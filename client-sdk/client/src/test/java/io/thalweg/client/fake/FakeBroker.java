@@ -52,6 +52,8 @@ public final class FakeBroker {
     private volatile int throttleMillis;
     private volatile String rack = "";
     private volatile boolean fenced;
+    private volatile boolean degraded;
+    private final Silence silence = new Silence();
     private volatile boolean servingAsFollower = true;
     private final List<OpenPartition> opens = new CopyOnWriteArrayList<>();
     private Server server;
@@ -77,6 +79,7 @@ public final class FakeBroker {
                 .addService(cluster.queues().service(id))
                 .addService(cluster.queues().adminService())
                 .intercept(tokens)
+                .intercept(silence)
                 .build()
                 .start();
     }
@@ -94,6 +97,19 @@ public final class FakeBroker {
     public void fence() {
         fenced = true;
         cluster.changed();
+    }
+
+    public void degrade() {
+        degraded = true;
+        cluster.changed();
+    }
+
+    boolean isDegraded() {
+        return degraded;
+    }
+
+    public Silence silence() {
+        return silence;
     }
 
     public void unfence() {

@@ -286,8 +286,11 @@ public final class FakeCluster implements AutoCloseable {
         MetadataUpdate.Builder update =
                 MetadataUpdate.newBuilder().setClusterId("fake").setMetadataIndex(index);
         for (FakeBroker broker : brokers) {
-            update.addBrokers(BrokerInfo.newBuilder()
-                    .setBrokerId(broker.id())
+            BrokerInfo.Builder info = BrokerInfo.newBuilder();
+            if (broker.isDegraded()) {
+                info.getDegradationBuilder().setCause("slow_disk");
+            }
+            update.addBrokers(info.setBrokerId(broker.id())
                     .setHost("127.0.0.1")
                     .setPort(broker.port())
                     .setState(broker.isFenced() ? BrokerState.BROKER_STATE_FENCED : BrokerState.BROKER_STATE_ACTIVE));

@@ -15,6 +15,7 @@ import java.util.Set;
  * @param missing topics that were asked for or watched and do not exist (any more)
  * @param forbidden topics that were asked for or watched and that the user may not describe
  * @param fenced ids of the fenced brokers
+ * @param degraded ids of the degraded brokers
  */
 public record ClusterUpdate(
         String clusterId,
@@ -23,12 +24,14 @@ public record ClusterUpdate(
         List<TopicRoute> topics,
         Set<String> missing,
         Set<String> forbidden,
-        Set<Integer> fenced) {
+        Set<Integer> fenced,
+        Set<Integer> degraded) {
     public ClusterUpdate {
         brokers = Map.copyOf(brokers);
         topics = List.copyOf(topics);
         missing = Set.copyOf(missing);
         forbidden = Set.copyOf(forbidden);
         fenced = Set.copyOf(fenced);
+        degraded = Set.copyOf(degraded);
     }
 }

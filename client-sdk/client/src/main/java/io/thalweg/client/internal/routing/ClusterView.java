@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** All that is known about the cluster. Immutable; each report gives the next view. */
 public final class ClusterView {
-    public static final ClusterView EMPTY = new ClusterView("", -1, Map.of(), Map.of(), Set.of(), Set.of(), Set.of());
+    public static final ClusterView EMPTY =
+            new ClusterView("", -1, Map.of(), Map.of(), Set.of(), Set.of(), Set.of(), Set.of());
 
     private final String clusterId;
     private final long index;
@@ -25,6 +26,7 @@ public final class ClusterView {
     private final Set<String> missing;
     private final Set<String> forbidden;
     private final Set<Integer> fenced;
+    private final Set<Integer> degraded;
 
     private ClusterView(
             String clusterId,
@@ -33,7 +35,8 @@ public final class ClusterView {
             Map<String, TopicRoute> topics,
             Set<String> missing,
             Set<String> forbidden,
-            Set<Integer> fenced) {
+            Set<Integer> fenced,
+            Set<Integer> degraded) {
         this.clusterId = clusterId;
         this.index = index;
         this.brokers = brokers;
@@ -41,6 +44,7 @@ public final class ClusterView {
         this.missing = missing;
         this.forbidden = forbidden;
         this.fenced = fenced;
+        this.degraded = degraded;
     }
 
     /**
@@ -64,7 +68,7 @@ public final class ClusterView {
             update.forbidden().stream()
                     .filter(name -> !topics.containsKey(name) && !missing.contains(name))
                     .forEach(nextForbidden::add);
-            return new ClusterView(clusterId, index, brokers, nextTopics, nextMissing, nextForbidden, fenced);
+            return new ClusterView(clusterId, index, brokers, nextTopics, nextMissing, nextForbidden, fenced, degraded);
         }
         for (String name : update.missing()) {
             nextTopics.remove(name);
@@ -80,7 +84,8 @@ public final class ClusterView {
                 nextTopics,
                 nextMissing,
                 nextForbidden,
-                update.fenced());
+                update.fenced(),
+                update.degraded());
     }
 
     private static TopicRoute newer(TopicRoute known, TopicRoute reported) {
@@ -117,7 +122,7 @@ public final class ClusterView {
         routes.set(partition.partition(), leader);
         Map<String, TopicRoute> nextTopics = new HashMap<>(topics);
         nextTopics.put(topic.name(), topic.withPartitions(routes));
-        return new ClusterView(clusterId, index, brokers, nextTopics, missing, forbidden, fenced);
+        return new ClusterView(clusterId, index, brokers, nextTopics, missing, forbidden, fenced, degraded);
     }
 
     /** Id of the cluster, empty before the first report. */
@@ -137,6 +142,26 @@ public final class ClusterView {
     /** The address of a broker; null if it is unknown or fenced. */
     public @Nullable BrokerAddress liveAddress(int brokerId) {
         return fenced.contains(brokerId) ? null : brokers.get(brokerId);
+    }
+
+    /** The addresses of the brokers that are neither fenced nor degraded, in order of their ids. */
+    public List<BrokerAddress> healthyAddresses() {
+        return brokers.entrySet().stream()
+                .filter(entry -> !fenced.contains(entry.getKey()) && !degraded.contains(entry.getKey()))
+                .sorted(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    /** Whether only fenced brokers have this address. A replacement may reuse the address under another id. */
+    public boolean isFenced(BrokerAddress address) {
+        return !fenced.isEmpty()
+                && brokers.containsValue(address)
+                && brokers.keySet().stream().noneMatch(id -> address.equals(liveAddress(id)));
+    }
+
+    public boolean isDegraded(BrokerAddress address) {
+        return degraded.stream().anyMatch(id -> address.equals(liveAddress(id)));
     }
 
     /** The addresses of all brokers, in order of their ids. */

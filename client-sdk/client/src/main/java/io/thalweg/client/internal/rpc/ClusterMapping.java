@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Metadata from the wire. */
 final class ClusterMapping {
@@ -43,7 +44,11 @@ final class ClusterMapping {
                 topics,
                 missing,
                 Set.copyOf(update.getForbiddenTopicsList()),
-                fenced);
+                fenced,
+                update.getBrokersList().stream()
+                        .filter(BrokerInfo::hasDegradation)
+                        .map(BrokerInfo::getBrokerId)
+                        .collect(Collectors.toSet()));
     }
 
     static Map<Integer, BrokerAddress> toLiveBrokers(MetadataUpdate update) {

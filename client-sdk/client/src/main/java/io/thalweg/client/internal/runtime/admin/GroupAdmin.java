@@ -44,8 +44,10 @@ final class GroupAdmin {
     CompletableFuture<List<GroupSummary>> list() {
         return core.onAny(any -> core.network().admin().liveBrokers(any, 0).thenCompose(brokers -> {
             brokers.values().forEach(core.network()::connectNow);
-            List<CompletableFuture<GroupCalls.Listed>> asked =
-                    brokers.values().stream().map(core.network().groups()::list).toList();
+            List<CompletableFuture<GroupCalls.Listed>> asked = brokers.values().stream()
+                    .map(broker -> core.watch()
+                            .unlessFenced(broker, core.network().groups().list(broker)))
+                    .toList();
             return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
                     .thenApply(all ->
                             merged(asked.stream().map(CompletableFuture::join).toList()));

@@ -28,7 +28,10 @@ record TransactionAdmin(ClientCore core) {
             List<CompletableFuture<List<Page>>> asked = new ArrayList<>();
             for (BrokerAddress broker : brokers.values()) {
                 core.network().connectNow(broker);
-                asked.add(pages(after -> calls().list(broker, query, after), "", new ArrayList<>()));
+                asked.add(pages(
+                        after -> core.watch().unlessFenced(broker, calls().list(broker, query, after)),
+                        "",
+                        new ArrayList<>()));
             }
             return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
                     .thenApply(all ->

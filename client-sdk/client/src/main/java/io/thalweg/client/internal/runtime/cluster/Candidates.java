@@ -5,6 +5,7 @@ import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.internal.retry.BrokerError;
 import io.thalweg.client.internal.retry.ConnectionFault;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,9 +41,21 @@ final class Candidates {
         return bootstrap.get(0);
     }
 
-    BrokerAddress next() {
-        next = (next + 1) % all.size();
-        return all.get(next);
+    /** Prefers candidates that have not failed, and among them the healthy ones. */
+    BrokerAddress next(List<BrokerAddress> healthy) {
+        List<BrokerAddress> order = new ArrayList<>(all);
+        Collections.rotate(order, -(next + 1));
+        BrokerAddress chosen = Stream.concat(order.stream().filter(healthy::contains), order.stream())
+                .filter(broker -> !hasFailed(broker))
+                .findFirst()
+                .orElse(order.get(0));
+        next = all.indexOf(chosen);
+        return chosen;
+    }
+
+    /** Whether another candidate has not failed since the last success. */
+    boolean hasAlternativeTo(BrokerAddress broker) {
+        return all.stream().anyMatch(other -> !other.equals(broker) && !hasFailed(other));
     }
 
     void failed(BrokerAddress broker, BrokerError why) {

@@ -187,8 +187,13 @@ public final class ClientCore {
             RetriedCall.Effect effect,
             long timeoutMillis,
             Function<BrokerAddress, CompletableFuture<T>> call) {
-        RetriedCall<T> started =
-                RetriedCall.start(loop, clocks, timeoutMillis, new UnlessLockedOut(watch, route), effect, call);
+        RetriedCall<T> started = RetriedCall.start(
+                loop,
+                clocks,
+                timeoutMillis,
+                new UnlessLockedOut(watch, route),
+                effect,
+                broker -> watch.unlessFenced(broker, call.apply(broker)));
         long number = nextCall.getAndIncrement();
         calls.put(number, started);
         if (closed.isDone()) {

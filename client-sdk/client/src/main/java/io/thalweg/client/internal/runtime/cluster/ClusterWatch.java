@@ -40,6 +40,13 @@ public final class ClusterWatch {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterWatch.class);
     private static final long PING_AFTER_MILLIS = 1_000;
     private static final long SILENT_AFTER_MILLIS = 3_000;
+    /** After this much silence, another broker is tried as well. The cluster fences a broker after as long. */
+    private static final long HEDGE_AFTER_MILLIS = 2_000;
+    /** The same for a replacement stream, which may have reached the silent broker under another address. */
+    private static final long HEDGE_AGAIN_MILLIS = 750;
+    /** A broker that shuts down is fenced first, and still responds to the requests in progress. */
+    private static final long FENCED_GRACE_MILLIS = 200;
+
     private static final long TICK_MILLIS = 250;
     /** A broker that is doubted is left at most this often: all of them may be cut off. */
     private static final long DOUBT_PAUSE_NANOS = 1_000_000_000L;
@@ -53,11 +60,12 @@ public final class ClusterWatch {
     private final Candidates candidates;
     private final ConnectionState connection;
     /**
-     * Attempts that were silent for too long before the first report; the oldest of each broker. They stay open beside
-     * the next one, because a process that starts on little processor time is itself what is slow.
+     * Attempts that were silent for too long; the oldest of each broker. They stay open beside
+     * the next one, because the broker or this process may merely be slow.
      */
     private final Map<BrokerAddress, Attempt> overdue = new HashMap<>();
 
+    private final OpenAttempts openAttempts = new OpenAttempts();
     private final Backoff backoff = new Backoff();
     private final Set<String> watched = new LinkedHashSet<>();
     private final List<Consumer<ClusterView>> listeners = new CopyOnWriteArrayList<>();
@@ -126,13 +134,25 @@ public final class ClusterWatch {
 
     /** A broker that probably lives; another one with each call. */
     public BrokerAddress anyBroker() {
-        List<BrokerAddress> known = List.copyOf(view.addresses());
+        List<BrokerAddress> known = preferredBrokers();
         BrokerAddress live = current;
         int number = roundRobin.getAndIncrement();
         if (live != null && (number % 2 == 0 || known.isEmpty())) {
             return live;
         }
         return known.isEmpty() ? candidates.first() : known.get(Math.floorMod(number, known.size()));
+    }
+
+    /** The healthy brokers, or all brokers if none is healthy. */
+    List<BrokerAddress> preferredBrokers() {
+        List<BrokerAddress> healthy = view.healthyAddresses();
+        return healthy.isEmpty() ? List.copyOf(view.addresses()) : healthy;
+    }
+
+    /** Returns the response, which fails with {@code CONNECTION_LOST} if the cluster fences the broker first. */
+    public <T> CompletableFuture<T> unlessFenced(BrokerAddress broker, CompletableFuture<T> response) {
+        openAttempts.add(broker, response);
+        return response;
     }
 
     /** The broker that reports at the moment, or any. */
@@ -195,7 +215,7 @@ public final class ClusterWatch {
         if (closed || attempt != null) {
             return;
         }
-        BrokerAddress broker = candidates.next();
+        BrokerAddress broker = candidates.next(view.healthyAddresses());
         try {
             network.connectNow(broker);
             Attempt next = new Attempt(broker);
@@ -214,9 +234,11 @@ public final class ClusterWatch {
         }
         // Ticks, not time: a process that stood still itself has not had the chance to hear anything.
         long silentMillis = ++now.silentTicks * TICK_MILLIS;
-        if (silentMillis > SILENT_AFTER_MILLIS) {
+        long hedgeMillis = connected.isDone() && current == null ? HEDGE_AGAIN_MILLIS : HEDGE_AFTER_MILLIS;
+        boolean hedge = silentMillis >= hedgeMillis && candidates.hasAlternativeTo(now.broker);
+        if (hedge || silentMillis > SILENT_AFTER_MILLIS) {
             lost(now, silence(now));
-            if (connected.isDone() || overdue.putIfAbsent(now.broker, now) != null) {
+            if ((connected.isDone() && !hedge) || overdue.putIfAbsent(now.broker, now) != null) {
                 now.close();
             }
         } else if (silentMillis > PING_AFTER_MILLIS && !now.pinged) {
@@ -278,6 +300,7 @@ public final class ClusterWatch {
         lockOut = null;
         backoff.reset();
         candidates.succeeded();
+        ClusterView before = view;
         become(view.with(update));
         candidates.learn(view.addresses());
         closeOverdue();
@@ -286,6 +309,24 @@ public final class ClusterWatch {
         List<Runnable> reported = List.copyOf(awaitingReport);
         awaitingReport.clear();
         reported.forEach(Runnable::run);
+        leaveSickBrokers(before, from);
+    }
+
+    /** Acts only on changes, so a client that reaches no other broker can keep using a fenced or degraded one. */
+    private void leaveSickBrokers(ClusterView before, Attempt reporter) {
+        for (BrokerAddress broker : view.brokers().values()) {
+            if (view.isFenced(broker) && !before.isFenced(broker) && !broker.equals(reporter.broker)) {
+                loop.after(FENCED_GRACE_MILLIS, () -> openAttempts.abandon(broker));
+            }
+        }
+        if (view.isDegraded(reporter.broker)
+                && !before.isDegraded(reporter.broker)
+                && !view.healthyAddresses().isEmpty()) {
+            reporter.close();
+            attempt = null;
+            current = null;
+            connect();
+        }
     }
 
     private void become(ClusterView next) {

@@ -4,6 +4,7 @@ import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.internal.retry.BrokerError;
 import io.thalweg.client.internal.retry.Verdict;
+import io.thalweg.client.internal.routing.ClusterView;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,6 +22,9 @@ public final class CoordinatorRoute implements RetriedCall.Route {
     private volatile @Nullable BrokerAddress known;
     private volatile @Nullable BrokerError problem;
     private volatile boolean followed;
+    /** The last view that made the route search again. It does so once per view, because the view may be stale. */
+    private volatile long distrustedIndex = -1;
+
     private boolean asking;
 
     /** The coordinator that failed last. It may be silent, so the next question goes to another broker. */
@@ -48,6 +52,13 @@ public final class CoordinatorRoute implements RetriedCall.Route {
             throw refused.toException();
         }
         BrokerAddress address = known;
+        ClusterView view = core.watch().view();
+        if (address != null && view.index() > distrustedIndex && (view.isFenced(address) || view.isDegraded(address))) {
+            distrustedIndex = view.index();
+            failed = address;
+            known = null;
+            address = null;
+        }
         if (address == null) {
             ask();
         }
@@ -78,7 +89,8 @@ public final class CoordinatorRoute implements RetriedCall.Route {
 
     private CompletableFuture<BrokerAddress> find() {
         try {
-            return lookup.apply(brokerToAsk());
+            BrokerAddress broker = brokerToAsk();
+            return core.watch().unlessFenced(broker, lookup.apply(broker));
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -89,7 +101,7 @@ public final class CoordinatorRoute implements RetriedCall.Route {
         if (!broker.equals(failed)) {
             return broker;
         }
-        List<BrokerAddress> others = core.watch().view().addresses().stream()
+        List<BrokerAddress> others = core.watch().preferredBrokers().stream()
                 .filter(other -> !other.equals(broker))
                 .toList();
         return others.isEmpty() ? broker : others.get(Math.floorMod(detours.getAndIncrement(), others.size()));

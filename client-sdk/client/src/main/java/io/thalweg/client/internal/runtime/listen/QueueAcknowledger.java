@@ -162,10 +162,15 @@ final class QueueAcknowledger {
         BrokerAddress broker = brokers.toward(leader);
         callsByLeader.merge(leader, 1, Integer::sum);
         mailbox.onResult(
-                core.network()
-                        .queues()
-                        .acknowledge(
-                                broker, group, sent.stream().map(Pending::ack).toList()),
+                core.watch()
+                        .unlessFenced(
+                                broker,
+                                core.network()
+                                        .queues()
+                                        .acknowledge(
+                                                broker,
+                                                group,
+                                                sent.stream().map(Pending::ack).toList())),
                 errors -> responded(leader, sent, sentNanos, errors),
                 error -> {
                     brokers.avoid(broker);

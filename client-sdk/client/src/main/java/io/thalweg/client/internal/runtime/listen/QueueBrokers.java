@@ -38,10 +38,7 @@ final class QueueBrokers {
         refresh();
         List<BrokerAddress> usable = usable(leaders);
         if (usable.isEmpty()) {
-            usable = usable(view.brokers().keySet().stream()
-                    .map(view::liveAddress)
-                    .filter(Objects::nonNull)
-                    .toList());
+            usable = usable(view.healthyAddresses());
         }
         return usable.isEmpty() ? watch.anyBroker() : usable.get(Math.floorMod(turn++, usable.size()));
     }

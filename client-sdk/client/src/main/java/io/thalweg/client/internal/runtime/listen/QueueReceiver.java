@@ -76,7 +76,7 @@ final class QueueReceiver {
         int requested = 0;
         for (Iterator<Call> each = calls.values().iterator(); each.hasNext(); ) {
             Call call = each.next();
-            if (nowNanos - call.sentNanos() > OVERDUE_NANOS) {
+            if (nowNanos - call.sentNanos() > OVERDUE_NANOS || isLost(call, nowNanos)) {
                 brokers.avoid(call.broker());
                 each.remove();
             } else {
@@ -84,6 +84,11 @@ final class QueueReceiver {
             }
         }
         return requested;
+    }
+
+    private boolean isLost(Call call, long nowNanos) {
+        return nowNanos - call.sentNanos() > WAIT_MILLIS * 1_000_000L
+                && core.watch().view().isFenced(call.broker());
     }
 
     @Nullable

@@ -1,0 +1,56 @@
+package io.thalweg.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.thalweg.client.api.admin.NewTopic;
+import io.thalweg.client.fake.FakeBroker;
+import io.thalweg.client.fake.FakeCluster;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Broker 1 serves the client's metadata, and then becomes silent or degraded. */
+@Timeout(60)
+final class SickBrokerTest {
+    private final FakeCluster cluster;
+    private final FakeBroker sick;
+    private final ThalwegClient client;
+
+    SickBrokerTest() throws Exception {
+        cluster = FakeCluster.start(2);
+        sick = cluster.broker(1);
+        client = cluster.client()
+                .bootstrap("127.0.0.1:" + sick.port())
+                .requestTimeout(Duration.ofMinutes(10))
+                .connect();
+    }
+
+    @AfterEach
+    void stop() {
+        client.close();
+        cluster.close();
+    }
+
+    @Test
+    void shouldRetryACallElsewhereWhenItsSilentBrokerIsFenced() {
+        sick.silence().begin();
+        var created = client.admin().createTopic(NewTopic.named("orders").partitions(1));
+        await().forever().until(() -> sick.silence().hasReceived("CreateTopic") || created.isDone());
+
+        sick.fence();
+
+        assertThat(created).succeedsWithin(Duration.ofSeconds(30));
+    }
+
+    @Test
+    void shouldLeaveADegradedBroker() throws Exception {
+        sick.degrade();
+        await().forever().until(() -> cluster.broker(2).silence().hasReceived("WatchMetadata"));
+
+        client.admin().createTopic(NewTopic.named("orders").partitions(1)).get();
+
+        assertThat(cluster.broker(2).silence().hasReceived("CreateTopic")).isTrue();
+    }
+}

@@ -1,0 +1,42 @@
+package io.thalweg.client.fake;
+
+import io.grpc.ForwardingServerCall;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Makes a broker ignore new calls and send nothing on open streams, while its connections stay open. */
+public final class Silence implements ServerInterceptor {
+    private final Set<String> methods = ConcurrentHashMap.newKeySet();
+    private volatile boolean silent;
+
+    public void begin() {
+        silent = true;
+    }
+
+    public boolean hasReceived(String method) {
+        return methods.stream().anyMatch(name -> name.endsWith("/" + method));
+    }
+
+    @Override
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        methods.add(call.getMethodDescriptor().getFullMethodName());
+        if (silent) {
+            return new ServerCall.Listener<>() {};
+        }
+        return next.startCall(
+                new ForwardingServerCall.SimpleForwardingServerCall<>(call) {
+                    @Override
+                    public void sendMessage(A message) {
+                        if (!silent) {
+                            super.sendMessage(message);
+                        }
+                    }
+                },
+                headers);
+    }
+}
