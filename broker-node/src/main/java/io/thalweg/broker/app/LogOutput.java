@@ -1,10 +1,15 @@
 package io.thalweg.broker.app;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.core.ConsoleAppender;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes the log on a thread of its own, so that a log file on a hung disk does not block every thread that logs.
@@ -32,6 +37,28 @@ final class LogOutput extends OutputStream {
     LogOutput(PrintStream target, LongConsumer onDropped) {
         this.target = target;
         this.onDropped = onDropped;
+    }
+
+    /**
+     * Starts, and takes over the root logger's output to standard error. The audit log has its own thread, and counts
+     * the events that it drops.
+     *
+     * @return restores the previous output
+     */
+    Runnable install() {
+        start();
+        List<Runnable> restores = new ArrayList<>();
+        if (LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME) instanceof Logger root) {
+            root.iteratorForAppenders().forEachRemaining(appender -> {
+                if (appender instanceof ConsoleAppender<?> console
+                        && console.getTarget().equals("System.err")) {
+                    OutputStream previous = console.getOutputStream();
+                    console.setOutputStream(this);
+                    restores.add(() -> console.setOutputStream(previous));
+                }
+            });
+        }
+        return () -> restores.forEach(Runnable::run);
     }
 
     void start() {

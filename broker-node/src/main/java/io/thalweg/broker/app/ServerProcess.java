@@ -1,8 +1,6 @@
 package io.thalweg.broker.app;
 
 import io.thalweg.broker.config.ServerSettings;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +16,7 @@ final class ServerProcess {
     private final ServerSettings settings;
     private final boolean dev;
     private final LogOutput output = new LogOutput(
-            System.err, count -> LOG.warn("Dropped {} log and audit messages while standard error was blocked", count));
+            System.err, count -> LOG.warn("Dropped {} log messages while standard error was blocked", count));
 
     /** @param dev whether to log how to connect, once the broker is ready */
     ServerProcess(ServerSettings settings, boolean dev) {
@@ -30,13 +28,11 @@ final class ServerProcess {
      * Ends the process when it is told to stop; throws why the cluster will not have this broker, or not any longer.
      */
     void run() throws StartRefusal, InterruptedException {
-        PrintStream original = System.err;
-        output.start();
-        System.setErr(new PrintStream(output, false, StandardCharsets.UTF_8));
+        Runnable restoreLog = output.install();
         try {
             serve();
         } finally {
-            System.setErr(original);
+            restoreLog.run();
             output.close();
         }
     }
