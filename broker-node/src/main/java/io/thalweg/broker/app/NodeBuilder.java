@@ -148,8 +148,7 @@ final class NodeBuilder {
         // The services and their ports.
         var sources = serviceSources(runtime, appends, membership, producerIds, groups, events, listeners);
         SecurityCensus census = createSecurityCensus(membership);
-        NodeStatistics statistics = startStatistics(groups, runtime, listeners);
-        metrics.add(new ClientMeters(security.authorization().activity(), statistics.seriesLimit()));
+        NodeStatistics statistics = startStatistics(groups, runtime, listeners, security);
         NodeQueues queues = startQueues(sources, runtime, peerChannels, statistics, timer);
         var coordinators = transactions.coordinators();
         var authorization = security.authorization();
@@ -166,21 +165,13 @@ final class NodeBuilder {
         admitClientsWhenServing(clientPort);
         new ClientEviction(self, view, events::appliedIndex, clientPort::disconnectAll).start(timer);
         membership.startUpkeep(state, view, events, voter);
+        NodeRereplication.start(settings.repair(), sources, statistics, state, threads, clock);
         startSession(session, voter);
         preloadDescriptors(readers);
 
+        String ports = listeners.describe(bound);
         return new NodeParts(
-                self,
-                state,
-                storage,
-                voter,
-                view,
-                membership,
-                session,
-                clientPort,
-                bound,
-                listeners.describe(bound),
-                assembly);
+                self, state, storage, voter, view, membership, session, clientPort, bound, ports, assembly);
     }
 
     private void startMetrics() {
@@ -373,10 +364,13 @@ final class NodeBuilder {
                 settings.quorum().voters().size());
     }
 
-    private NodeStatistics startStatistics(NodeGroups groups, BrokerRuntime runtime, Listeners listeners) {
+    private NodeStatistics startStatistics(
+            NodeGroups groups, BrokerRuntime runtime, Listeners listeners, NodeSecurity security) {
         var sources = new NodeStatistics.Sources(
                 view, groups.access(), runtime.access(), listeners.dialler(), storage::usage);
-        return new NodeStatistics(settings, sources, metrics, clock, threads, assembly);
+        var statistics = new NodeStatistics(settings, sources, metrics, clock, threads, assembly);
+        metrics.add(new ClientMeters(security.authorization().activity(), statistics.seriesLimit()));
+        return statistics;
     }
 
     private NodeQueues startQueues(

@@ -73,7 +73,7 @@ public final class RandomCommands {
         } else if (dice < 39) {
             return random.nextInt(3) == 0
                     ? new Command.StopBroker(identity(image))
-                    : new Command.DrainBroker(brokerId(), random.nextInt(3) == 0);
+                    : new Command.DrainBroker(brokerId(), random.nextInt(3) == 0, random.nextBoolean());
         } else if (dice < 46) {
             return create(image);
         } else if (dice < 48) {
