@@ -31,6 +31,8 @@ public sealed interface LogChange {
 
         void remove(Remove change);
 
+        void clearTable(ClearTable change);
+
         void delete(Delete change);
     }
 
@@ -55,7 +57,7 @@ public sealed interface LogChange {
         }
     }
 
-    record Reset(LogId log, long logStart, EpochOffset epochAtStart) implements LogChange {
+    record Reset(LogId log, long logStart, EpochOffset epochAtStart, byte keptTable) implements LogChange {
         @Override
         public void dispatch(Handler handler) {
             handler.reset(this);
@@ -119,6 +121,13 @@ public sealed interface LogChange {
         @Override
         public void dispatch(Handler handler) {
             handler.remove(this);
+        }
+    }
+
+    record ClearTable(LogId log, byte table) implements LogChange {
+        @Override
+        public void dispatch(Handler handler) {
+            handler.clearTable(this);
         }
     }
 

@@ -15,6 +15,9 @@ import java.util.List;
  * written nothing, if it does not fit: that is a bug of the caller. Not thread-safe.
  */
 public final class LogChanges {
+    /** The number of no derived table. */
+    public static final byte NO_TABLE = 0;
+
     private final List<LogChange> changes = new ArrayList<>();
     private long bytes;
 
@@ -60,7 +63,12 @@ public final class LogChanges {
      *     {@code logStart} and its chain hash is the one of everything below {@code logStart}
      */
     public LogChanges reset(LogId log, long logStart, EpochOffset epochAtStart) {
-        return add(new LogChange.Reset(log, logStart, epochAtStart));
+        return reset(log, logStart, epochAtStart, NO_TABLE);
+    }
+
+    /** As {@link #reset(LogId, long, EpochOffset)}, but keeps the rows of one derived table. */
+    public LogChanges reset(LogId log, long logStart, EpochOffset epochAtStart, byte keptTable) {
+        return add(new LogChange.Reset(log, logStart, epochAtStart, keptTable));
     }
 
     /**
@@ -81,7 +89,7 @@ public final class LogChanges {
         return add(new LogChange.Damaged(log, value));
     }
 
-    /** Sets a row of a derived table. Tables are small and belong to their log. */
+    /** Sets a row of a derived table. Tables belong to their log. */
     public LogChanges put(LogId log, byte table, byte[] key, byte[] value) {
         bytes += key.length + value.length;
         return add(new LogChange.Put(log, new TableKey(table, key), value));
@@ -91,6 +99,11 @@ public final class LogChanges {
     public LogChanges remove(LogId log, byte table, byte[] key) {
         bytes += key.length;
         return add(new LogChange.Remove(log, new TableKey(table, key)));
+    }
+
+    /** Removes all rows of a derived table, in constant time. */
+    public LogChanges clearTable(LogId log, byte table) {
+        return add(new LogChange.ClearTable(log, table));
     }
 
     /** Removes the log and all that belongs to it. Space comes back in the background. */

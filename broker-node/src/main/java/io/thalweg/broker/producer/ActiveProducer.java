@@ -7,6 +7,9 @@ import java.util.stream.Stream;
 /** An idempotent producer that a partition remembers, with its last committed batch. */
 public record ActiveProducer(long id, SequencedBatch last) {
 
+    /** A listing of one partition stops once it has more producers than this. */
+    public static final int MAX_LISTED = 100_000;
+
     /** Returns the producers of some rows of a {@link ProducerTable}. */
     public static List<ActiveProducer> of(ProducerRows page) {
         return page.rows().stream()

@@ -6,7 +6,7 @@ import java.util.Map;
 
 /**
  * Chooses the transactional producers that a partition forgets before their expiry. Some applications, such as Flink,
- * use a new producer id for each transaction, and a week of those would fill the heap.
+ * use a new producer id for each transaction, and a week of those would make the table large.
  */
 final class FinishedProducers {
     /** How many finished producers a partition keeps, whatever their age. */
@@ -17,7 +17,7 @@ final class FinishedProducers {
 
     private FinishedProducers() {}
 
-    /** How many markers may pass between two calls of {@link #surplus}, so that each has a constant share. */
+    /** How many producers may finish between two calls of {@link #surplus}, so that each has a constant share. */
     static int interval(int producers) {
         return Math.max(KEPT, producers) / 8;
     }

@@ -20,12 +20,36 @@ public final class ProducerRow {
     private static final int HEAD_BYTES = 6;
     private static final int BATCH_BYTES = 36;
 
+    private final byte table;
     private final byte[] key;
     private final byte @Nullable [] value;
 
     ProducerRow(byte[] key, byte @Nullable [] value) {
+        this(ProducerTable.STORE_TABLE, key, value);
+    }
+
+    private ProducerRow(byte table, byte[] key, byte @Nullable [] value) {
+        this.table = table;
         this.key = key;
         this.value = value;
+    }
+
+    /** The number of the row's derived table. */
+    public byte table() {
+        return table;
+    }
+
+    /** Whether this stands for the removal of every row of the table. */
+    public boolean removesAll() {
+        return key.length == 0;
+    }
+
+    static ProducerRow removeAll(byte table) {
+        return new ProducerRow(table, new byte[0], null);
+    }
+
+    ProducerRow in(byte otherTable) {
+        return new ProducerRow(otherTable, key, value);
     }
 
     public byte[] key() {
@@ -84,7 +108,11 @@ public final class ProducerRow {
         if (joined.remaining() < Long.BYTES + HEAD_BYTES) {
             throw new IllegalArgumentException("a producer row of " + joined.remaining() + " bytes");
         }
-        long producerId = joined.getLong();
+        return Map.entry(joined.getLong(), decodeValue(joined));
+    }
+
+    /** As {@link #decode}, for the part after the key. */
+    static ProducerState decodeValue(ByteBuffer joined) {
         byte format = joined.get();
         int epoch = joined.getInt();
         int count = joined.get();
@@ -115,16 +143,17 @@ public final class ProducerRow {
         }
         ProducerState.Ended ended =
                 transactional ? new ProducerState.Ended(joined.getLong(), joined.getLong()) : ProducerState.Ended.NONE;
-        return Map.entry(producerId, new ProducerState(epoch, batches, ended));
+        return new ProducerState(epoch, batches, ended);
     }
 
-    private static byte[] key(long producerId) {
+    static byte[] key(long producerId) {
         return ByteBuffer.allocate(Long.BYTES).putLong(producerId).array();
     }
 
     @Override
     public String toString() {
-        return "row of producer " + ByteBuffer.wrap(key).getLong() + ", "
-                + (value == null ? "removed" : value.length + " bytes");
+        return (key.length == Long.BYTES
+                        ? "row of producer " + ByteBuffer.wrap(key).getLong()
+                        : "table " + table) + ", " + (value == null ? "removed" : value.length + " bytes");
     }
 }

@@ -3,19 +3,15 @@ package io.thalweg.broker.producer;
 import io.thalweg.broker.record.ControlRecords;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.TransactionMarker;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,59 +20,55 @@ import org.jspecify.annotations.Nullable;
  * in memory only. So a truncation, which never reaches below the high watermark, only drops overlay, and after a
  * restart or promotion the table is exact once the log above the high watermark was scanned.
  *
+ * <p>The stable layer is read from the store through a {@link ProducerCache}, so the heap does not limit the number of
+ * producers. The caller writes the result of {@link #takeDirtyRows}, and then calls {@link #written}.
+ *
  * <p>Not thread-safe; belongs to the replica.
  */
 public final class ProducerTable {
     /** Number of the derived table that holds the rows. */
     public static final byte STORE_TABLE = 1;
 
+    /** The number of no derived table. */
+    public static final byte NO_TABLE = 0;
+
     static final long KAFKA_SEQUENCES = 1L << 31;
     /** The leader epoch of an unstamped batch that {@link #allowAnySequence} has marked. No leader has this epoch. */
     private static final long ANY_SEQUENCE = Long.MIN_VALUE;
+
+    private static final int MIN_PIECE_BYTES = 2 << 10;
+    private static final int MAX_TRANSFER_BYTES = 1 << 20;
+    private static final int TRANSFER_PAGE_ROWS = 128;
 
     private static final ProducerCheck NEXT = new ProducerCheck.Next();
 
     private final Deque<Uncommitted> overlay = new ArrayDeque<>(0);
 
-    // These are shared and immutable until open(): many partitions never see a producer, and need no maps.
-    private NavigableMap<Long, ProducerState> stable = Collections.emptyNavigableMap();
-    private Map<Long, Deque<SequencedBatch>> overlayByProducer = Map.of();
-    private Set<Long> dirty = Set.of();
-    private boolean opened;
+    private final Map<Long, Deque<SequencedBatch>> overlayByProducer = new HashMap<>();
+    private final ProducerCache.Account cache;
+    private final ProducerSlots slots;
+    private ProducerSweep sweep;
 
     /** Null until the first marker. */
     private @Nullable PendingMarkers markers;
 
-    private int markersSinceSweep;
-    /** No committed producer's last append is older than this. */
-    private long noneOlderThanMillis = Long.MIN_VALUE;
+    /** The stable layer covers all batches below this offset. */
+    private long committedEnd;
 
-    /** Takes over a stored row. */
-    public void load(byte[] key, byte[] value) {
-        load(new ProducerRow(key, value).joined());
+    /** An empty table that keeps all rows in memory. */
+    public ProducerTable() {
+        this(ProducerStore.none(), false);
     }
 
-    /** Takes over a row in the form of {@link #rows}; it is stored with the next {@link #takeDirtyRows}. */
-    public void adopt(byte[] joinedRow) {
-        long producerId = load(joinedRow);
-        dirty.add(producerId);
+    /** @param stored false for a new log, whose id may still have the rows of a deleted log until the next write */
+    public ProducerTable(ProducerStore store, boolean stored) {
+        this.cache = store.cache();
+        this.slots = new ProducerSlots(store, stored);
+        this.sweep = new ProducerSweep(slots.active());
     }
 
-    private void open() {
-        if (!opened) {
-            opened = true;
-            stable = new TreeMap<>();
-            overlayByProducer = new HashMap<>();
-            dirty = new LinkedHashSet<>();
-        }
-    }
-
-    private long load(byte[] joinedRow) {
-        open();
-        Map.Entry<Long, ProducerState> row = ProducerRow.decode(ByteBuffer.wrap(joinedRow));
-        stable.put(row.getKey(), row.getValue());
-        noneOlderThanMillis = Long.MIN_VALUE;
-        return row.getKey();
+    private CommittedProducers stable() {
+        return slots.active();
     }
 
     /**
@@ -92,7 +84,7 @@ public final class ProducerTable {
         if (!batch.hasProducer()) {
             return NEXT;
         }
-        ProducerState state = stable.get(batch.producerId());
+        ProducerState state = stable().get(batch.producerId());
         Deque<SequencedBatch> pending = overlayByProducer.get(batch.producerId());
         SequencedBatch last = last(state, pending);
         if (last == null) {
@@ -137,7 +129,7 @@ public final class ProducerTable {
 
     /** The highest number among a producer's transaction markers, committed or not; 0 if there is none. */
     public long lastEndedNumber(long producerId) {
-        ProducerState state = stable.get(producerId);
+        ProducerState state = stable().get(producerId);
         return Math.max(
                 state == null ? 0 : state.ended().number(), markers == null ? 0 : markers.highestNumber(producerId));
     }
@@ -145,7 +137,6 @@ public final class ProducerTable {
     /** A stamped batch was appended to the log. */
     public void appended(RecordBatch batch) {
         if (batch.hasProducer()) {
-            open();
             SequencedBatch sequenced = SequencedBatch.of(batch);
             overlay.add(new Uncommitted(batch.producerId(), sequenced, sequenced.nextOffset(), 0));
             overlayByProducer
@@ -159,11 +150,10 @@ public final class ProducerTable {
     private void appendedControl(RecordBatch batch) {
         TransactionMarker marker = ControlRecords.asTransactionMarker(batch).orElse(null);
         if (marker != null) {
-            open();
             markers = markers == null ? new PendingMarkers() : markers;
             markers.add(new PendingMarkers.Pending(
                     batch.baseOffset(), marker.producerId(), marker.number(), batch.appendTimeMillis()));
-        } else if (opened) {
+        } else {
             ControlRecords.asProducerExpiry(batch)
                     .ifPresent(expiry -> overlay.add(new Uncommitted(
                             RecordBatch.NO_PRODUCER, null, batch.nextOffset(), expiry.appendedBeforeMillis())));
@@ -191,6 +181,7 @@ public final class ProducerTable {
 
     /** Everything below the offset is committed. */
     public void committed(long highWatermark) {
+        committedEnd = highWatermark;
         Uncommitted oldest = overlay.peekFirst();
         while (oldest != null && oldest.nextOffset <= highWatermark) {
             overlay.removeFirst();
@@ -206,22 +197,71 @@ public final class ProducerTable {
         }
     }
 
-    /**
-     * The log was cut below the high watermark: these rows of the leader, in the form of {@link #rows}, replace all.
-     */
-    public void replace(List<byte[]> joinedRows) {
-        Set<Long> known = new LinkedHashSet<>(stable.keySet());
-        known.addAll(dirty);
-        clear();
-        if (!known.isEmpty()) {
-            dirty.addAll(known);
-        }
-        joinedRows.forEach(this::adopt);
+    /** How many bytes of a leader's rows this partition may hold in memory, before it must {@link #stage} them. */
+    public int transferBytes() {
+        return (int) Math.min(MAX_TRANSFER_BYTES, cache.shareOf(cache.limitBytes() / 8));
     }
 
-    /** Whether a row holds a batch that ends above the offset. Looks at all rows. */
+    /** Stores some of a leader's rows, in the form of {@link #rows}. They have no effect until {@link #replace}. */
+    public void stage(List<byte[]> joinedRows) {
+        slots.stage(joinedRows);
+    }
+
+    /** Deletes the staged rows, if there are any. */
+    public void dropStaged() {
+        slots.dropStaged();
+    }
+
+    /**
+     * Replaces both layers with the staged rows and these further rows of the leader.
+     *
+     * @return the newest append time in the new rows; 0 if there are none
+     */
+    public long replace(List<byte[]> joinedRows) {
+        long newestMillis = slots.replace(joinedRows);
+        restart();
+        return newestMillis;
+    }
+
+    /**
+     * Drops the overlay and keeps the stable layer, before the stored log is reset. The dirty rows must follow
+     * in the same write.
+     *
+     * @return the derived table that the reset must keep, or {@link #NO_TABLE}
+     */
+    public byte surviveReset() {
+        restart();
+        return slots.surviveReset();
+    }
+
+    /** The log is deleted with all its tables. */
+    public void clear() {
+        slots.clear();
+        restart();
+    }
+
+    private void restart() {
+        overlay.clear();
+        overlayByProducer.clear();
+        markers = null;
+        committedEnd = 0;
+        sweep = new ProducerSweep(stable());
+    }
+
+    /** Whether a row holds a batch that ends above the offset. Reads all rows. */
     public boolean isAbove(long offset) {
-        return stable.values().stream().anyMatch(state -> state.end() > offset);
+        return max(ProducerState::end) > offset;
+    }
+
+    /** Append time of the newest committed batch of any producer; 0 if there is none. Reads all rows. */
+    public long newestAppendMillis() {
+        return max(ProducerState::lastAppendMillis);
+    }
+
+    private long max(ToLongFunction<ProducerState> value) {
+        LongSummaryStatistics values = new LongSummaryStatistics();
+        stable().forEach((producerId, state) -> values.accept(value.applyAsLong(state)));
+        return Math.max(0, values.getMax());
     }
 
     /**
@@ -229,93 +269,64 @@ public final class ProducerTable {
      * there.
      */
     public void dropAbove(long logEnd) {
-        for (Map.Entry<Long, ProducerState> entry : new ArrayList<>(stable.entrySet())) {
-            ProducerState state = entry.getValue();
+        stable().forEach((producerId, state) -> {
             if (state.end() > logEnd) {
                 List<SequencedBatch> kept = state.batches().stream()
                         .filter(batch -> batch.nextOffset() <= logEnd)
                         .toList();
-                if (kept.isEmpty() && state.ended().number() <= 0) {
-                    stable.remove(entry.getKey());
-                } else {
-                    stable.put(entry.getKey(), new ProducerState(state.epoch(), kept, state.ended()));
-                }
-                dirty.add(entry.getKey());
+                boolean empty = kept.isEmpty() && state.ended().number() <= 0;
+                stable().put(producerId, empty ? null : new ProducerState(state.epoch(), kept, state.ended()));
             }
-        }
-    }
-
-    /** The log was dropped; it begins again elsewhere. */
-    public void clear() {
-        if (opened) {
-            overlay.clear();
-            markers = null;
-            stable.clear();
-            overlayByProducer.clear();
-            dirty.clear();
-        }
+        });
+        sweep = new ProducerSweep(stable());
     }
 
     /** Whether {@link #takeDirtyRows} would return a row. */
     public boolean hasDirtyRows() {
-        return !dirty.isEmpty();
+        return slots.hasDirtyRows();
     }
 
-    /** Rows that changed since the last call, to be stored together with the high watermark. */
+    /** Rows that changed since the last call, to be stored in order, together with the high watermark. */
     public List<ProducerRow> takeDirtyRows() {
-        if (dirty.isEmpty()) {
-            return List.of();
-        }
-        List<ProducerRow> rows = new ArrayList<>(dirty.size());
-        for (long producerId : dirty) {
-            ProducerState state = stable.get(producerId);
-            rows.add(state == null ? ProducerRow.remove(producerId) : ProducerRow.put(producerId, state));
-        }
-        dirty.clear();
-        return rows;
+        return hasDirtyRows() ? slots.takeDirtyRows() : List.of();
+    }
+
+    /** All rows taken so far can be read from the store, and may leave the heap. */
+    public void written() {
+        slots.written();
     }
 
     /**
      * Stable rows from a producer id on, for a follower that cannot derive them from the log. Pieces may be taken at
      * different high watermarks: each row is right for itself, and a producer that is new since then is in the log.
      *
-     * @param maxBytes bound on their bytes, but for the first row
+     * @param maxBytes bound on their bytes, but for the first row; pieces are smaller if the loop has many partitions
      */
     public ProducerRows rows(long from, int maxBytes) {
         List<byte[]> rows = new ArrayList<>();
-        long bytes = 0;
-        for (Map.Entry<Long, ProducerState> entry : stable.tailMap(from, true).entrySet()) {
-            byte[] row = ProducerRow.put(entry.getKey(), entry.getValue()).joined();
-            bytes += row.length;
-            if (!rows.isEmpty() && bytes > maxBytes) {
-                return new ProducerRows(from, rows, entry.getKey());
+        long remainingBytes = Math.min(maxBytes, Math.max(MIN_PIECE_BYTES, transferBytes()));
+        long next = from;
+        while (next != ProducerRows.NO_MORE) {
+            CommittedProducers.Page page = stable().page(next, TRANSFER_PAGE_ROWS);
+            for (Map.Entry<Long, ProducerState> entry : page.rows().entrySet()) {
+                byte[] row = ProducerRow.put(entry.getKey(), entry.getValue()).joined();
+                remainingBytes -= row.length;
+                if (!rows.isEmpty() && remainingBytes < 0) {
+                    return new ProducerRows(from, rows, entry.getKey(), committedEnd);
+                }
+                rows.add(row);
             }
-            rows.add(row);
+            next = page.next();
         }
-        return new ProducerRows(from, rows, ProducerRows.NO_MORE);
+        return new ProducerRows(from, rows, ProducerRows.NO_MORE, committedEnd);
     }
 
-    /** Append time of the newest committed batch of any producer; 0 if there is none. Looks at all rows. */
-    public long newestAppendMillis() {
-        long newest = 0;
-        for (ProducerState state : stable.values()) {
-            newest = Math.max(newest, state.lastAppendMillis());
-        }
-        return newest;
-    }
-
-    /** Whether a producer's last committed append is older than the time. Looks at the table only if it may be. */
+    /**
+     * Whether {@link #expire} should be called. For a small table, that is so if a producer's last committed append is
+     * older than the time. For a large one, it is so at most once an hour, if there may be such a producer.
+     */
     public boolean hasOlderThan(long appendedBeforeMillis) {
-        if (appendedBeforeMillis <= noneOlderThanMillis) {
-            return false;
-        }
-        for (ProducerState state : stable.values()) {
-            if (state.lastAppendMillis() < appendedBeforeMillis) {
-                return true;
-            }
-        }
-        noneOlderThanMillis = appendedBeforeMillis;
-        return false;
+        return sweep.isDue(appendedBeforeMillis);
     }
 
     private static ProducerCheck startsAnew(RecordBatch batch) {
@@ -357,37 +368,29 @@ public final class ProducerTable {
             pending.removeFirst();
             dropIfEmpty(producerId, pending);
         }
-        ProducerState state = stable.get(producerId);
-        stable.put(producerId, state == null ? ProducerState.first(batch) : state.after(batch));
-        noneOlderThanMillis = Math.min(noneOlderThanMillis, batch.appendTimeMillis());
-        dirty.add(producerId);
+        ProducerState state = stable().get(producerId);
+        stable().put(producerId, state == null ? ProducerState.first(batch) : state.after(batch));
+        sweep.changed(batch.appendTimeMillis(), state == null);
     }
 
     private void commit(PendingMarkers.Pending marker) {
         var ended = new ProducerState.Ended(marker.number(), marker.appendTimeMillis());
-        ProducerState state = stable.get(marker.producerId());
-        stable.put(marker.producerId(), state == null ? new ProducerState(0, List.of(), ended) : state.after(ended));
-        noneOlderThanMillis = Math.min(noneOlderThanMillis, marker.appendTimeMillis());
-        dirty.add(marker.producerId());
-        if (++markersSinceSweep >= FinishedProducers.interval(stable.size())) {
-            markersSinceSweep = 0;
-            for (long producerId : FinishedProducers.surplus(stable, marker.appendTimeMillis())) {
-                stable.remove(producerId);
-                dirty.add(producerId);
-            }
+        ProducerState state = stable().get(marker.producerId());
+        stable().put(marker.producerId(), state == null ? new ProducerState(0, List.of(), ended) : state.after(ended));
+        sweep.changed(marker.appendTimeMillis(), state == null);
+        if (state == null || state.ended().number() <= 0) {
+            sweep.firstTransactionEnded(marker.appendTimeMillis());
         }
     }
 
-    /** Forgets the producers whose last committed append is older than the time. */
+    /** Starts to forget the producers whose last committed append is older than the time. */
     public void expire(long appendedBeforeMillis) {
-        Iterator<Map.Entry<Long, ProducerState>> states = stable.entrySet().iterator();
-        while (states.hasNext()) {
-            Map.Entry<Long, ProducerState> entry = states.next();
-            if (entry.getValue().lastAppendMillis() < appendedBeforeMillis) {
-                states.remove();
-                dirty.add(entry.getKey());
-            }
-        }
+        sweep.start(appendedBeforeMillis);
+    }
+
+    /** Does a bounded part of the work that {@link #expire} has left, if any. */
+    public void continueExpiry() {
+        sweep.step(cache);
     }
 
     private void dropIfEmpty(long producerId, Deque<SequencedBatch> pending) {

@@ -10,8 +10,10 @@ import io.thalweg.broker.replication.message.LeaderMessage;
 import io.thalweg.broker.replication.message.PeerStream;
 import io.thalweg.broker.replication.view.FollowerServing;
 import io.thalweg.metadata.model.BrokerId;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,6 +137,7 @@ final class FollowingState implements ReplicaState, LeaderMessage.Handler {
         }
         copy = null;
         rewinding = false;
+        context.log().producers().dropStaged();
         followAtMillis = NEVER;
         context.handleFault();
         toldFault = context.handledFault();
@@ -251,6 +254,7 @@ final class FollowingState implements ReplicaState, LeaderMessage.Handler {
         TableCopy begun = new TableCopy(leaderLogStart, rows -> context.log().rewind(kept, rows, context.outbox()));
         copy = begun;
         rewinding = true;
+        context.log().producers().dropStaged();
         ask(begun);
     }
 
@@ -302,7 +306,10 @@ final class FollowingState implements ReplicaState, LeaderMessage.Handler {
 
     private void startAnew(long logStart, @Nullable EpochOffset epochAtStart, ProducerRows producerRows) {
         ReplicaLog log = context.log();
-        if (rewinding || epochAtStart == null || !context.replacement().isReady()) {
+        TableCopy running = copy;
+        if (rewinding && running != null && running.moveTo(logStart)) {
+            ask(running);
+        } else if (rewinding || epochAtStart == null || !context.replacement().isReady()) {
             retryLater();
         } else if (log.highWatermark() > logStart && !context.recoveredCuts().mayCutBelowWatermark()) {
             stopBelowWatermark("begins at " + logStart);
@@ -310,13 +317,16 @@ final class FollowingState implements ReplicaState, LeaderMessage.Handler {
             waitForCopy();
         } else {
             long epoch = context.leaderEpoch().value();
-            TableCopy begun = new TableCopy(
-                    logStart,
-                    rows -> context.replacement()
-                            .beginAgain(
-                                    () -> context.log().reset(logStart, epochAtStart, epoch, rows, context.outbox())));
-            copy = begun;
-            take(begun, producerRows);
+            Consumer<List<byte[]>> installation = rows -> context.replacement()
+                    .beginAgain(() -> context.log().reset(logStart, epochAtStart, epoch, rows, context.outbox()));
+            if (running != null && running.moveTo(logStart)) {
+                running.installWith(installation);
+                ask(running);
+            } else {
+                log.producers().dropStaged();
+                copy = new TableCopy(logStart, installation);
+                take(copy, producerRows);
+            }
         }
     }
 
@@ -330,11 +340,27 @@ final class FollowingState implements ReplicaState, LeaderMessage.Handler {
 
     /** Asks for the next rows, or drops the log and begins anew with all of them. */
     private void take(TableCopy begun, ProducerRows rows) {
-        if (begun.add(rows)) {
+        boolean changesLog = !rewinding && context.replacement().wouldSetAside();
+        if (changesLog && begun.isStaged()) {
+            // The topic has become compacted, so the rows are staged in the wrong log.
+            follow();
+        } else if (begun.add(rows)) {
             begun.install();
             context.recoveredCuts().rowsTaken();
             follow();
+        } else if (begun.fitsInMemory(context.log())) {
+            ask(begun);
+        } else if (begun.needsDiskSpace() && !context.diskSpace()) {
+            context.log().producers().dropStaged();
+            copy = null;
+            answerByMillis = NEVER;
+            followAtMillis = WHEN_THERE_IS_SPACE;
         } else {
+            if (changesLog) {
+                // Rows are staged in the log that will use them. The replica can still lead with the previous log.
+                context.replacement().beginAgain(() -> {});
+            }
+            begun.stage(context.log(), context.outbox());
             ask(begun);
         }
     }

@@ -71,13 +71,18 @@ final class LogReplacement {
      * @param drop resets or wipes {@link #current}
      */
     void beginAgain(Runnable drop) {
-        if (isWorthKeeping() && previous == null) {
+        if (wouldSetAside()) {
             current.persist(context.outbox());
             previousInQuarantine = context.recoveredCuts().hasCopiedWholeLog();
             spaceNeeded = false;
             exchangeFor(factory.apply(RecoveredLog.empty(), !currentIsSecond), ChangeLogs.Step.SET_ASIDE);
         }
         dropCurrent(drop);
+    }
+
+    /** Whether {@link #beginAgain} would continue in the other stored log. */
+    boolean wouldSetAside() {
+        return isWorthKeeping() && previous == null;
     }
 
     /** As {@link #beginAgain}, for a log that is not usable. */

@@ -1,6 +1,7 @@
 package io.thalweg.broker.replication;
 
 import io.thalweg.broker.producer.ProducerRows;
+import io.thalweg.broker.producer.ProducerStore;
 import io.thalweg.broker.producer.ProducerTable;
 import io.thalweg.broker.record.EpochOffset;
 import io.thalweg.broker.record.RecordBatch;
@@ -55,7 +56,13 @@ public final class PartitionReplica {
             ReplicaIdentity identity, RecoveredLog recovered, LogHistory history, ReplicationSettings settings) {
         this(
                 identity,
-                new Logs(recovered, history, null, offset -> OptionalLong.empty()),
+                new Logs(
+                        recovered,
+                        history,
+                        null,
+                        offset -> OptionalLong.empty(),
+                        ProducerStore.none(),
+                        ProducerStore.none()),
                 settings,
                 ReplicationRules.ALL);
     }
@@ -76,7 +83,9 @@ public final class PartitionReplica {
             RecoveredLog current,
             LogHistory history,
             @Nullable RecoveredLog previous,
-            LogHistory secondHistory) {}
+            LogHistory secondHistory,
+            ProducerStore producers,
+            ProducerStore secondProducers) {}
 
     /** Whether the feature level permits keeping a previous log. False until told otherwise. */
     public void allowPreviousLog(boolean allowed) {
@@ -303,6 +312,7 @@ public final class PartitionReplica {
     public List<ReplicaAction> onTick() {
         context.state().onTick();
         context.replacement().disposeIfDue();
+        context.log().producers().continueExpiry();
         context.persistIfDue();
         return context.takeActions();
     }

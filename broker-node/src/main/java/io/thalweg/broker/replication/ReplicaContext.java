@@ -1,5 +1,6 @@
 package io.thalweg.broker.replication;
 
+import io.thalweg.broker.producer.ProducerStore;
 import io.thalweg.broker.replication.action.ProducerAppend;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.replication.action.ReplicaAction;
@@ -48,9 +49,12 @@ final class ReplicaContext {
         this.identity = identity;
         LogHistory first = logs.history();
         LogHistory second = logs.secondHistory();
+        ProducerStore firstRows = logs.producers();
+        ProducerStore secondRows = logs.secondProducers();
         this.replacement = new LogReplacement(
                 this,
-                (log, isSecond) -> new ReplicaLog(log, isSecond ? second : first, rules, settings.farBytes()),
+                (log, isSecond) -> new ReplicaLog(
+                        log, isSecond ? second : first, isSecond ? secondRows : firstRows, rules, settings.farBytes()),
                 logs.current(),
                 logs.previous());
         this.settings = settings;

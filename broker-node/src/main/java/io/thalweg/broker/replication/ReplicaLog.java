@@ -1,7 +1,7 @@
 package io.thalweg.broker.replication;
 
 import io.thalweg.broker.producer.ProducerRow;
-import io.thalweg.broker.producer.ProducerRows;
+import io.thalweg.broker.producer.ProducerStore;
 import io.thalweg.broker.producer.ProducerTable;
 import io.thalweg.broker.record.EpochOffset;
 import io.thalweg.broker.record.RecordBatch;
@@ -11,7 +11,6 @@ import io.thalweg.broker.replication.view.LogCondition;
 import io.thalweg.broker.replication.view.LogHistory;
 import io.thalweg.broker.replication.view.RecoveredLog;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 
 /**
@@ -30,7 +29,7 @@ final class ReplicaLog {
     private final LogEnds ends;
     private final RecentBytes recent;
     private final EpochList epochs;
-    private final ProducerTable producers = new ProducerTable();
+    private final ProducerTable producers;
     /** Chain hash by batch boundary: every one from the high watermark on, and some below. */
     private final LongPairs chains = new LongPairs();
 
@@ -54,7 +53,8 @@ final class ReplicaLog {
     private boolean incomplete;
 
     /** @param recentBytes how many bytes below the log end {@link #bytesFrom} can count */
-    ReplicaLog(RecoveredLog recovered, LogHistory history, ReplicationRules rules, long recentBytes) {
+    ReplicaLog(
+            RecoveredLog recovered, LogHistory history, ProducerStore rows, ReplicationRules rules, long recentBytes) {
         this.history = history;
         this.rules = rules;
         this.ends = new LogEnds(recovered.logEnd());
@@ -70,11 +70,10 @@ final class ReplicaLog {
         this.lastAppendTimeMillis = recovered.lastAppendTimeMillis();
         this.condition = recovered.condition();
         this.incomplete = recovered.incomplete();
-        for (Map.Entry<byte[], byte[]> row : recovered.producerRows()) {
-            producers.load(row.getKey(), row.getValue());
-        }
+        this.producers = new ProducerTable(rows, recovered.stored());
+        producers.committed(highWatermark());
         if (logEnd() == logStart()) {
-            stayBehindProducers();
+            stayBehindProducers(producers.newestAppendMillis());
         }
         scan(recovered.tail());
     }
@@ -83,8 +82,8 @@ final class ReplicaLog {
      * Keeps append times from going back in an empty log: the producer rows have the times of its former batches. In
      * any other log the last batch decides, because a row may still hold the time of a clock that was far ahead.
      */
-    private void stayBehindProducers() {
-        lastAppendTimeMillis = Math.max(lastAppendTimeMillis, producers.newestAppendMillis());
+    private void stayBehindProducers(long newestAppendMillis) {
+        lastAppendTimeMillis = Math.max(lastAppendTimeMillis, newestAppendMillis);
     }
 
     /** Learns the tail above the high watermark: chains are computed forward, so the one at its start must be known. */
@@ -182,14 +181,17 @@ final class ReplicaLog {
      * @param epoch leader epoch of who said so
      */
     void reset(long newStart, EpochOffset epochAtStart, long epoch, List<byte[]> producerRows, Outbox outbox) {
+        stayBehindProducers(producers.replace(producerRows));
+        resetKeepingProducers(newStart, epochAtStart, epoch, outbox);
+    }
+
+    private void resetKeepingProducers(long newStart, EpochOffset epochAtStart, long epoch, Outbox outbox) {
         EpochOffset only = new EpochOffset(epochAtStart.epoch(), newStart, epochAtStart.chain());
         restartAt(newStart, only.chain());
         positions = new StoredPositions(newStart, newStart, epoch);
         stored = new StoredPositions(newStart, newStart, only.epoch());
         epochs.reset(only);
-        producerRows.forEach(producers::adopt);
-        stayBehindProducers();
-        outbox.add(new ReplicaAction.ResetLog(newStart, only));
+        outbox.add(new ReplicaAction.ResetLog(newStart, only, producers.surviveReset()));
         if (unsyncedAcks.isSet()) {
             outbox.add(new ReplicaAction.SetUnsyncedAcks(true));
         }
@@ -205,9 +207,8 @@ final class ReplicaLog {
         boolean wasIncomplete = incomplete;
         long wasAdopted = adopted.epoch();
         long chainThere = recentChainAt(start).orElseThrow();
-        List<byte[]> rows =
-                producers.rows(ProducerRows.FIRST, Integer.MAX_VALUE).rows();
-        reset(start, new EpochOffset(epochBelowStart, start, chainThere), watermarkEpoch(), rows, outbox);
+        stayBehindProducers(producers.newestAppendMillis());
+        resetKeepingProducers(start, new EpochOffset(epochBelowStart, start, chainThere), watermarkEpoch(), outbox);
         incomplete(wasIncomplete, outbox);
         adopted.adopt(wasAdopted, outbox);
         persist(outbox);
@@ -218,6 +219,7 @@ final class ReplicaLog {
      */
     void forget(Outbox outbox) {
         restartAt(0, 0);
+        producers.clear();
         positions = StoredPositions.NEW;
         stored = positions;
         epochs.clear();
@@ -235,7 +237,6 @@ final class ReplicaLog {
         recent.endsAt(offset);
         chains.clear();
         chains.put(offset, chainThere);
-        producers.clear();
         adopted.dropped();
         lastAppendedCrc = 0;
         incomplete = false;
@@ -324,6 +325,7 @@ final class ReplicaLog {
     /** Everything asked for so far is in the write with this number. */
     void written(long sequence) {
         ends.written(sequence);
+        producers.written();
         unsyncedAcks.written(sequence);
         damaged.written(sequence);
         adopted.written(sequence);

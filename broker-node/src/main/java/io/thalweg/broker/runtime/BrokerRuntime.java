@@ -1,6 +1,7 @@
 package io.thalweg.broker.runtime;
 
 import io.thalweg.broker.log.StoredLog;
+import io.thalweg.broker.producer.ProducerCache;
 import io.thalweg.broker.replication.message.Lane;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.cleaner.Cleaner;
@@ -37,6 +38,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,6 +68,7 @@ public final class BrokerRuntime implements AutoCloseable {
     private final ScheduledExecutorService bulkReader;
     private final FollowerSenders senders;
     private final TailCache tails;
+    private final List<ProducerCache> producers;
     private final ScheduledExecutorService housekeeping;
     private final ScheduledExecutorService cleanerThread;
     private final TimeBounds time;
@@ -97,12 +100,14 @@ public final class BrokerRuntime implements AutoCloseable {
                 throttle,
                 moveThrottle(ports.clock(), bulkReader, onFatal));
         tails = new TailCache(settings.tailBytesPerPartition(), settings.tailBytesTotal());
+        producers = producerCaches(settings);
         hosting = new Hosting(
                 loops,
                 new PartitionEnvironment(
                         ports.store(),
                         ports.quarantine(),
                         tails,
+                        producers,
                         senders,
                         ports.peers(),
                         watchers,
@@ -110,9 +115,7 @@ public final class BrokerRuntime implements AutoCloseable {
                         callbacks.leased(),
                         ports.disk(),
                         new PeerDisks(),
-                        new ColdReaders(
-                                task -> hotReaders.execute(() -> guarded(task, onFatal)),
-                                task -> bulkReader.execute(() -> guarded(task, onFatal))),
+                        coldReaders(onFatal),
                         ports.coordinators()));
         scheduleHeldBackSends(throttle, onFatal);
         images = hosting.imageFollower(
@@ -134,6 +137,12 @@ public final class BrokerRuntime implements AutoCloseable {
         collection = new CollectionPass(
                 hosting.partitions(), ports.store(), ports.listener(), ports.clock(), settings.reclaimInterval());
         schedulePasses(settings, callbacks);
+    }
+
+    private ColdReaders coldReaders(Consumer<Throwable> onFatal) {
+        return new ColdReaders(
+                task -> hotReaders.execute(() -> guarded(task, onFatal)),
+                task -> bulkReader.execute(() -> guarded(task, onFatal)));
     }
 
     /** The wall clock's time or, while that clock is in doubt, the earliest time that it can be. */
@@ -218,6 +227,18 @@ public final class BrokerRuntime implements AutoCloseable {
     /** Bytes of the newest batches that are kept for readers; bounded by the settings. */
     public long tailBytes() {
         return tails.bytes();
+    }
+
+    /** The estimated heap size of the cached producer rows. */
+    public long producerBytes() {
+        return producers.stream().mapToLong(ProducerCache::bytes).sum();
+    }
+
+    private static List<ProducerCache> producerCaches(RuntimeSettings settings) {
+        int count = settings.loops().loops();
+        return Stream.generate(() -> new ProducerCache(settings.producerBytes() / count))
+                .limit(count)
+                .toList();
     }
 
     /** The partitions, for services. Works before the first image too, and refuses everything then. */

@@ -55,6 +55,11 @@ public record RuntimeSettings(
         }
     }
 
+    /** The heap budget for producer rows: normally an eighth of the heap, up to 256 MiB. */
+    public long producerBytes() {
+        return 2 * tailBytesTotal;
+    }
+
     /** The same with another bound on what goes to followers that catch up. */
     public RuntimeSettings withBulkBytesPerSecond(long bytes) {
         return new RuntimeSettings(

@@ -10,7 +10,6 @@ import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.codec.compression.Codec;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 final class ProducerTableTest {
@@ -97,9 +96,7 @@ final class ProducerTableTest {
         table.committed(4);
         ProducerTable loaded = new ProducerTable();
 
-        for (ProducerRow row : table.takeDirtyRows()) {
-            loaded.load(row.key(), Objects.requireNonNull(row.value()));
-        }
+        loaded.replace(table.takeDirtyRows().stream().map(ProducerRow::joined).toList());
 
         assertThat(loaded.check(batch(0, 2, 2))).isEqualTo(table.check(batch(0, 2, 2)));
         assertThat(loaded.check(batch(0, 4, 1))).isInstanceOf(ProducerCheck.Next.class);
@@ -112,7 +109,7 @@ final class ProducerTableTest {
         append(0, 2, 2);
         table.committed(4);
         ProducerTable follower = new ProducerTable();
-        table.rows(ProducerRows.FIRST, Integer.MAX_VALUE).rows().forEach(follower::adopt);
+        follower.replace(table.rows(ProducerRows.FIRST, Integer.MAX_VALUE).rows());
 
         follower.appended(stamped(batch(0, 0, 2), 0));
         follower.committed(2);
@@ -180,7 +177,7 @@ final class ProducerTableTest {
         appendKafka(0, 3, 1);
         table.committed(logEnd);
         ProducerTable loaded = new ProducerTable();
-        table.rows(ProducerRows.FIRST, Integer.MAX_VALUE).rows().forEach(loaded::adopt);
+        loaded.replace(table.rows(ProducerRows.FIRST, Integer.MAX_VALUE).rows());
 
         assertThat(originalOffset(loaded.check(kafka(0, Integer.MAX_VALUE - 1, 5))))
                 .isZero();

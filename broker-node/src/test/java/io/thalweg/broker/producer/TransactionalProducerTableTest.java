@@ -124,7 +124,7 @@ final class TransactionalProducerTableTest {
 
     private ProducerTable copy() {
         ProducerTable copy = new ProducerTable();
-        table.rows(ProducerRows.FIRST, 10_000).rows().forEach(copy::adopt);
+        copy.replace(table.rows(ProducerRows.FIRST, 10_000).rows());
         return copy;
     }
 

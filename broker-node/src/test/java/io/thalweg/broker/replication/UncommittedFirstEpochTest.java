@@ -50,9 +50,11 @@ final class UncommittedFirstEpochTest {
                     assertThat(follow.logEnd()).isEqualTo(100);
                     assertThat(follow.chain()).isEqualTo(77);
                 });
-        assertThat(only(ReplicaAction.StoreProducer.class, actions))
-                .singleElement()
-                .satisfies(stored -> assertThat(stored.row().value()).isNotNull());
+        assertThat(only(ReplicaAction.ResetLog.class, actions))
+                .extracting(ReplicaAction.ResetLog::keptTable)
+                .containsExactly(ProducerTable.STORE_TABLE);
+        assertThat(fixture.replica.producerRows(ProducerRows.FIRST, 1 << 10).rows())
+                .hasSize(1);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.thalweg.broker.simulation;
 import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.log.LogStore;
 import io.thalweg.broker.log.StoredLog;
+import io.thalweg.broker.producer.ProducerCache;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
@@ -20,6 +21,9 @@ import java.util.TreeMap;
 
 /** A replica of one broker: the production core over that broker's store. */
 final class SimReplica {
+    /** Holds about two rows, so that lookups read the store, and a transfer of several pieces is staged. */
+    private static final long PRODUCER_CACHE_BYTES = 700;
+
     final SimBroker broker;
     final PartitionUid uid;
     final ReplicaLogs logs;
@@ -48,7 +52,8 @@ final class SimReplica {
                 new LogId(partition.uid().value()),
                 stored,
                 SimPlan.SETTINGS,
-                rules);
+                rules,
+                new ProducerCache(PRODUCER_CACHE_BYTES).open());
         SimReplica replica = new SimReplica(broker, partition.uid(), seed(partition), opened);
         replica.core.allowPreviousLog(true);
         for (StoredLog log : stored) {

@@ -2,11 +2,11 @@ package io.thalweg.broker.simulation;
 
 import io.thalweg.broker.log.LogChanges;
 import io.thalweg.broker.log.LogState;
-import io.thalweg.broker.producer.ProducerTable;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.EpochOffset;
 import io.thalweg.broker.replication.action.ReplicaAction;
 import io.thalweg.broker.runtime.partition.ReplicaLogs;
+import io.thalweg.broker.runtime.partition.StoredProducerRows;
 
 /** Puts the store actions of one replica into a write. */
 final class SimStoreWriter implements ReplicaAction.Handler {
@@ -49,7 +49,8 @@ final class SimStoreWriter implements ReplicaAction.Handler {
                 new EpochOffset(
                         action.epochAtStart().epoch(),
                         action.epochAtStart().firstOffset(),
-                        action.epochAtStart().chain()));
+                        action.epochAtStart().chain()),
+                action.keptTable());
     }
 
     @Override
@@ -63,13 +64,7 @@ final class SimStoreWriter implements ReplicaAction.Handler {
 
     @Override
     public void storeProducer(ReplicaAction.StoreProducer action) {
-        byte[] value = action.row().value();
-        if (value == null) {
-            changes.remove(
-                    logs.current(), ProducerTable.STORE_TABLE, action.row().key());
-        } else {
-            changes.put(logs.current(), ProducerTable.STORE_TABLE, action.row().key(), value);
-        }
+        StoredProducerRows.write(logs.current(), action.row(), changes);
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import thalweg.shaded.kafka.common.message.DescribeProducersRequestData;
 import thalweg.shaded.kafka.common.message.DescribeProducersResponseData;
 import thalweg.shaded.kafka.common.message.DescribeProducersResponseData.PartitionResponse;
@@ -30,6 +31,7 @@ import thalweg.shaded.kafka.common.protocol.Errors;
  * request are read one after the other, so that one request cannot fill the mailboxes of their loops.
  */
 final class DescribeProducersApi implements ApiTable.Handler<DescribeProducersRequestData> {
+    private static final int MAX_PRODUCERS_PER_REQUEST = 500_000;
     private static final int NO_EPOCH = -1;
     private static final long NO_OFFSET = -1;
 
@@ -45,6 +47,7 @@ final class DescribeProducersApi implements ApiTable.Handler<DescribeProducersRe
     public CompletableFuture<DescribeProducersResponseData> answer(
             DescribeProducersRequestData request, KafkaCall call) {
         var response = new DescribeProducersResponseData();
+        AtomicLong listed = new AtomicLong();
         CompletableFuture<Void> done = CompletableFuture.allOf();
         for (Map.Entry<String, Set<Integer>> asked : distinct(request).entrySet()) {
             var topic = new TopicResponse().setName(asked.getKey());
@@ -55,7 +58,7 @@ final class DescribeProducersApi implements ApiTable.Handler<DescribeProducersRe
                 try {
                     PartitionId partition = find(call.caller(), topic.name(), index);
                     done = done.thenCompose(previous -> parts.partitions().producers(partition))
-                            .thenAcceptAsync(producers -> fill(result, partition, producers), parts.handlers());
+                            .thenAcceptAsync(producers -> fill(result, partition, producers, listed), parts.handlers());
                 } catch (LedPartitions.Refused e) {
                     result.setErrorCode(e.error().code());
                 }
@@ -82,13 +85,26 @@ final class DescribeProducersApi implements ApiTable.Handler<DescribeProducersRe
         return led.positions(topic, index, NO_EPOCH).partition();
     }
 
-    private void fill(PartitionResponse result, PartitionId partition, Outcome<List<ActiveProducer>> producers) {
+    private void fill(
+            PartitionResponse result,
+            PartitionId partition,
+            Outcome<List<ActiveProducer>> producers,
+            AtomicLong listed) {
         Map<Long, Long> firstOpenOffsets = new HashMap<>();
         for (OpenTransaction open : parts.partitions().openTransactions(partition)) {
             firstOpenOffsets.merge(open.producerId(), open.firstOffset(), Math::min);
         }
         try {
-            result.setActiveProducers(led.found(producers, partition).stream()
+            List<ActiveProducer> found = led.found(producers, partition);
+            if (found.size() > ActiveProducer.MAX_LISTED
+                    || listed.addAndGet(found.size()) > MAX_PRODUCERS_PER_REQUEST) {
+                result.setErrorCode(Errors.POLICY_VIOLATION.code())
+                        .setErrorMessage("Too many producers to list: the limits are " + ActiveProducer.MAX_LISTED
+                                + " per partition and " + MAX_PRODUCERS_PER_REQUEST
+                                + " per request. Describe fewer partitions, or use 'thalweg transaction list'.");
+                return;
+            }
+            result.setActiveProducers(found.stream()
                     .map(producer -> state(producer)
                             .setCurrentTxnStartOffset(firstOpenOffsets.getOrDefault(producer.id(), NO_OFFSET)))
                     .toList());

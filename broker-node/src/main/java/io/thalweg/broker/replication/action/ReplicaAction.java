@@ -1,6 +1,7 @@
 package io.thalweg.broker.replication.action;
 
 import io.thalweg.broker.producer.ProducerRow;
+import io.thalweg.broker.producer.ProducerTable;
 import io.thalweg.broker.record.EpochOffset;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.message.FollowerMessage;
@@ -111,8 +112,12 @@ public sealed interface ReplicaAction {
         }
     }
 
-    /** Drops the whole log and its derived tables and begins again at the leader's log start. */
-    record ResetLog(long logStart, EpochOffset epochAtStart) implements StoreAction {
+    /** Drops the whole log and its derived tables except {@code keptTable}, and begins again at this log start. */
+    record ResetLog(long logStart, EpochOffset epochAtStart, byte keptTable) implements StoreAction {
+        public ResetLog(long logStart, EpochOffset epochAtStart) {
+            this(logStart, epochAtStart, ProducerTable.NO_TABLE);
+        }
+
         @Override
         public void dispatch(Handler handler) {
             handler.resetLog(this);
@@ -133,7 +138,7 @@ public sealed interface ReplicaAction {
         }
     }
 
-    /** Sets a row of the derived table {@code ProducerTable.STORE_TABLE}, or removes it if it has no value. */
+    /** Changes the stored producer table, as the row describes. */
     record StoreProducer(ProducerRow row) implements StoreAction {
         @Override
         public void dispatch(Handler handler) {

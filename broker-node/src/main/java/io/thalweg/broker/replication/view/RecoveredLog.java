@@ -3,7 +3,6 @@ package io.thalweg.broker.replication.view;
 import io.thalweg.broker.record.EpochOffset;
 import io.thalweg.broker.record.RecordBatch;
 import java.util.List;
-import java.util.Map;
 
 /**
  * A replica's log as the store recovered it; everything in it is durable.
@@ -13,7 +12,7 @@ import java.util.Map;
  * @param epochs in ascending order, from the one in force at the log start
  * @param tail every batch in [highWatermark, logEnd), in order; only their headers are looked at
  * @param lastAppendTimeMillis append time of the last batch, 0 if there is none: no later one may be before it
- * @param producerRows rows of the producer table, as stored at {@code highWatermark}
+ * @param stored whether the store has valid producer rows for this log, as of {@code highWatermark}
  * @param unsyncedAcks as last stored by SetUnsyncedAcks
  * @param incomplete whether the log began again in a compacted partition, and still lacks the clean section
  * @param adoptedEpoch as last stored by StoreAdoptedEpoch, 0 for none
@@ -27,7 +26,7 @@ public record RecoveredLog(
         List<EpochOffset> epochs,
         List<RecordBatch> tail,
         long lastAppendTimeMillis,
-        List<Map.Entry<byte[], byte[]>> producerRows,
+        boolean stored,
         boolean unsyncedAcks,
         LogCondition condition,
         boolean incomplete,
@@ -35,17 +34,16 @@ public record RecoveredLog(
     public RecoveredLog {
         epochs = List.copyOf(epochs);
         tail = List.copyOf(tail);
-        producerRows = List.copyOf(producerRows);
     }
 
     /** A log in which nothing was ever appended. */
     public static RecoveredLog empty() {
-        return new RecoveredLog(0, 0, 0, 0, 0, List.of(), List.of(), 0, List.of(), false, LogCondition.WHOLE, false, 0);
+        return new RecoveredLog(0, 0, 0, 0, 0, List.of(), List.of(), 0, false, false, LogCondition.WHOLE, false, 0);
     }
 
     /** A log of which only the damage counts. */
     public static RecoveredLog unreadable() {
         return new RecoveredLog(
-                0, 0, 0, 0, 0, List.of(), List.of(), 0, List.of(), false, LogCondition.UNREADABLE, false, 0);
+                0, 0, 0, 0, 0, List.of(), List.of(), 0, false, false, LogCondition.UNREADABLE, false, 0);
     }
 }

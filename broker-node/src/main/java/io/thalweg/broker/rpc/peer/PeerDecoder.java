@@ -148,7 +148,8 @@ final class PeerDecoder {
         return new ProducerRows(
                 piece.getFromProducer(),
                 piece.getRowsList().stream().map(ByteString::toByteArray).toList(),
-                piece.getMore() ? piece.getNextProducer() : ProducerRows.NO_MORE);
+                piece.getMore() ? piece.getNextProducer() : ProducerRows.NO_MORE,
+                piece.getCommittedEnd());
     }
 
     private static EpochOffset watermark(EpochEntry entry) {

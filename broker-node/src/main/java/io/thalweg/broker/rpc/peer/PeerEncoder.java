@@ -156,6 +156,7 @@ final class PeerEncoder {
 
     private static io.thalweg.proto.v1.ProducerRows rows(ProducerRows piece) {
         io.thalweg.proto.v1.ProducerRows.Builder builder = io.thalweg.proto.v1.ProducerRows.newBuilder()
+                .setCommittedEnd(piece.committedEnd())
                 .setFromProducer(piece.from())
                 .setMore(!piece.last())
                 .setNextProducer(piece.last() ? 0 : piece.next());

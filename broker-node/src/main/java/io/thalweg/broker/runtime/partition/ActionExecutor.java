@@ -3,7 +3,6 @@ package io.thalweg.broker.runtime.partition;
 import io.thalweg.broker.log.LogChanges;
 import io.thalweg.broker.log.LogState;
 import io.thalweg.broker.log.QuarantinedPart;
-import io.thalweg.broker.producer.ProducerTable;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.replication.action.ProposalOutcome;
 import io.thalweg.broker.replication.action.ProposedHandOff;
@@ -107,7 +106,7 @@ final class ActionExecutor implements ReplicaAction.Handler {
 
     @Override
     public void resetLog(ReplicaAction.ResetLog action) {
-        changes().reset(log(), action.logStart(), action.epochAtStart());
+        changes().reset(log(), action.logStart(), action.epochAtStart(), action.keptTable());
         resources.onReset(action.logStart());
     }
 
@@ -121,12 +120,7 @@ final class ActionExecutor implements ReplicaAction.Handler {
 
     @Override
     public void storeProducer(ReplicaAction.StoreProducer action) {
-        byte[] value = action.row().value();
-        if (value == null) {
-            changes().remove(log(), ProducerTable.STORE_TABLE, action.row().key());
-        } else {
-            changes().put(log(), ProducerTable.STORE_TABLE, action.row().key(), value);
-        }
+        StoredProducerRows.write(log(), action.row(), changes());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.thalweg.broker.runtime.partition;
 
 import io.thalweg.broker.log.LogQuarantine;
 import io.thalweg.broker.log.LogStore;
+import io.thalweg.broker.producer.ProducerCache;
 import io.thalweg.broker.replication.ReplicationSettings;
 import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.broker.runtime.link.PeerDisks;
@@ -11,12 +12,14 @@ import io.thalweg.broker.runtime.link.TransactionCoordinators;
 import io.thalweg.broker.runtime.sending.ColdReaders;
 import io.thalweg.broker.runtime.sending.FollowerSenders;
 import io.thalweg.broker.runtime.tail.TailCache;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
  * What all hosted partitions share.
  *
  * @param quarantine where records go that a recovery declared lost
+ * @param producers the cache of each partition loop
  * @param leased whether this broker's lease holds now; asked after what it vouches for was looked at
  * @param readers read batches from the disk for followers
  * @param coordinators the way to the coordinators of transactions
@@ -25,6 +28,7 @@ public record PartitionEnvironment(
         LogStore store,
         LogQuarantine quarantine,
         TailCache tails,
+        List<ProducerCache> producers,
         FollowerSenders senders,
         PeerLinks peers,
         Watchers watchers,

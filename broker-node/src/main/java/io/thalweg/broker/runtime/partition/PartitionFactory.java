@@ -61,7 +61,8 @@ public final class PartitionFactory {
                 name.firstLog(),
                 stored,
                 environment.replication(),
-                ReplicationRules.ALL);
+                ReplicationRules.ALL,
+                environment.producers().get(loop.number()).open());
         PartitionReplica replica = opened.replica();
         PartitionResources resources = new PartitionResources(name, environment, replica, opened.logs());
         HostedPartition hosted = new HostedPartition(name, self, loop, environment, replica, resources, proposals);

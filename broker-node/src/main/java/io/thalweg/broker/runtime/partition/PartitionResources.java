@@ -319,6 +319,7 @@ final class PartitionResources {
 
     void stop(String cause) {
         stopCause = cause;
+        logs.release();
         environment.listener().notLeading(name.id());
         applied.leadsNoMore();
         published = published.stopped(cause);
@@ -328,6 +329,7 @@ final class PartitionResources {
 
     void remove(Rejection forWaiting) {
         applied.remove();
+        logs.release();
         environment.listener().notLeading(name.id());
         forgetTail();
         published = published.stopped("the replica is no longer assigned to this broker");

@@ -37,7 +37,7 @@ public final class ProducerListing {
     private void readPage(long fromProducer) {
         ProducerRows page = partition.replica().producerRows(fromProducer, PAGE_BYTES);
         producers.addAll(ActiveProducer.of(page));
-        if (page.last()) {
+        if (page.last() || producers.size() > ActiveProducer.MAX_LISTED) {
             result.complete(new Outcome.Found<>(producers));
         } else {
             schedule(page.next());

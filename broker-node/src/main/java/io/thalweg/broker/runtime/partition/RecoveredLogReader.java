@@ -4,15 +4,12 @@ import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.log.LogStore;
 import io.thalweg.broker.log.StoredLog;
-import io.thalweg.broker.producer.ProducerTable;
-import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
 import io.thalweg.broker.replication.view.LogCondition;
 import io.thalweg.broker.replication.view.RecoveredLog;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,7 +17,6 @@ import org.slf4j.LoggerFactory;
 public final class RecoveredLogReader {
     private static final Logger LOG = LoggerFactory.getLogger(RecoveredLogReader.class);
     private static final int READ_BYTES = 1 << 20;
-    private static final byte[] ALL_KEYS = {};
 
     private RecoveredLogReader() {}
 
@@ -44,7 +40,7 @@ public final class RecoveredLogReader {
                 log.epochs(),
                 tail(store, log),
                 lastAppendTime(store, log),
-                producerRows(store, log.id()),
+                true,
                 log.unsyncedAcks(),
                 log.damage() == null ? LogCondition.WHOLE : LogCondition.DAMAGED,
                 ReplicaLogs.isIncomplete(store, log.id()),
@@ -77,11 +73,5 @@ public final class RecoveredLogReader {
             }
         }
         return last;
-    }
-
-    private static List<Map.Entry<byte[], byte[]>> producerRows(LogStore store, LogId log) {
-        List<Map.Entry<byte[], byte[]>> rows = new ArrayList<>();
-        store.scan(log, ProducerTable.STORE_TABLE, ALL_KEYS, (key, value) -> rows.add(Map.entry(key, value)));
-        return rows;
     }
 }

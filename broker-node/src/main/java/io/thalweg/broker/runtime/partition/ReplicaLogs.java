@@ -4,6 +4,8 @@ import io.thalweg.broker.compaction.LayoutTracker;
 import io.thalweg.broker.log.LogChanges;
 import io.thalweg.broker.log.LogStore;
 import io.thalweg.broker.log.StoredLog;
+import io.thalweg.broker.producer.ProducerCache;
+import io.thalweg.broker.producer.ProducerStore;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.replication.PartitionReplica;
@@ -32,6 +34,7 @@ public final class ReplicaLogs {
 
     private final LogStore store;
     private final BatchSeed seed;
+    private final ProducerCache.Account producers;
     private LogId current;
     private Trackers trackers;
     private @Nullable Trackers previousTrackers;
@@ -41,8 +44,10 @@ public final class ReplicaLogs {
     /** A replica's core with its logs. */
     public record Opened(PartitionReplica replica, ReplicaLogs logs) {}
 
-    private ReplicaLogs(LogStore store, BatchSeed seed, LogId current, RecoveredLog recovered) {
+    private ReplicaLogs(
+            LogStore store, BatchSeed seed, LogId current, RecoveredLog recovered, ProducerCache.Account producers) {
         this.store = store;
+        this.producers = producers;
         this.seed = seed;
         this.current = current;
         this.trackers = trackersOf(current, recovered);
@@ -60,11 +65,12 @@ public final class ReplicaLogs {
             LogId first,
             List<StoredLog> stored,
             ReplicationSettings settings,
-            ReplicationRules rules) {
+            ReplicationRules rules,
+            ProducerCache.Account producers) {
         StoredLog found = current(store, stored);
         LogId id = found == null ? first : found.id();
         RecoveredLog recovered = found == null ? RecoveredLog.empty() : RecoveredLogReader.of(store, found);
-        ReplicaLogs logs = new ReplicaLogs(store, identity.seed(), id, recovered);
+        ReplicaLogs logs = new ReplicaLogs(store, identity.seed(), id, recovered, producers);
         RecoveredLog previous = null;
         for (StoredLog log : stored) {
             if (!log.id().equals(id)) {
@@ -73,7 +79,12 @@ public final class ReplicaLogs {
             }
         }
         PartitionReplica.Logs both = new PartitionReplica.Logs(
-                recovered, offset -> store.chainAt(id, offset), previous, offset -> store.chainAt(id.twin(), offset));
+                recovered,
+                offset -> store.chainAt(id, offset),
+                previous,
+                offset -> store.chainAt(id.twin(), offset),
+                new ProducerStore(new StoredProducerRows(store, id), producers),
+                new ProducerStore(new StoredProducerRows(store, id.twin()), producers));
         return new Opened(new PartitionReplica(identity, both, settings, rules), logs);
     }
 
@@ -123,6 +134,11 @@ public final class ReplicaLogs {
     /** The transactions of the current log. */
     public TransactionTracker transactions() {
         return trackers.transactions();
+    }
+
+    /** Releases the heap budget of a replica that has stopped. */
+    void release() {
+        producers.close();
     }
 
     /** The ids of the logs that exist. */

@@ -2,6 +2,7 @@ package io.thalweg.broker.storage.rocksdb;
 
 import io.thalweg.broker.log.HeadDraft;
 import io.thalweg.broker.log.LogChange;
+import io.thalweg.broker.log.LogChanges;
 import io.thalweg.broker.log.LogHead;
 import io.thalweg.broker.record.EpochOffset;
 import io.thalweg.broker.record.LogId;
@@ -139,7 +140,7 @@ final class ChangeWriter implements LogChange.Handler, AutoCloseable {
         LogHead before = draft().head(log);
         LogHead after = draft().reset(change);
         CutNotes.add(rows, log, 0, nextPosition);
-        deleteContent(log);
+        deleteContent(log, change.keptTable());
         putEpochs(log, before == null ? List.of() : before.epochs(), after.epochs());
         putLog(log, after);
     }
@@ -188,21 +189,34 @@ final class ChangeWriter implements LogChange.Handler, AutoCloseable {
     }
 
     @Override
+    public void clearTable(LogChange.ClearTable change) {
+        draft().requireExisting(change.log());
+        byte[] table = StateRows.tableKey(change.log(), change.table(), new byte[0]);
+        rows.deleteRange(Family.STATE, table, StateRows.after(table));
+    }
+
+    @Override
     public void delete(LogChange.Delete change) {
         LogId log = change.log();
         LogHead last = draft().delete(change);
-        deleteContent(log);
+        deleteContent(log, LogChanges.NO_TABLE);
         putEpochs(log, last.epochs(), List.of());
         rows.delete(Family.STATE, StateRows.logKey(log));
     }
 
-    private void deleteContent(LogId log) {
+    private void deleteContent(LogId log, byte keptTable) {
         rewrittenFrom.put(log, 0L);
         trimmer.forget(log);
         timeMarks.cut(log, 0);
         rows.deleteRange(Family.INDEX, IndexEntry.key(log, 0), IndexEntry.key(log, Long.MAX_VALUE));
         byte[] tables = StateRows.tablesPrefix(log);
-        rows.deleteRange(Family.STATE, tables, StateRows.after(tables));
+        if (keptTable == LogChanges.NO_TABLE) {
+            rows.deleteRange(Family.STATE, tables, StateRows.after(tables));
+        } else {
+            byte[] kept = StateRows.tableKey(log, keptTable, new byte[0]);
+            rows.deleteRange(Family.STATE, tables, kept);
+            rows.deleteRange(Family.STATE, StateRows.after(kept), StateRows.after(tables));
+        }
     }
 
     private void putLog(LogId log, LogHead head) {

@@ -19,7 +19,8 @@ import java.nio.ByteBuffer;
  * 00                                   write sequence (8), next position (8)
  * 01, uid                              the log row
  * 02, uid, leader epoch (8)            the epoch's first offset (8), and the chain hash there (8)
- * 03, uid, table (1), row key          a row of a derived table: 1 producers, 2 trims and clean section, 16 groups
+ * 03, uid, table (1), row key          a row of a derived table: 1 or 4 producers, 2 trims and clean section,
+ *                                      3 transactions, 5 a marker if the producers are in 4, 16 groups
  * 04                                   the last journal frame whose rows are in the database (8)
  * 05                                   the last recorded time, in ms since 1970 (8); optional
  * 06                                   a clock in doubt: its time (8), and how long it has run steadily (8)

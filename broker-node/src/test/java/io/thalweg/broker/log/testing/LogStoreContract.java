@@ -281,6 +281,27 @@ public interface LogStoreContract {
     }
 
     @Test
+    default void shouldKeepOneTableInAResetAndClearOnlyOneTable() {
+        TestLog.created(store());
+        for (byte table = 1; table <= 3; table++) {
+            store().write(new LogChanges().put(LOG, table, key("a"), key("b")));
+        }
+
+        store().write(new LogChanges()
+                .reset(LOG, 100, new EpochOffset(7, 90, 1234), (byte) 2)
+                .put(LOG, (byte) 1, key("old"), key("b"))
+                .clearTable(LOG, (byte) 1)
+                .put(LOG, (byte) 1, key("new"), key("b")));
+        store().sync();
+        reopen();
+
+        assertThat(store().value(LOG, (byte) 1, key("old"))).isNull();
+        assertThat(store().value(LOG, (byte) 1, key("new"))).isNotNull();
+        assertThat(store().value(LOG, (byte) 2, key("a"))).isNotNull();
+        assertThat(store().value(LOG, (byte) 3, key("a"))).isNull();
+    }
+
+    @Test
     default void shouldResetToALaterStart() {
         TestLog log = TestLog.created(store());
         log.append(4);

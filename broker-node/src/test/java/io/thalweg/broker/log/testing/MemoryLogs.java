@@ -85,6 +85,11 @@ final class MemoryLogs implements HeadDraft.Stored {
         }
 
         @Override
+        public void clearTable(LogChange.ClearTable change) {
+            draft.requireExisting(change.log());
+        }
+
+        @Override
         public void state(LogChange.State change) {
             draft.state(change);
         }
@@ -141,7 +146,12 @@ final class MemoryLogs implements HeadDraft.Stored {
 
         @Override
         public void reset(LogChange.Reset change) {
-            copy.reset(change.log(), change.logStart(), change.epochAtStart());
+            copy.reset(change.log(), change.logStart(), change.epochAtStart(), change.keptTable());
+        }
+
+        @Override
+        public void clearTable(LogChange.ClearTable change) {
+            copy.clearTable(change.log(), change.table());
         }
 
         @Override
@@ -211,7 +221,15 @@ final class MemoryLogs implements HeadDraft.Stored {
         public void reset(LogChange.Reset change) {
             MemoryLog log = get(change.log());
             log.head = draft.reset(change);
+            var kept = new TreeMap<>(log.rows);
+            kept.keySet().removeIf(key -> key.table() != change.keptTable());
             log.restart();
+            log.rows.putAll(kept);
+        }
+
+        @Override
+        public void clearTable(LogChange.ClearTable change) {
+            get(change.log()).rows.keySet().removeIf(key -> key.table() == change.table());
         }
 
         @Override

@@ -72,7 +72,7 @@ final class PeerCodecTest {
     }
 
     private static ProducerRows rows(long next) {
-        return new ProducerRows(3, List.of(new byte[] {1, 2}, new byte[] {3}), next);
+        return new ProducerRows(3, List.of(new byte[] {1, 2}, new byte[] {3}), next, 77);
     }
 
     @ParameterizedTest
@@ -82,6 +82,7 @@ final class PeerCodecTest {
                 new LeaderMessage.Reset(EPOCH, cause, 5, 6, new EpochOffset(3, 4, -5), rows(ProducerRows.NO_MORE));
 
         LeaderMessage.Reset decoded = (LeaderMessage.Reset) PeerDecoder.reset(PeerEncoder.reset(SLOT, reset));
+        assertThat(decoded.producerRows().committedEnd()).isEqualTo(77);
 
         assertThat(decoded).usingRecursiveComparison().isEqualTo(reset);
     }

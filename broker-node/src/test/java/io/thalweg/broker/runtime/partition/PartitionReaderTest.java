@@ -75,6 +75,7 @@ final class PartitionReaderTest {
                     store,
                     new MemoryQuarantine(),
                     cache,
+                    List.of(),
                     new FollowerSenders(
                             1 << 20,
                             1 << 16,

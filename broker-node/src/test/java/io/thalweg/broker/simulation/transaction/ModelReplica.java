@@ -2,18 +2,18 @@ package io.thalweg.broker.simulation.transaction;
 
 import io.thalweg.broker.log.LogChanges;
 import io.thalweg.broker.log.testing.MemoryLogStore;
-import io.thalweg.broker.producer.ProducerRow;
+import io.thalweg.broker.producer.ProducerCache;
+import io.thalweg.broker.producer.ProducerRows;
+import io.thalweg.broker.producer.ProducerStore;
 import io.thalweg.broker.producer.ProducerTable;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.runtime.partition.StoredProducerRows;
 import io.thalweg.broker.transaction.partition.TransactionTracker;
 import io.thalweg.broker.transaction.partition.TransactionView;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /** One replica of a partition: a list of batches with one record each, and the production code that follows a log. */
 final class ModelReplica {
@@ -24,9 +24,8 @@ final class ModelReplica {
 
     private final World world;
     private final BatchSeed seed;
-    private final Map<byte[], byte[]> producerRows = new TreeMap<>(Arrays::compareUnsigned);
     private MemoryLogStore store;
-    private ProducerTable producers = new ProducerTable();
+    private ProducerTable producers;
     private TransactionTracker tracker;
     private int logStart;
     private int highWatermark;
@@ -37,6 +36,7 @@ final class ModelReplica {
         this.world = world;
         this.seed = seed;
         this.store = emptyStore(seed);
+        this.producers = producersIn(store);
         this.tracker = new TransactionTracker(store, LOG);
     }
 
@@ -44,6 +44,12 @@ final class ModelReplica {
         var empty = new MemoryLogStore();
         empty.write(new LogChanges().create(LOG, seed));
         return empty;
+    }
+
+    /** The cache holds about two rows, so most lookups read the store. */
+    private static ProducerTable producersIn(MemoryLogStore store) {
+        return new ProducerTable(
+                new ProducerStore(new StoredProducerRows(store, LOG), new ProducerCache(700).open()), true);
     }
 
     ProducerTable producers() {
@@ -97,13 +103,12 @@ final class ModelReplica {
 
     private void store() {
         storedHighWatermark = highWatermark;
-        for (ProducerRow row : producers.takeDirtyRows()) {
-            producerRows.compute(row.key(), (key, old) -> row.value());
-        }
         LogChanges changes = new LogChanges();
+        producers.takeDirtyRows().forEach(row -> StoredProducerRows.write(LOG, row, changes));
         tracker.store(highWatermark, changes);
         store.write(changes);
         tracker.written();
+        producers.written();
     }
 
     /** Retention or a trim on the leader. */
@@ -155,9 +160,13 @@ final class ModelReplica {
         copied = true;
         store = emptyStore(seed);
         tracker = new TransactionTracker(store, LOG);
-        producers = new ProducerTable();
-        producerRows.clear();
-        producers.replace(leader.producers.rows(0, Integer.MAX_VALUE).rows());
+        producers = producersIn(store);
+        ProducerRows piece = leader.producers.rows(ProducerRows.FIRST, Integer.MAX_VALUE);
+        while (!piece.last()) {
+            producers.stage(piece.rows());
+            piece = leader.producers.rows(piece.next(), Integer.MAX_VALUE);
+        }
+        producers.replace(piece.rows());
         logStart = leader.logStart;
         highWatermark = logStart;
         store();
@@ -169,8 +178,7 @@ final class ModelReplica {
     /** Forgets what is only in memory, and recovers from the stored rows and the log above their high watermark. */
     void restart() {
         highWatermark = storedHighWatermark;
-        producers = new ProducerTable();
-        producerRows.forEach(producers::load);
+        producers = producersIn(store);
         tracker = new TransactionTracker(store, LOG);
         if (!world.breaks(Mutation.RESTART_WITHOUT_ROWS)) {
             tracker.recover(highWatermark);
