@@ -29,7 +29,11 @@ import org.junit.jupiter.api.Test;
  * <p><b>Power failures and disks.</b> These faults need Linux and a C compiler ({@code cc}), and are otherwise omitted
  * with a notice. A shim library ({@code chaos/disk/shim.c}) records each broker's writes, syncs and renames. A power
  * failure rebuilds the data directory from the synced data and a random subset of the other sectors. The shim also
- * simulates slow and full disks.
+ * simulates slow, hung and full disks.
+ *
+ * <p><b>Sick brokers.</b> Each {@code Sickness} gives two faults, such as {@code HUNG_DISK_OF_LEADER} and
+ * {@code HUNG_DISK_OF_METADATA_LEADER}, which last until the other brokers have passed the liveness check. A lossy link
+ * needs {@code namespaces} and {@code nft}. {@code -Dchaos.home} runs the brokers of another checkout.
  */
 final class ChaosIT {
     private static final int MOST_SHOWN = 20;

@@ -1,5 +1,6 @@
 package io.thalweg.system.chaos;
 
+import io.thalweg.system.chaos.liveness.Liveness;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.system.chaos.cluster.BrokerSet;
@@ -33,7 +34,7 @@ final class ChaosRun {
 
     private static final int FEWEST_WRITES = 100;
     private static final int MORE_WRITES = 500;
-    private static final Path HOME = Path.of("../../..").toAbsolutePath().normalize();
+    private static final Path HOME = Path.of(System.getProperty("chaos.home", "../../..")).toAbsolutePath().normalize();
 
     private final Path folder;
     private final long seed;
@@ -44,6 +45,7 @@ final class ChaosRun {
     private @Nullable String kafkaGroupProtocol;
     private boolean withTransactions;
     private boolean withQueues;
+    private String sessionTimeout = SESSION.toSeconds() + "s";
 
     /**
      * @param shim what goes under the disks of the brokers
@@ -83,6 +85,12 @@ final class ChaosRun {
         return this;
     }
 
+    /** Leaves the session timeout unset, because brokers tolerate all pauses below an explicit one. */
+    ChaosRun withDefaultSessionTimeout() {
+        sessionTimeout = BrokerSet.DEFAULT_TIMING;
+        return this;
+    }
+
     /** What the brokers go through while applications use them. */
     interface Ordeal {
         /** Fails with {@code IllegalStateException} if they do not come through it. */
@@ -100,10 +108,11 @@ final class ChaosRun {
 
     /** One ordeal; then heals, reads everything from every broker, and judges. */
     List<Finding> run(Ordeal ordeal) throws InterruptedException {
-        try (BrokerSet brokers = BrokerSet.of(HOME, folder, SESSION.toSeconds() + "s", BrokerSet.SIZE, network)) {
+        try (BrokerSet brokers = BrokerSet.of(HOME, folder, sessionTimeout, BrokerSet.SIZE, network)) {
             shim.ifPresent(brokers::onDisks);
-            if (kafkaGroupProtocol != null) {
-                brokers.withKafkaPort();
+            brokers.withKafkaPort();
+            if (sessionTimeout.equals(BrokerSet.DEFAULT_TIMING)) {
+                brokers.all().forEach(broker -> broker.setVariable("THALWEG_DEMOTION_PROBATION", "3s"));
             }
             brokers.heal();
             try (ThalwegClient client = Applications.connect(brokers)) {
@@ -133,7 +142,9 @@ final class ChaosRun {
                 if (transactions != null) {
                     transactions.awaitCommits(RECOVERY);
                 }
+                Liveness.check(brokers, brokers.all(), RECOVERY);
             } catch (IllegalStateException e) {
+                report.accept(String.valueOf(e.getMessage()));
                 findings.add(new Finding("L1", String.valueOf(e.getMessage())));
                 brokers.heal();
             }

@@ -1,5 +1,6 @@
 package io.thalweg.system.chaos;
 
+import io.thalweg.system.chaos.cluster.Probation;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.admin.TopicDescription;
 import io.thalweg.system.chaos.cluster.BrokerSet;
@@ -28,6 +29,7 @@ final class Leadership {
     }
 
     private static TopicDescription drain(ThalwegClient client, Topic topic, int broker) {
+        Probation.end(client);
         for (int other = 1; other <= BrokerSet.SIZE; other++) {
             if (other != broker) {
                 client.admin().drainBroker(other).join();

@@ -30,6 +30,7 @@ public final class BrokerProcess {
     private static final int HANG_MILLIS = 30_000;
 
     private final int id;
+    private final List<String> inside;
     private final List<String> command;
     private final Path log;
     private final Path data;
@@ -46,6 +47,7 @@ public final class BrokerProcess {
         this.log = folder.resolve("server.log");
         this.data = Path.of(settings.getOrDefault("data.dir", ""));
         this.http = http;
+        this.inside = inside;
         Path config = folder.resolve("broker.properties");
         this.command = new ArrayList<>(inside);
         command.addAll(List.of(home.resolve("deploy/bin/thalweg").toString(), "server", "--config", config.toString()));
@@ -89,6 +91,12 @@ public final class BrokerProcess {
     /** The disk under its data folder, where {@link BrokerSet#hasDisks} says that there is one. */
     public BrokerDisk disk() {
         return Objects.requireNonNull(disk);
+    }
+
+    /** Runs another server on this broker's network and disk, from the next start on. */
+    public void setCommand(List<String> server) {
+        command.subList(inside.size(), command.size()).clear();
+        command.addAll(server);
     }
 
     /** Sets a variable of its environment from the next start on; an empty value takes it out. */

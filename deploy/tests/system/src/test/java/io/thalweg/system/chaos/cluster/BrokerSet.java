@@ -1,5 +1,10 @@
 package io.thalweg.system.chaos.cluster;
 
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.CompletableFuture;
+import java.util.Queue;
+import java.util.ArrayDeque;
 import io.thalweg.system.chaos.disk.BrokerDisk;
 import io.thalweg.system.chaos.disk.Shim;
 import io.thalweg.system.chaos.network.Address;
@@ -22,11 +27,15 @@ public final class BrokerSet implements AutoCloseable {
     /** How many there usually are. */
     public static final int SIZE = 3;
 
+    /** In place of a session timeout: leaves that timeout and the probation at their defaults. */
+    public static final String DEFAULT_TIMING = "";
+
     private final int size;
     private final Network network;
     private final String sessionTimeout;
     private final Cuts cuts;
     private final List<BrokerProcess> brokers;
+    private final Queue<Runnable> faultEnds = new ArrayDeque<>();
     private boolean disks;
 
     private BrokerSet(Path home, Path folder, String sessionTimeout, int size, NetworkKind kind) {
@@ -112,7 +121,10 @@ public final class BrokerSet implements AutoCloseable {
         settings.put("listener.peer.advertised", dialled(id, Listener.PEER));
         settings.put("listener.raft.bind", bound(id, Listener.RAFT));
         settings.put("http.bind", bound(id, Listener.HTTP));
-        settings.put("session.timeout", sessionTimeout);
+        if (!sessionTimeout.equals(DEFAULT_TIMING)) {
+            settings.put("session.timeout", sessionTimeout);
+            settings.put("demotion.probation", "1s");
+        }
         settings.put("shutdown.timeout", "10s");
         return settings;
     }
@@ -161,6 +173,11 @@ public final class BrokerSet implements AutoCloseable {
         return brokers;
     }
 
+    /** Returns all brokers but one. */
+    public List<BrokerProcess> except(BrokerProcess broker) {
+        return brokers.stream().filter(other -> other.id() != broker.id()).toList();
+    }
+
     public BrokerProcess broker(int id) {
         return brokers.get(id - 1);
     }
@@ -181,8 +198,42 @@ public final class BrokerSet implements AutoCloseable {
         network.lose(cuts.flows());
     }
 
+    public boolean canDropPackets() {
+        return network.canDropPackets();
+    }
+
+    /** Makes the link between two brokers lossy until {@link #heal}. */
+    public void dropPackets(BrokerProcess broker, BrokerProcess peer, int percent) {
+        faultEnds.add(network.dropPackets(broker.id(), peer.id(), percent));
+    }
+
+    /** Begins a fault now and once per period until {@link #heal}. Until then, another thread uses its broker. */
+    public void repeat(Runnable begin, Runnable end, Duration length, Duration period) {
+        AtomicBoolean healed = new AtomicBoolean();
+        Runnable cycles = () -> {
+            while (!healed.get()) {
+                begin.run();
+                Patience.until(length, healed::get);
+                end.run();
+                Patience.until(period.minus(length), healed::get);
+            }
+        };
+        var running = CompletableFuture.runAsync(cycles, task -> new Thread(task, "repeated-fault").start());
+        faultEnds.add(() -> {
+            healed.set(true);
+            running.join();
+        });
+    }
+
+    private void endFaults() {
+        while (!faultEnds.isEmpty()) {
+            faultEnds.remove().run();
+        }
+    }
+
     /** Ends every fault: all run, connected. */
     public void heal() {
+        endFaults();
         for (BrokerProcess broker : brokers) {
             cuts.mend(broker.id());
             network.lose(cuts.flows());
@@ -209,7 +260,11 @@ public final class BrokerSet implements AutoCloseable {
     /** Kills all; their files stay. */
     @Override
     public void close() {
-        brokers.forEach(BrokerProcess::kill);
-        network.close();
+        try {
+            endFaults();
+        } finally {
+            brokers.forEach(BrokerProcess::kill);
+            network.close();
+        }
     }
 }

@@ -43,6 +43,12 @@ public final class BrokerDisk {
 
     /** What the broker's next life must find in its environment. */
     public Map<String, String> environment() {
+        if (!shim.isRecording()) {
+            return Map.of(
+                    "LD_PRELOAD", shim.library().toString(),
+                    "SHIM_FOLDER", data.toString(),
+                    "SHIM_CONTROL", control.toString());
+        }
         Path journal = control.resolve("journal-" + ++lives);
         journals.add(journal);
         // What is in a table was forced under that name: of a lie about the journal alone little would be lost.
@@ -61,15 +67,27 @@ public final class BrokerDisk {
         set("sync-millis", millis);
     }
 
+    /** Delays each write to a file. */
+    public void delayWrites(long millis) {
+        set("write-millis", millis);
+    }
+
+    /** Blocks all writes and syncs until {@link #recover}. */
+    public void hang() {
+        delayWrites(Long.MAX_VALUE);
+        slowDown(Long.MAX_VALUE);
+    }
+
     /** So much is free from now on; with 0 nothing can be written. */
     public void leave(long freeBytes) {
         set("free-bytes", freeBytes);
     }
 
-    /** Ends {@link #slowDown} and {@link #leave}. */
+    /** Ends all faults, and releases the calls that are blocked. */
     public void recover() {
         try {
             Files.deleteIfExists(control.resolve("sync-millis"));
+            Files.deleteIfExists(control.resolve("write-millis"));
             Files.deleteIfExists(control.resolve("free-bytes"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -14,10 +14,12 @@ import java.util.Optional;
 public final class Shim {
     private final Path library;
     private final String lie;
+    private final boolean recording;
 
-    private Shim(Path library, String lie) {
+    private Shim(Path library, String lie, boolean recording) {
         this.library = library;
         this.lie = lie;
+        this.recording = recording;
     }
 
     /** Compiles it into a folder; empty if this machine cannot. */
@@ -41,7 +43,7 @@ public final class Shim {
                 System.out.println("no C compiler that makes a shim: faults of disks are left out. " + said);
                 return Optional.empty();
             }
-            return Optional.of(new Shim(library, ""));
+            return Optional.of(new Shim(library, "", true));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -52,7 +54,16 @@ public final class Shim {
 
     /** The same for brokers whose files with this end of their name are never synced: what a check must notice. */
     public Shim lyingAbout(String end) {
-        return new Shim(library, end);
+        return new Shim(library, end, recording);
+    }
+
+    /** Returns a shim that records nothing and changes no broker option. It cannot simulate a power failure. */
+    public Shim withoutRecording() {
+        return new Shim(library, lie, false);
+    }
+
+    boolean isRecording() {
+        return recording;
     }
 
     Path library() {

@@ -1,5 +1,8 @@
 package io.thalweg.system.chaos.nemesis;
 
+import io.thalweg.system.chaos.cluster.Probation;
+import io.thalweg.system.chaos.liveness.Liveness;
+import java.util.ArrayList;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.BrokerState;
@@ -18,6 +21,8 @@ import org.awaitility.core.ConditionTimeoutException;
 /** Hurts the cluster, lets it suffer, heals it, and waits until it is whole again. */
 public final class Nemesis {
     private static final int SHORTEST_MILLIS = 200;
+    private static final String OF_LEADER = "_OF_LEADER";
+    private static final String OF_METADATA_LEADER = "_OF_METADATA_LEADER";
 
     private final Target target;
     private final ThalwegClient client;
@@ -39,12 +44,15 @@ public final class Nemesis {
 
     /** All faults that are possible here, by name. */
     public List<String> repertoire() {
-        return Stream.concat(
-                        Stream.of(Fault.values())
-                                .filter(fault -> fault.possible(target.brokers()))
-                                .map(Fault::name),
-                        Stream.of("ROLLING_RESTART"))
-                .toList();
+        List<String> names = new ArrayList<>();
+        Stream.of(Fault.values())
+                .filter(fault -> fault.possible(target.brokers()))
+                .forEach(fault -> names.add(fault.name()));
+        names.add("ROLLING_RESTART");
+        Stream.of(Sickness.values())
+                .filter(sickness -> sickness.isPossible(target.brokers()))
+                .forEach(sickness -> names.addAll(List.of(sickness + OF_LEADER, sickness + OF_METADATA_LEADER)));
+        return names;
     }
 
     /**
@@ -57,6 +65,10 @@ public final class Nemesis {
         report.accept(name);
         if ("ROLLING_RESTART".equals(name)) {
             rollingRestart();
+        } else if (name.endsWith(OF_LEADER)) {
+            sicken(Sickness.valueOf(name.replace(OF_LEADER, "")), target.leader());
+        } else if (name.endsWith(OF_METADATA_LEADER)) {
+            sicken(Sickness.valueOf(name.replace(OF_METADATA_LEADER, "")), target.metadataLeader());
         } else {
             Fault.valueOf(name).inject(target);
             Patience.until(target.within(2 * (int) session.toMillis()).plusMillis(SHORTEST_MILLIS), spoiled);
@@ -66,6 +78,11 @@ public final class Nemesis {
         awaitWhole(name);
         report.accept(name + " took " + (healed - begin) / 1_000_000 + " ms, whole again after "
                 + (System.nanoTime() - healed) / 1_000_000 + " ms");
+    }
+
+    private void sicken(Sickness sickness, BrokerProcess victim) {
+        sickness.inject(target.brokers(), victim);
+        Liveness.check(target.brokers(), target.brokers().except(victim), recovery);
     }
 
     /** Stops and starts one broker after the other. */
@@ -80,7 +97,7 @@ public final class Nemesis {
         }
     }
 
-    /** Waits until all brokers serve and every replica has caught up. */
+    /** Waits until all brokers serve and every replica has caught up. Ends the probation of demoted brokers. */
     public void awaitWhole(String after) {
         try {
             Patience.await("a whole cluster after " + after, recovery, this::isWhole);
@@ -93,7 +110,7 @@ public final class Nemesis {
         // The in-sync sets are checked below, so the next fault need not wait for the hysteresis of readiness.
         boolean started =
                 target.brokers().all().stream().allMatch(broker -> broker.isReady() || broker.reportsOutOfSync());
-        if (!started || !target.moves().areUndone()) {
+        if (Probation.end(client) || !started || !target.moves().areUndone()) {
             return false;
         }
         ClusterDescription cluster = client.admin().describeCluster().join();

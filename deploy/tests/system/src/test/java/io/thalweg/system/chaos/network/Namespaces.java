@@ -105,6 +105,29 @@ final class Namespaces implements Network {
         lost = Set.copyOf(flows);
     }
 
+    @Override
+    public boolean canDropPackets() {
+        String probe = lossRule(1, 1);
+        return Command.run("ip", "netns", "exec", place(1), "nft", "--check", probe).exitCode() == 0;
+    }
+
+    @Override
+    public Runnable dropPackets(int broker, int peer, int percent) {
+        nft(broker, lossRule(peer, percent));
+        nft(peer, lossRule(broker, percent));
+        return () -> List.of(broker, peer).forEach(end -> nft(end, "delete table ip loss"));
+    }
+
+    /** The receiver drops the packets, because a sender would notice its own drops and retry at once. */
+    private String lossRule(int sender, int percent) {
+        return "table ip loss { chain in { type filter hook input priority 0; ip saddr " + host(sender)
+                + " numgen random mod 100 < " + percent + " drop; }; }";
+    }
+
+    private void nft(int broker, String script) {
+        Command.require("ip", "netns", "exec", place(broker), "nft", script);
+    }
+
     private void neighbour(String verb, Flow flow, String options) {
         String receiver = flow.to() == Flow.CLIENTS ? HERE : Integer.toString(flow.to());
         boolean here = flow.from() == Flow.CLIENTS;

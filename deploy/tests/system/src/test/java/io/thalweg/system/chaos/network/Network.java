@@ -23,6 +23,16 @@ public interface Network extends AutoCloseable {
      */
     void lose(Set<Flow> flows);
 
+    /** Whether {@link #dropPackets} works here. */
+    default boolean canDropPackets() {
+        return false;
+    }
+
+    /** Drops a random share of the packets between two brokers, in both directions, until the result is run. */
+    default Runnable dropPackets(int broker, int peer, int percent) {
+        throw new UnsupportedOperationException("packet loss needs network namespaces and nft");
+    }
+
     /** As {@link #close}, for a process that is ending while its clients may still connect. */
     default void closeAtExit() {
         close();

@@ -1,11 +1,12 @@
 /*
- * Between a broker and the C library: journals what it does to the files below a folder, delays its syncs, and plays a full
+ * Between a broker and the C library: journals what it does to the files below a folder, delays its I/O, and plays a full
  * disk. Loaded with LD_PRELOAD; compiled by Shim.java when a test starts. Linux only.
  *
  *   SHIM_FOLDER   the folder, absolute
  *   SHIM_JOURNAL  file that the journal is appended to
  *   SHIM_CONTROL  folder of the switches; each is a file that holds a number, looked at before each call
  *     sync-millis         every fsync and fdatasync of a file takes so much longer
+ *     write-millis        every write to a file takes this much longer
  *     free-bytes          so much is told to be free; with 0 nothing can be written
  *   SHIM_LIE      files with this end of their name are said to be synced, and are not
  *
@@ -100,6 +101,19 @@ static long switched(const char *name) {
   return atol(text);
 }
 
+/* Rereads the switch while it waits, so that a hung call returns when the fault ends. */
+static void delay(const char *name) {
+  struct timespec start, now, step = {0, 5000000};
+  int saved = errno;
+  clock_gettime(CLOCK_MONOTONIC, &start);
+  for (long waited = 0; waited < switched(name);) {
+    nanosleep(&step, 0);
+    clock_gettime(CLOCK_MONOTONIC, &now);
+    waited = (now.tv_sec - start.tv_sec) * 1000 + (now.tv_nsec - start.tv_nsec) / 1000000;
+  }
+  errno = saved;
+}
+
 static int full(void) {
   if (switched("free-bytes") != 0) return 0;
   errno = ENOSPC;
@@ -150,7 +164,9 @@ static void writes(int fd, int64_t offset, const struct iovec *parts, int count)
 static int refused(int fd) {
   char path[PATH_MAX];
   struct stat state;
-  return control && watched(fd, path, &state) && full();
+  if (!control || !watched(fd, path, &state)) return 0;
+  delay("write-millis");
+  return full();
 }
 
 ssize_t write(int fd, const void *bytes, size_t count) {
@@ -201,11 +217,7 @@ static int ends_with(const char *path, const char *end) {
     char path[PATH_MAX]; \
     struct stat state; \
     if (!watched(fd, path, &state)) return real(fd); \
-    long millis = S_ISREG(state.st_mode) ? switched("sync-millis") : -1; \
-    if (millis > 0) { \
-      struct timespec pause = {millis / 1000, millis % 1000 * 1000000}; \
-      nanosleep(&pause, 0); \
-    } \
+    if (S_ISREG(state.st_mode)) delay("sync-millis"); \
     pthread_mutex_lock(&lock); \
     uint64_t before = sequence; \
     pthread_mutex_unlock(&lock); \

@@ -1,0 +1,222 @@
+package io.thalweg.system.chaos;
+
+import io.thalweg.client.api.admin.BrokerState;
+import java.util.stream.Stream;
+import io.thalweg.client.api.admin.DegradedBroker;
+import java.time.Duration;
+import io.thalweg.system.chaos.nemesis.Sickness;
+import io.thalweg.system.chaos.cluster.Probation;
+import io.thalweg.client.api.serde.Serdes;
+import java.util.concurrent.atomic.AtomicInteger;
+import io.thalweg.client.api.admin.NewTopic;
+import java.time.LocalTime;
+import io.thalweg.client.api.producer.Producer;
+import io.thalweg.client.api.producer.ProducerRecord;
+import java.time.ZoneOffset;
+import io.thalweg.client.api.Position;
+import java.util.concurrent.ExecutionException;
+import io.thalweg.system.chaos.nemesis.Nemesis;
+import io.thalweg.system.chaos.liveness.Liveness;
+import java.util.stream.IntStream;
+import io.thalweg.client.api.admin.PartitionDescription;
+import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.admin.ClusterHealth;
+import java.util.Map;
+import io.thalweg.system.chaos.cluster.BrokerSet;
+import io.thalweg.system.chaos.cluster.Patience;
+import java.util.List;
+import io.thalweg.system.chaos.cluster.BrokerProcess;
+import io.thalweg.client.ThalwegClient;
+import java.util.function.BooleanSupplier;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.thalweg.system.chaos.network.Listener;
+
+/** The cases of {@link SickBrokerIT}. Each begins and ends with a healthy cluster. */
+final class SickBrokerCases {
+    /** Distinguishes a hang from a busy machine. */
+    private static final Duration LIMIT = Duration.ofSeconds(Integer.getInteger("chaos.limit", 120));
+    /** Twice the time after which a single slow disk is demoted. */
+    private static final Duration OBSERVATION = Duration.ofSeconds(6);
+
+    private static final String TOPIC = "established";
+    private static final int WRITES = 50;
+
+    private final BrokerSet brokers;
+    private final ThalwegClient client;
+    private final Nemesis nemesis;
+    private final Applications applications;
+    private final Producer<String, String> producer;
+
+    SickBrokerCases(BrokerSet brokers, ThalwegClient client, Nemesis nemesis, Applications applications)
+            throws InterruptedException {
+        this.brokers = brokers;
+        this.client = client;
+        this.nemesis = nemesis;
+        this.applications = applications;
+        this.producer = client.producer(Serdes.string(), Serdes.string()).build();
+        client.admin().createTopic(NewTopic.named(TOPIC).partitions(BrokerSet.SIZE).replicas(BrokerSet.SIZE)).join();
+        awaitEstablishedClients();
+    }
+
+    BrokerProcess metadataLeader() {
+        AtomicInteger leader = new AtomicInteger();
+        Patience.await("a metadata leader", LIMIT, () -> {
+            leader.set(client.admin().describeCluster().join().metadataLeader());
+            return leader.get() > 0;
+        });
+        return brokers.broker(leader.get());
+    }
+
+    BrokerProcess metadataFollower() {
+        return brokers.except(metadataLeader()).get(0);
+    }
+
+    void survive(Sickness sickness, BrokerProcess victim) throws InterruptedException {
+        serveDuring(sickness, victim);
+        heal();
+    }
+
+    void surviveAndReturnUnaided(Sickness sickness, BrokerProcess victim) throws InterruptedException {
+        serveDuring(sickness, victim);
+        assertThat(victim.isRunning()).as("%s is running", victim).isTrue();
+        brokers.heal();
+        await(victim + " is in sync and leads again", () ->
+                degraded().stream().noneMatch(broker -> broker.id() == victim.id())
+                        && partitions().allMatch(partition -> partition.inSync().contains(victim.id()))
+                        && leads(victim));
+        heal();
+    }
+
+    private void serveDuring(Sickness sickness, BrokerProcess victim) throws InterruptedException {
+        if (!sickness.isPossible(brokers)) {
+            report(sickness + " is omitted, because it needs network namespaces and nft");
+            return;
+        }
+        inject(sickness, victim);
+        Liveness.check(brokers, brokers.except(victim), LIMIT);
+        awaitEstablishedClients();
+        awaitDiagnosis(sickness, victim);
+    }
+
+    private void inject(Sickness sickness, BrokerProcess victim) {
+        await(victim + " leads a partition", () -> !Probation.end(client) && leads(victim));
+        report(sickness + " of " + victim + "; the metadata leader is " + metadataLeader());
+        sickness.inject(brokers, victim);
+    }
+
+    void demoteNobodyIfAllDisksAreSlow() throws InterruptedException {
+        report("all disks are slow");
+        brokers.all().forEach(broker -> Sickness.SLOW_SYNCS.inject(brokers, broker));
+        List<DegradedBroker> earlier = degraded();
+
+        boolean demoted = Patience.until(OBSERVATION, () -> degraded().stream()
+                .anyMatch(broker -> broker.cause().endsWith("_disk") && !earlier.contains(broker)));
+
+        assertThat(demoted).as("a demotion although all disks are slow: %s", degraded()).isFalse();
+        awaitEstablishedClients();
+        heal();
+    }
+
+    void serveThroughAllBrokers() {
+        Liveness.check(brokers, brokers.all(), LIMIT);
+    }
+
+    /** The degraded broker must rejoin, and fetch the records that were acknowledged without it. */
+    void surviveSecondCrash() throws InterruptedException {
+        BrokerProcess victim = metadataFollower();
+        inject(Sickness.SLOW_SYNCS, victim);
+        awaitDiagnosis(Sickness.SLOW_SYNCS, victim);
+        awaitEstablishedClients();
+
+        report("a second broker crashes");
+        brokers.except(victim).get(0).kill();
+
+        awaitEstablishedClients();
+        heal();
+    }
+
+    /** Makes a request for a block of producer ids fail. The next liveness check needs ids from that broker. */
+    void startProducersWithoutAMajority() {
+        BrokerProcess survivor = metadataFollower();
+        report("only " + survivor + " runs");
+        brokers.except(survivor).forEach(BrokerProcess::kill);
+
+        assertThatThrownBy(() -> {
+            for (int round = 0; round < 200; round++) {
+                Liveness.requestProducerIds(brokers.address(survivor.id(), Listener.CLIENT), 100);
+            }
+        }).as("more ids than one block has").isInstanceOf(ExecutionException.class);
+        heal();
+    }
+
+    private void awaitEstablishedClients() throws InterruptedException {
+        await("all partitions accept writes and report their latest offsets", () ->
+                IntStream.range(0, BrokerSet.SIZE).allMatch(this::acceptsWrites));
+        applications.awaitWrites(WRITES, LIMIT);
+    }
+
+    private boolean acceptsWrites(int partition) {
+        long offset = producer.send(ProducerRecord.of(TOPIC, "key", "value").toPartition(partition)).join().offset();
+        return client.admin().listOffsets(Map.of(new TopicPartition(TOPIC, partition), Position.latest())).join()
+                .values().stream().anyMatch(latest -> latest.highWatermark() > offset);
+    }
+
+    private void awaitDiagnosis(Sickness sickness, BrokerProcess victim) {
+        await("only the sick broker is demoted, and health names it", () -> {
+            List<DegradedBroker> degraded = degraded();
+            if (degraded.size() != 1 || !sickness.explains(degraded.get(0), victim)) {
+                // A busy machine can cause a demotion too. If the sickness causes a wrong one, it recurs.
+                degraded.stream()
+                        .filter(broker -> !sickness.explains(broker, victim))
+                        .forEach(this::restore);
+                return false;
+            }
+            int id = degraded.get(0).id();
+            return partitions().noneMatch(partition -> partition.inSync().contains(id)) && healthNames(id);
+        });
+    }
+
+    private void restore(DegradedBroker broker) {
+        report("unexpected: " + broker);
+        client.admin().restoreBroker(broker.id()).join();
+    }
+
+    private boolean healthNames(int id) {
+        ClusterHealth health = client.admin().checkHealth().join();
+        return health.cluster().brokers().stream().anyMatch(each -> each.id() == id && each.state() == BrokerState.FENCED) || health.problems().stream()
+                .anyMatch(line -> line.contains("broker " + id + " is degraded"));
+    }
+
+    private boolean leads(BrokerProcess broker) {
+        return client.admin().describeCluster().join().brokers().stream()
+                .anyMatch(each -> each.id() == broker.id() && each.leaders() > 0);
+    }
+
+    private List<DegradedBroker> degraded() {
+        return client.admin().listDegradedBrokers().join();
+    }
+
+    private Stream<PartitionDescription> partitions() {
+        return client.admin().describeTopic(TOPIC).join().partitions().stream();
+    }
+
+    private void heal() {
+        brokers.heal();
+        nemesis.awaitWhole("the fault");
+        report("healed");
+    }
+
+    private void await(String what, BooleanSupplier condition) {
+        if (!Patience.until(LIMIT, condition)) {
+            throw new IllegalStateException("timed out waiting until " + what + "; degraded: " + degraded() + "; "
+                    + client.admin().checkHealth().join());
+        }
+        report(what);
+    }
+
+    private static void report(String event) {
+        System.out.println(LocalTime.now(ZoneOffset.UTC) + " " + event);
+    }
+}
