@@ -45,12 +45,7 @@ if [[ " $* " = *" regression "* && " $* " != *" --release"* && " $* " != *" --he
   set -- "$@" --release "$home/.thalweg/released/$(git -C "$home" rev-parse "$commit")"
 fi
 
-if [[ " $* " != *" regression "* ]] && [ ! -e "$modules/benchmarks/kafka/target/kafka/kafka_2.13-$kafka.jar" ]; then
-  echo "getting Kafka $kafka"
-  rm -rf "$modules/benchmarks/kafka/target/kafka"
-  "${maven[@]}" -f "$modules/benchmarks/kafka/server" org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies \
-    -Dkafka.version="$kafka" -DincludeScope=runtime -DoutputDirectory="$modules/benchmarks/kafka/target/kafka"
-fi
+[[ " $* " = *" regression "* ]] || "$home/deploy/benchmark/get-kafka.sh" "$kafka"
 
 exec "$java" -Xmx256m -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 -cp "$modules/benchmarks/core/target/classes:$modules/benchmarks/core/target/lib/*" \
   io.thalweg.benchmark.app.BenchmarkCommand --home "$home" --kafka "$kafka" "$@"

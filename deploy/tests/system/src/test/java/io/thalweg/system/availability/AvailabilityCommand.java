@@ -22,7 +22,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "availability",
         mixinStandardHelpOptions = true,
-        description = "How long partitions take no writes when brokers fail, leave and come back.")
+        description = "How long partitions take no writes when brokers fail, leave and come back.",
+        footer = "For slow disks, pauses and packet loss, see: availability.sh sick --help")
 final class AvailabilityCommand implements Callable<Integer> {
     private static final int PARTITIONS = 12;
     private static final int RATE = 1_000;
@@ -36,10 +37,9 @@ final class AvailabilityCommand implements Callable<Integer> {
     @Option(
             names = "--session",
             paramLabel = "T",
-            defaultValue = "6s",
             converter = DurationConverter.class,
-            description = "session timeout of the brokers (default: 6s, theirs)")
-    private Duration session = Duration.ofSeconds(6);
+            description = "session timeout of the brokers (default: 2s, theirs)")
+    private Duration session = Scene.DEFAULT_SESSION;
 
     @Option(
             names = "--warmup",

@@ -26,7 +26,8 @@ final class ReportPage {
               preferred leaders lead again. For a rolling restart, it covers the time after each broker starts.
             - The metadata leader also leads partitions. With two of five brokers down, only partitions with
               two remaining replicas count; the others must reject writes.
-            - Each fault lasts for the time in the Goal column plus three seconds.
+            - Each fault lasts for the time in the Goal column plus three seconds. An operator then ends the
+              probation of a demoted broker.
             """;
 
     private static final String SETUP = """
@@ -81,7 +82,7 @@ final class ReportPage {
                 .toString();
     }
 
-    private static String wrapped(String text, String indent) {
+    static String wrapped(String text, String indent) {
         StringBuilder lines = new StringBuilder();
         int column = 0;
         for (String word : text.split(" ")) {

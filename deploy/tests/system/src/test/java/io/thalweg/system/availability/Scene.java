@@ -8,6 +8,7 @@ import io.thalweg.client.api.admin.PartitionDescription;
 import io.thalweg.system.chaos.cluster.BrokerProcess;
 import io.thalweg.system.chaos.cluster.BrokerSet;
 import io.thalweg.system.chaos.cluster.Patience;
+import io.thalweg.system.chaos.cluster.Probation;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.List;
 /** A cluster of broker processes, a topic in it, and who is who. Used by one thread. */
 final class Scene implements AutoCloseable {
     static final String TOPIC = "availability";
+    static final Duration DEFAULT_SESSION = Duration.ofSeconds(2);
 
     private static final Duration WHOLE = Duration.ofMinutes(2);
 
@@ -28,7 +30,8 @@ final class Scene implements AutoCloseable {
 
     /** Starts the brokers and makes the topic. */
     static Scene start(Path home, Path folder, Duration session, int size, NewTopic topic) {
-        BrokerSet brokers = BrokerSet.of(home, folder, session.toMillis() + "ms", size);
+        String timeout = session.equals(DEFAULT_SESSION) ? BrokerSet.DEFAULT_TIMING : session.toMillis() + "ms";
+        BrokerSet brokers = BrokerSet.of(home, folder, timeout, size);
         try {
             brokers.heal();
             Scene scene = new Scene(brokers, connect(brokers));
@@ -98,7 +101,7 @@ final class Scene implements AutoCloseable {
     }
 
     private boolean isWhole() {
-        if (!brokers.areReady()) {
+        if (Probation.end(client) || !brokers.areReady()) {
             return false;
         }
         ClusterDescription cluster = client.admin().describeCluster().join();

@@ -1,12 +1,12 @@
 package io.thalweg.system.chaos;
 
-import io.thalweg.system.chaos.liveness.Liveness;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.system.chaos.cluster.BrokerSet;
 import io.thalweg.system.chaos.disk.Shim;
 import io.thalweg.system.chaos.history.Finding;
 import io.thalweg.system.chaos.history.Sight;
+import io.thalweg.system.chaos.liveness.Liveness;
 import io.thalweg.system.chaos.load.Dump;
 import io.thalweg.system.chaos.load.Topic;
 import io.thalweg.system.chaos.load.TransactionLoad;
@@ -34,7 +34,9 @@ final class ChaosRun {
 
     private static final int FEWEST_WRITES = 100;
     private static final int MORE_WRITES = 500;
-    private static final Path HOME = Path.of(System.getProperty("chaos.home", "../../..")).toAbsolutePath().normalize();
+    private static final Path HOME = Path.of(System.getProperty("chaos.home", "../../.."))
+            .toAbsolutePath()
+            .normalize();
 
     private final Path folder;
     private final long seed;

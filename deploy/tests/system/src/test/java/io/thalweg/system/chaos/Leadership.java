@@ -1,10 +1,10 @@
 package io.thalweg.system.chaos;
 
-import io.thalweg.system.chaos.cluster.Probation;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.admin.TopicDescription;
 import io.thalweg.system.chaos.cluster.BrokerSet;
 import io.thalweg.system.chaos.cluster.Patience;
+import io.thalweg.system.chaos.cluster.Probation;
 import io.thalweg.system.chaos.load.Topic;
 import java.time.Duration;
 

@@ -1,37 +1,37 @@
 package io.thalweg.system.chaos;
 
-import io.thalweg.client.api.admin.BrokerState;
-import java.util.stream.Stream;
-import io.thalweg.client.api.admin.DegradedBroker;
-import java.time.Duration;
-import io.thalweg.system.chaos.nemesis.Sickness;
-import io.thalweg.system.chaos.cluster.Probation;
-import io.thalweg.client.api.serde.Serdes;
-import java.util.concurrent.atomic.AtomicInteger;
-import io.thalweg.client.api.admin.NewTopic;
-import java.time.LocalTime;
-import io.thalweg.client.api.producer.Producer;
-import io.thalweg.client.api.producer.ProducerRecord;
-import java.time.ZoneOffset;
-import io.thalweg.client.api.Position;
-import java.util.concurrent.ExecutionException;
-import io.thalweg.system.chaos.nemesis.Nemesis;
-import io.thalweg.system.chaos.liveness.Liveness;
-import java.util.stream.IntStream;
-import io.thalweg.client.api.admin.PartitionDescription;
-import io.thalweg.client.api.TopicPartition;
-import io.thalweg.client.api.admin.ClusterHealth;
-import java.util.Map;
-import io.thalweg.system.chaos.cluster.BrokerSet;
-import io.thalweg.system.chaos.cluster.Patience;
-import java.util.List;
-import io.thalweg.system.chaos.cluster.BrokerProcess;
-import io.thalweg.client.ThalwegClient;
-import java.util.function.BooleanSupplier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.Position;
+import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.admin.BrokerState;
+import io.thalweg.client.api.admin.ClusterHealth;
+import io.thalweg.client.api.admin.DegradedBroker;
+import io.thalweg.client.api.admin.NewTopic;
+import io.thalweg.client.api.admin.PartitionDescription;
+import io.thalweg.client.api.producer.Producer;
+import io.thalweg.client.api.producer.ProducerRecord;
+import io.thalweg.client.api.serde.Serdes;
+import io.thalweg.system.chaos.cluster.BrokerProcess;
+import io.thalweg.system.chaos.cluster.BrokerSet;
+import io.thalweg.system.chaos.cluster.Patience;
+import io.thalweg.system.chaos.cluster.Probation;
+import io.thalweg.system.chaos.liveness.Liveness;
+import io.thalweg.system.chaos.nemesis.Nemesis;
+import io.thalweg.system.chaos.nemesis.Sickness;
 import io.thalweg.system.chaos.network.Listener;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The cases of {@link SickBrokerIT}. Each begins and ends with a healthy cluster. */
 final class SickBrokerCases {
@@ -56,7 +56,9 @@ final class SickBrokerCases {
         this.nemesis = nemesis;
         this.applications = applications;
         this.producer = client.producer(Serdes.string(), Serdes.string()).build();
-        client.admin().createTopic(NewTopic.named(TOPIC).partitions(BrokerSet.SIZE).replicas(BrokerSet.SIZE)).join();
+        client.admin()
+                .createTopic(NewTopic.named(TOPIC).partitions(BrokerSet.SIZE).replicas(BrokerSet.SIZE))
+                .join();
         awaitEstablishedClients();
     }
 
@@ -82,8 +84,9 @@ final class SickBrokerCases {
         serveDuring(sickness, victim);
         assertThat(victim.isRunning()).as("%s is running", victim).isTrue();
         brokers.heal();
-        await(victim + " is in sync and leads again", () ->
-                degraded().stream().noneMatch(broker -> broker.id() == victim.id())
+        await(
+                victim + " is in sync and leads again",
+                () -> degraded().stream().noneMatch(broker -> broker.id() == victim.id())
                         && partitions().allMatch(partition -> partition.inSync().contains(victim.id()))
                         && leads(victim));
         heal();
@@ -111,10 +114,14 @@ final class SickBrokerCases {
         brokers.all().forEach(broker -> Sickness.SLOW_SYNCS.inject(brokers, broker));
         List<DegradedBroker> earlier = degraded();
 
-        boolean demoted = Patience.until(OBSERVATION, () -> degraded().stream()
-                .anyMatch(broker -> broker.cause().endsWith("_disk") && !earlier.contains(broker)));
+        boolean demoted = Patience.until(
+                OBSERVATION,
+                () -> degraded().stream()
+                        .anyMatch(broker -> broker.cause().endsWith("_disk") && !earlier.contains(broker)));
 
-        assertThat(demoted).as("a demotion although all disks are slow: %s", degraded()).isFalse();
+        assertThat(demoted)
+                .as("a demotion although all disks are slow: %s", degraded())
+                .isFalse();
         awaitEstablishedClients();
         heal();
     }
@@ -144,23 +151,33 @@ final class SickBrokerCases {
         brokers.except(survivor).forEach(BrokerProcess::kill);
 
         assertThatThrownBy(() -> {
-            for (int round = 0; round < 200; round++) {
-                Liveness.requestProducerIds(brokers.address(survivor.id(), Listener.CLIENT), 100);
-            }
-        }).as("more ids than one block has").isInstanceOf(ExecutionException.class);
+                    for (int round = 0; round < 200; round++) {
+                        Liveness.requestProducerIds(brokers.address(survivor.id(), Listener.CLIENT), 100);
+                    }
+                })
+                .as("more ids than one block has")
+                .isInstanceOf(ExecutionException.class);
         heal();
     }
 
     private void awaitEstablishedClients() throws InterruptedException {
-        await("all partitions accept writes and report their latest offsets", () ->
-                IntStream.range(0, BrokerSet.SIZE).allMatch(this::acceptsWrites));
+        await(
+                "all partitions accept writes and report their latest offsets",
+                () -> IntStream.range(0, BrokerSet.SIZE).allMatch(this::acceptsWrites));
         applications.awaitWrites(WRITES, LIMIT);
     }
 
     private boolean acceptsWrites(int partition) {
-        long offset = producer.send(ProducerRecord.of(TOPIC, "key", "value").toPartition(partition)).join().offset();
-        return client.admin().listOffsets(Map.of(new TopicPartition(TOPIC, partition), Position.latest())).join()
-                .values().stream().anyMatch(latest -> latest.highWatermark() > offset);
+        long offset = producer.send(ProducerRecord.of(TOPIC, "key", "value").toPartition(partition))
+                .join()
+                .offset();
+        return client
+                .admin()
+                .listOffsets(Map.of(new TopicPartition(TOPIC, partition), Position.latest()))
+                .join()
+                .values()
+                .stream()
+                .anyMatch(latest -> latest.highWatermark() > offset);
     }
 
     private void awaitDiagnosis(Sickness sickness, BrokerProcess victim) {
@@ -185,8 +202,9 @@ final class SickBrokerCases {
 
     private boolean healthNames(int id) {
         ClusterHealth health = client.admin().checkHealth().join();
-        return health.cluster().brokers().stream().anyMatch(each -> each.id() == id && each.state() == BrokerState.FENCED) || health.problems().stream()
-                .anyMatch(line -> line.contains("broker " + id + " is degraded"));
+        return health.cluster().brokers().stream()
+                        .anyMatch(each -> each.id() == id && each.state() == BrokerState.FENCED)
+                || health.problems().stream().anyMatch(line -> line.contains("broker " + id + " is degraded"));
     }
 
     private boolean leads(BrokerProcess broker) {

@@ -1,19 +1,20 @@
 package io.thalweg.system.chaos;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import io.thalweg.system.chaos.disk.Shim;
-import java.util.Optional;
-import io.thalweg.system.chaos.nemesis.Sickness;
-import io.thalweg.system.chaos.history.Finding;
-import io.thalweg.system.chaos.network.NetworkKind;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
-import org.junit.jupiter.params.provider.EnumSource;
-import java.nio.file.Files;
-import io.thalweg.harness.ReleaseOnly;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.thalweg.harness.ReleaseOnly;
+import io.thalweg.system.chaos.disk.Shim;
+import io.thalweg.system.chaos.history.Finding;
+import io.thalweg.system.chaos.nemesis.Sickness;
+import io.thalweg.system.chaos.network.NetworkKind;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * One sick broker never stops the cluster. The cases of a test share one cluster under the chaos load, whose history is

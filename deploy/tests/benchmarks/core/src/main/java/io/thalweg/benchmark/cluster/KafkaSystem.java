@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -79,11 +80,17 @@ public final class KafkaSystem implements SystemUnderTest, BrokerSetup {
 
     @Override
     public void prepare(Site site, Ports ports) throws IOException, InterruptedException {
+        prepare(site, id -> ports.address(id, CLIENT), id -> ports.address(id, CONTROLLER));
+    }
+
+    /** Configures and formats the nodes, given the addresses of their client and controller listeners by id. */
+    public void prepare(Site site, IntFunction<String> client, IntFunction<String> controller)
+            throws IOException, InterruptedException {
         String cluster = clusterId(UUID.randomUUID());
         List<Process> formatting = new ArrayList<>();
         for (int id = 1; id <= Site.BROKERS; id++) {
             Path config = config(site, id);
-            PropertiesFile.write(config, settings(site, ports, id));
+            PropertiesFile.write(config, settings(site, client.apply(id), controller, id));
             List<String> command = new ArrayList<>(List.of(site.java(), "-Xmx256m", "-XX:TieredStopAtLevel=1"));
             command.addAll(classPath(site));
             command.addAll(
@@ -109,19 +116,17 @@ public final class KafkaSystem implements SystemUnderTest, BrokerSetup {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    private static Map<String, String> settings(Site site, Ports ports, int id) {
+    private static Map<String, String> settings(Site site, String client, IntFunction<String> controller, int id) {
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put("process.roles", "broker,controller");
         settings.put("node.id", Integer.toString(id));
         settings.put(
                 "controller.quorum.voters",
                 IntStream.rangeClosed(1, Site.BROKERS)
-                        .mapToObj(voter -> voter + "@" + ports.address(voter, CONTROLLER))
+                        .mapToObj(voter -> voter + "@" + controller.apply(voter))
                         .collect(Collectors.joining(",")));
-        settings.put(
-                "listeners",
-                "PLAINTEXT://" + ports.address(id, CLIENT) + ",CONTROLLER://" + ports.address(id, CONTROLLER));
-        settings.put("advertised.listeners", "PLAINTEXT://" + ports.address(id, CLIENT));
+        settings.put("listeners", "PLAINTEXT://" + client + ",CONTROLLER://" + controller.apply(id));
+        settings.put("advertised.listeners", "PLAINTEXT://" + client);
         settings.put("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT");
         settings.put("controller.listener.names", "CONTROLLER");
         settings.put("log.dirs", site.broker(id).resolve("data").toString());

@@ -1,10 +1,5 @@
 package io.thalweg.system.chaos.cluster;
 
-import java.time.Duration;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.CompletableFuture;
-import java.util.Queue;
-import java.util.ArrayDeque;
 import io.thalweg.system.chaos.disk.BrokerDisk;
 import io.thalweg.system.chaos.disk.Shim;
 import io.thalweg.system.chaos.network.Address;
@@ -14,11 +9,16 @@ import io.thalweg.system.chaos.network.Listener;
 import io.thalweg.system.chaos.network.Network;
 import io.thalweg.system.chaos.network.NetworkKind;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 

@@ -1,8 +1,9 @@
 package io.thalweg.system.chaos.cluster;
 
-import io.thalweg.client.api.admin.DegradedBroker;
 import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.admin.DegradedBroker;
 import java.util.List;
+
 /** Ends probations as an operator would. Each relapse doubles a probation, so a long test cannot wait for them. */
 public final class Probation {
     private Probation() {}

@@ -1,27 +1,27 @@
 package io.thalweg.system.chaos.liveness;
 
-import java.time.Duration;
-import org.apache.kafka.clients.consumer.KafkaShareConsumer;
-import org.apache.kafka.common.serialization.LongDeserializer;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import java.util.stream.Collectors;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import java.util.HashMap;
-import org.apache.kafka.common.serialization.StringSerializer;
-import java.util.Set;
-import org.apache.kafka.common.serialization.LongSerializer;
-import io.thalweg.system.chaos.network.Address;
 import io.thalweg.system.chaos.cluster.BrokerSet;
-import java.util.Map;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
+import io.thalweg.system.chaos.network.Address;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.LongDeserializer;
+import org.apache.kafka.common.serialization.LongSerializer;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 
 /** The operations of Kafka's Java clients. */
 final class KafkaOperations implements Operations {
@@ -50,7 +50,9 @@ final class KafkaOperations implements Operations {
     @Override
     public void createTopic() throws Exception {
         if (!topicExists()) {
-            admin.createTopics(List.of(new NewTopic(topic, PARTITIONS, (short) BrokerSet.SIZE))).all().get();
+            admin.createTopics(List.of(new NewTopic(topic, PARTITIONS, (short) BrokerSet.SIZE)))
+                    .all()
+                    .get();
         }
     }
 
@@ -87,19 +89,26 @@ final class KafkaOperations implements Operations {
 
     private void send(KafkaProducer<String, Long> producer, long first) throws Exception {
         for (int partition = 0; partition < PARTITIONS; partition++) {
-            producer.send(new ProducerRecord<>(topic, partition, "key", first + partition)).get();
+            producer.send(new ProducerRecord<>(topic, partition, "key", first + partition))
+                    .get();
         }
     }
 
     @Override
     public void consume() {
         Map<String, Object> settings = settings(Map.of(
-                "group.id", topic + "-group",
-                "group.protocol", groupProtocol,
-                "auto.offset.reset", "earliest",
-                "isolation.level", "read_committed",
-                "fetch.max.wait.ms", (int) POLL.toMillis(),
-                "enable.auto.commit", false));
+                "group.id",
+                topic + "-group",
+                "group.protocol",
+                groupProtocol,
+                "auto.offset.reset",
+                "earliest",
+                "isolation.level",
+                "read_committed",
+                "fetch.max.wait.ms",
+                (int) POLL.toMillis(),
+                "enable.auto.commit",
+                false));
         try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new LongDeserializer())) {
             consumer.subscribe(List.of(topic));
             while (!unfetched.isEmpty() || consumer.assignment().size() < PARTITIONS) {
@@ -113,7 +122,8 @@ final class KafkaOperations implements Operations {
     @Override
     public void receive() throws Exception {
         String group = topic + "-queue";
-        var earliest = new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"), AlterConfigOp.OpType.SET);
+        var earliest =
+                new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"), AlterConfigOp.OpType.SET);
         admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, group), List.of(earliest)))
                 .all()
                 .get();

@@ -1,30 +1,29 @@
 package io.thalweg.system.chaos.liveness;
 
-import java.util.concurrent.Future;
-import io.grpc.stub.StreamObserver;
-import io.thalweg.proto.v1.InitProducerResponse;
-import java.util.stream.Stream;
-import java.time.Duration;
-import io.grpc.InsecureChannelCredentials;
-import io.thalweg.proto.v1.InitProducerRequest;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import io.grpc.Grpc;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import io.thalweg.system.chaos.network.Address;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ExecutionException;
-import java.util.ArrayList;
+import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
-import java.util.concurrent.ExecutorService;
+import io.grpc.stub.StreamObserver;
+import io.thalweg.proto.v1.InitProducerRequest;
+import io.thalweg.proto.v1.InitProducerResponse;
+import io.thalweg.proto.v1.ProduceServiceGrpc;
+import io.thalweg.system.chaos.cluster.BrokerProcess;
 import io.thalweg.system.chaos.cluster.BrokerSet;
 import io.thalweg.system.chaos.cluster.Patience;
-import java.util.List;
-import io.thalweg.system.chaos.cluster.BrokerProcess;
-import io.thalweg.proto.v1.ProduceServiceGrpc;
+import io.thalweg.system.chaos.network.Address;
 import io.thalweg.system.chaos.network.Listener;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.StringJoiner;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Checks that new clients complete all {@link Operations} on both protocols, with each healthy broker as their only
@@ -49,8 +48,10 @@ public final class Liveness {
             int id = broker.id();
             String topic = "liveness-" + check + "-" + id;
             String groupProtocol = (check + id) % 2 == 0 ? "classic" : "consumer";
-            probes.add(new Probe(broker + ", native", new NativeOperations(brokers.address(id, Listener.CLIENT), topic)));
-            probes.add(new Probe(broker + ", Kafka",
+            probes.add(
+                    new Probe(broker + ", native", new NativeOperations(brokers.address(id, Listener.CLIENT), topic)));
+            probes.add(new Probe(
+                    broker + ", Kafka",
                     new KafkaOperations(brokers.address(id, Listener.KAFKA), topic + "-kafka", groupProtocol)));
         }
         ExecutorService threads = Executors.newCachedThreadPool();
@@ -70,7 +71,8 @@ public final class Liveness {
 
     /** Requests producer ids from exactly this broker, all at once, as when many producers start together. */
     public static void requestProducerIds(Address broker, int count) throws ExecutionException, InterruptedException {
-        ManagedChannel channel = Grpc.newChannelBuilder(broker.toString(), InsecureChannelCredentials.create()).build();
+        ManagedChannel channel = Grpc.newChannelBuilder(broker.toString(), InsecureChannelCredentials.create())
+                .build();
         try {
             List<Future<?>> responses = new ArrayList<>();
             var stub = ProduceServiceGrpc.newStub(channel).withDeadlineAfter(30, TimeUnit.SECONDS);

@@ -1,18 +1,19 @@
 package io.thalweg.system.chaos.liveness;
 
-import java.util.stream.Stream;
-import io.thalweg.client.api.serde.Serdes;
-import java.util.stream.Collectors;
+import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.producer.ProducerRecord;
+import io.thalweg.client.api.serde.Serdes;
+import io.thalweg.system.chaos.cluster.BrokerSet;
+import io.thalweg.system.chaos.network.Address;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import io.thalweg.system.chaos.network.Address;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import io.thalweg.system.chaos.cluster.BrokerSet;
-import java.util.List;
-import io.thalweg.client.ThalwegClient;
+import java.util.stream.Stream;
+
 /** The operations of Thalweg's client. */
 final class NativeOperations implements Operations {
     private final Address broker;
@@ -35,12 +36,15 @@ final class NativeOperations implements Operations {
     @Override
     public void createTopic() throws Exception {
         if (!topicExists()) {
-            client.admin().createTopic(NewTopic.named(topic).partitions(PARTITIONS).replicas(BrokerSet.SIZE)).get();
+            client.admin()
+                    .createTopic(NewTopic.named(topic).partitions(PARTITIONS).replicas(BrokerSet.SIZE))
+                    .get();
         }
     }
 
     private boolean topicExists() throws Exception {
-        return client.admin().listTopics(false).get().stream().anyMatch(each -> each.name().equals(topic));
+        return client.admin().listTopics(false).get().stream()
+                .anyMatch(each -> each.name().equals(topic));
     }
 
     @Override
@@ -63,12 +67,15 @@ final class NativeOperations implements Operations {
 
     private Stream<ProducerRecord<String, Long>> records(long first) {
         return IntStream.range(0, PARTITIONS)
-                .mapToObj(partition -> ProducerRecord.of(topic, "key", first + partition).toPartition(partition));
+                .mapToObj(partition ->
+                        ProducerRecord.of(topic, "key", first + partition).toPartition(partition));
     }
 
     @Override
     public void consume() throws InterruptedException {
-        try (var consumer = client.consumer(Serdes.string(), Serdes.longs()).group(topic + "-group").build()) {
+        try (var consumer = client.consumer(Serdes.string(), Serdes.longs())
+                .group(topic + "-group")
+                .build()) {
             consumer.subscribe(List.of(topic));
             while (!unfetched.isEmpty() || consumer.assignment().size() < PARTITIONS) {
                 if (Thread.interrupted()) {

@@ -1,10 +1,11 @@
 package io.thalweg.system.chaos.liveness;
 
-import java.util.Set;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.LongStream;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
 /**
  * Every kind of client operation, on one protocol and a topic of its own. The methods are called in the order of their
  * declaration. Each may be repeated after a failure, and ends when its thread is interrupted.
@@ -35,6 +36,8 @@ interface Operations extends AutoCloseable {
 
     /** Returns a thread-safe set of the values that {@link #produce} and {@link #transact} write. */
     static Set<Long> values() {
-        return LongStream.range(0, 2L * PARTITIONS).boxed().collect(Collectors.toCollection(ConcurrentHashMap::newKeySet));
+        return LongStream.range(0, 2L * PARTITIONS)
+                .boxed()
+                .collect(Collectors.toCollection(ConcurrentHashMap::newKeySet));
     }
 }

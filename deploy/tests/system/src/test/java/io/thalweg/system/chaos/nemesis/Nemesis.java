@@ -1,8 +1,5 @@
 package io.thalweg.system.chaos.nemesis;
 
-import io.thalweg.system.chaos.cluster.Probation;
-import io.thalweg.system.chaos.liveness.Liveness;
-import java.util.ArrayList;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.BrokerState;
@@ -10,7 +7,10 @@ import io.thalweg.client.api.admin.ClusterDescription;
 import io.thalweg.system.chaos.cluster.BrokerProcess;
 import io.thalweg.system.chaos.cluster.BrokerSet;
 import io.thalweg.system.chaos.cluster.Patience;
+import io.thalweg.system.chaos.cluster.Probation;
+import io.thalweg.system.chaos.liveness.Liveness;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;

@@ -1,10 +1,11 @@
 package io.thalweg.system.chaos.nemesis;
 
-import java.util.Set;
 import io.thalweg.client.api.admin.DegradedBroker;
-import java.time.Duration;
-import io.thalweg.system.chaos.cluster.BrokerSet;
 import io.thalweg.system.chaos.cluster.BrokerProcess;
+import io.thalweg.system.chaos.cluster.BrokerSet;
+import java.time.Duration;
+import java.util.Set;
+
 /** A fault of one broker whose process keeps running. {@link BrokerSet#heal} ends it. */
 public enum Sickness {
     /** Each sync takes 300 ms. */

@@ -108,7 +108,9 @@ final class Namespaces implements Network {
     @Override
     public boolean canDropPackets() {
         String probe = lossRule(1, 1);
-        return Command.run("ip", "netns", "exec", place(1), "nft", "--check", probe).exitCode() == 0;
+        return Command.run("ip", "netns", "exec", place(1), "nft", "--check", probe)
+                        .exitCode()
+                == 0;
     }
 
     @Override
