@@ -297,6 +297,7 @@ final class NodeBuilder {
                 .withCleanerBytesPerSecond(cleanerBytesPerSecond());
         var callbacks = new RuntimeCallbacks(events::onApplied, events::leased, events::metadataLeader, onFatal);
         BrokerRuntime runtime = BrokerRuntime.start(data, ports, callbacks, storage.recovered());
+        MemoryMeters.register(metrics, "producers", runtime::producerBytes, data.producerBytes());
         MemoryMeters.register(metrics, "tails", runtime::tailBytes, data.tailBytesTotal());
         MemoryMeters.register(metrics, "direct", DirectMemory::usedBytes, DirectMemory.limitBytes());
         StoreMeters.registerDirectWrites(metrics, storage, NodeStorage::directBytes);
