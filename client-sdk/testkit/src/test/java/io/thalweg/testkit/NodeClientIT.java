@@ -69,6 +69,7 @@ final class NodeClientIT {
             createQueues(cluster);
             writeTransactions(cluster.client());
             String tests = "node --test target/test/documents.test.js target/test/tls.test.js"
+                    + " target/test/silence-monitor.test.js"
                     + " target/test/cluster/client.test.js target/test/cluster/queue.test.js";
             try (var node = new NodeProcess(tests, environment(cluster))) {
                 node.assertSuccess();
