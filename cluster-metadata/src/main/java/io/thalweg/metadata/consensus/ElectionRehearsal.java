@@ -31,7 +31,7 @@ record ElectionRehearsal(RaftServer server, RaftServer.Division division, VoterP
         for (String other : others) {
             places.of(other).forEach(place -> probe.probe(new Endpoint(place.host(), place.raftPort())));
             try {
-                server.getServerRpc().requestVote(question(RaftPeerId.valueOf(other), last));
+                ((VoterRpc) server.getServerRpc()).services().requestVote(question(RaftPeerId.valueOf(other), last));
             } catch (IOException | RuntimeException e) {
                 LOG.debug("Voter {} is not reachable yet", other, e);
             }

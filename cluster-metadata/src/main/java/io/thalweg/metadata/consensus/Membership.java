@@ -4,6 +4,7 @@ import io.thalweg.metadata.model.VoterPeer;
 import io.thalweg.metadata.model.VoterSet;
 import io.thalweg.metadata.quorum.VoterGroup.Change;
 import io.thalweg.metadata.quorum.VoterPosition;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -105,6 +106,27 @@ final class Membership {
                         commits.getOrDefault(peer.peerId(), -1L),
                         silent.getOrDefault(peer.peerId(), Long.MAX_VALUE)))
                 .toList();
+    }
+
+    /** The followers of this leader that have responded within the limit; none if this server does not lead. */
+    Successors successors(long maxSilentMillis) {
+        RaftConfiguration configuration = division.getRaftConf();
+        List<ServerRpcProto> contacts =
+                division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
+        // Ratis lists both in the same order.
+        long[] matched = division.getInfo().getFollowerMatchIndices();
+        List<Successors.Follower> followers = new ArrayList<>();
+        if (matched != null && matched.length == contacts.size()) {
+            for (int i = 0; i < matched.length; i++) {
+                ServerRpcProto contact = contacts.get(i);
+                VoterPeer peer = PeerNames.ofRaft(
+                        configuration.getPeer(RaftPeerId.valueOf(contact.getId().getId())));
+                if (peer != null && contact.getLastRpcElapsedTimeMs() <= maxSilentMillis) {
+                    followers.add(new Successors.Follower(peer, matched[i]));
+                }
+            }
+        }
+        return new Successors(followers, configuration.getAllPeers().size());
     }
 
     static Change changeOf(RaftClientReply reply) {

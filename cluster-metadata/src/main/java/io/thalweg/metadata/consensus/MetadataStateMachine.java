@@ -48,6 +48,7 @@ final class MetadataStateMachine extends BaseStateMachine {
     private final StateMachineListener listener;
     private final FatalListener fatal;
     private final LongSupplier nanoTime;
+    private final SegmentNames.Forcing forcing;
     private volatile @Nullable SegmentNames names;
 
     MetadataStateMachine(
@@ -55,7 +56,9 @@ final class MetadataStateMachine extends BaseStateMachine {
             AppliedLog applied,
             StateMachineListener listener,
             FatalListener fatal,
-            LongSupplier nanoTime) {
+            LongSupplier nanoTime,
+            SegmentNames.Forcing forcing) {
+        this.forcing = forcing;
         this.clusterId = clusterId;
         this.applied = applied;
         this.listener = listener;
@@ -67,7 +70,7 @@ final class MetadataStateMachine extends BaseStateMachine {
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage) throws IOException {
         super.initialize(server, group, storage);
         snapshots.init(storage);
-        names = new SegmentNames(storage.getStorageDir().getCurrentDir().toPath(), nanoTime);
+        names = new SegmentNames(storage.getStorageDir().getCurrentDir().toPath(), nanoTime, forcing);
         getLifeCycle().startAndTransition(() -> {
             long covered = loadSnapshot();
             requireLogReaches(covered, storage);

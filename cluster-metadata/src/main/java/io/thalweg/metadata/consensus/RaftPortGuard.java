@@ -1,9 +1,5 @@
 package io.thalweg.metadata.consensus;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.EnumSet;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -12,7 +8,6 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
@@ -24,8 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Guards the Raft port. Only the protocol between voters is served: the client and admin protocols of Ratis, which
- * anybody could use to write commands or change the members, are refused. A vote leaves only when the directory that
- * records it is durable, since Ratis renames the record into place without forcing the directory.
+ * anybody could use to write commands or change the members, are refused.
  *
  * <p>A message for another voter is refused. Ratis takes whatever comes for its group; when addresses are mixed up, one
  * voter would count as two in an election or for a commit.
@@ -33,17 +27,12 @@ import org.jspecify.annotations.Nullable;
 final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor {
 
     private static final String SERVER_PROTOCOL = "ratis.grpc.RaftServerProtocolService";
-    private static final String VOTE = "requestVote";
 
     private final ByteString self;
-    private final Path voteDirectory;
-    private final VoteCopy copy;
 
     /** @param self the name that this voter votes with */
-    RaftPortGuard(String self, Path voteDirectory) {
+    RaftPortGuard(String self) {
         this.self = ByteString.copyFromUtf8(self);
-        this.voteDirectory = voteDirectory;
-        this.copy = new VoteCopy(voteDirectory);
     }
 
     @Override
@@ -58,18 +47,7 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
             call.close(Status.PERMISSION_DENIED.withDescription("only voters are served on this port"), new Metadata());
             return new ServerCall.Listener<>() {};
         }
-        boolean vote = VOTE.equals(call.getMethodDescriptor().getBareMethodName());
-        return new Addressed<>(call, next.startCall(vote ? forcing(call) : call, headers));
-    }
-
-    private <Q, A> ServerCall<Q, A> forcing(ServerCall<Q, A> call) {
-        return new SimpleForwardingServerCall<>(call) {
-            @Override
-            public void sendMessage(A reply) {
-                forceVotes();
-                super.sendMessage(reply);
-            }
-        };
+        return new Addressed<>(call, next.startCall(call, headers));
     }
 
     /** Lets pass what is addressed to this voter. */
@@ -134,22 +112,5 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
             return snapshot.getServerRequest();
         }
         return message instanceof StartLeaderElectionRequestProto election ? election.getServerRequest() : null;
-    }
-
-    /** Throws {@link ConsensusRefusal} if a vote that left this voter is not among the recorded ones any more. */
-    void requireVotesKept() throws IOException {
-        copy.requireKept();
-    }
-
-    /** Makes every vote recorded so far durable, and copies the newest. */
-    void forceVotes() {
-        try {
-            if (Files.isDirectory(voteDirectory)) {
-                DurableFiles.force(voteDirectory);
-                copy.update();
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot sync the votes in " + voteDirectory, e);
-        }
     }
 }

@@ -129,7 +129,8 @@ final class RaftTuning {
         GrpcConfigKeys.Server.setPort(properties, bind.port());
         GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf("8MB"));
         GrpcConfigKeys.setFlowControlWindow(properties, SizeInBytes.valueOf("1MB"));
-        GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, 8);
+        // A follower syncs once per request. Entries that wait at the leader share the next sync instead.
+        GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, 1);
         GrpcConfigKeys.Server.setHeartbeatChannel(properties, true);
         GrpcConfigKeys.Server.setAsyncRequestThreadPoolCached(properties, false);
         GrpcConfigKeys.Server.setAsyncRequestThreadPoolSize(properties, 8);

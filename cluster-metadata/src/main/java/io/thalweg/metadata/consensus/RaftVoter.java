@@ -53,7 +53,7 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
     private final LongSupplier nanoTime;
     private final VoterPlaces places;
     private final VoterFile voterFile;
-    private volatile RaftPortGuard guard;
+    private final SegmentNames.Forcing forcing;
     private final AtomicBoolean closing = new AtomicBoolean();
     private volatile boolean leaving;
     private volatile VoterState state = VoterState.IDLE;
@@ -77,6 +77,17 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
             FatalListener fatal,
             Outlook outlook,
             LongSupplier nanoTime) {
+        this(settings, listener, fatal, outlook, nanoTime, DurableFiles::force);
+    }
+
+    /** Syncs the directories of the log and the vote with {@code forcing}, so that tests can simulate a sick disk. */
+    RaftVoter(
+            ConsensusSettings settings,
+            ConsensusListener listener,
+            FatalListener fatal,
+            Outlook outlook,
+            LongSupplier nanoTime,
+            SegmentNames.Forcing forcing) {
         this.settings = settings;
         this.group = RaftGroupId.valueOf(settings.clusterId());
         this.applied = new AppliedLog(ClusterImage.empty(settings.clusterId()));
@@ -86,16 +97,14 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
         this.nanoTime = nanoTime;
         this.places = new VoterPlaces(applied::image, settings.voters());
         this.voterFile = new VoterFile(settings.directory());
-        this.guard = guard("");
+        this.forcing = forcing;
     }
 
-    /** A guard that knows of no vote yet. */
-    private RaftPortGuard guard(String peerId) {
-        return new RaftPortGuard(peerId, settings.groupDirectory().resolve("current"));
-    }
-
-    /** What the data folder says of this broker's vote. */
+    /** What the data folder says of this broker's vote. A running voter does not access the disk for this. */
     public VoterSeat seat() {
+        if (state instanceof RunningVoter) {
+            return VoterSeat.TAKEN;
+        }
         boolean present = Files.isDirectory(settings.groupDirectory());
         return switch (voterFile.read().state()) {
             case NONE, FORMING -> present ? VoterSeat.TAKEN : VoterSeat.EMPTY;
@@ -106,7 +115,9 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
 
     /** The name that this broker votes with, or last voted with; empty if it never did. */
     public String peerId() {
-        return voterFile.read().peerId();
+        return state instanceof RunningVoter running
+                ? running.peerId()
+                : voterFile.read().peerId();
     }
 
     /** This broker under the name that a data folder gives it for the first formation. */
@@ -142,21 +153,23 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
                     + " broker, and replace the voter (docs/operations/voters.md)");
         }
         leaving = false;
-        guard = guard(content.peerId());
+        VoteCopy votes = new VoteCopy(settings.groupDirectory().resolve("current"), forcing);
         PrivateFolder.create(settings.directory());
-        guard.requireVotesKept();
+        votes.requireKept();
         RaftFolderCheck.requireIntact(
                 settings.groupDirectory().resolve("current"),
                 settings.groupDirectory().resolve("sm"));
-        RaftServer server = build(content);
+        Elections elections = new Elections(votes, settings.timing(), nanoTime);
+        RaftServer server = build(content, elections);
         try {
+            elections.attach(server.getDivision(group));
             server.start();
             if (content.state() != VoterFile.State.FORMED) {
                 DurableFiles.force(settings.groupDirectory());
                 DurableFiles.force(settings.directory());
                 voterFile.write(content.in(VoterFile.State.FORMED));
             }
-            run(server);
+            run(server, elections);
         } catch (IOException | RuntimeException e) {
             leaving = true;
             if (ServerEnd.close(server)) {
@@ -170,8 +183,9 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
                 settings.voterBind().port());
     }
 
-    private void run(RaftServer server) throws IOException {
-        RunningVoter running = new RunningVoter(server, settings, places, outlook.ports(), listener, fatal, nanoTime);
+    private void run(RaftServer server, Elections elections) throws IOException {
+        RunningVoter running = new RunningVoter(
+                server, elections, applied::image, settings, places, outlook.ports(), listener, fatal, nanoTime);
         state = running;
         running.startWatching();
         if (closing.get()) {
@@ -213,14 +227,15 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
         }
     }
 
-    private RaftServer build(VoterFile.Content content) throws IOException {
+    private RaftServer build(VoterFile.Content content, Elections elections) throws IOException {
         Parameters parameters = new Parameters();
-        GrpcConfigKeys.Server.setServicesCustomizer(parameters, guard);
+        GrpcConfigKeys.Server.setServicesCustomizer(parameters, new RaftPortGuard(content.peerId()));
+        VoterRpcType.setElections(parameters, elections);
         VoterRpcType.setTls(parameters, settings.tls());
         String scheme = "voter-" + content.peerId() + "-" + Long.toHexString(nanoTime.getAsLong());
         VoterRpcType.setNames(parameters, new VoterNames(scheme, places, outlook.question()));
-        MetadataStateMachine stateMachine =
-                new MetadataStateMachine(settings.clusterId(), applied, new Events(), fatal, nanoTime);
+        MetadataStateMachine stateMachine = new MetadataStateMachine(
+                settings.clusterId(), applied, new Events(elections), fatal, nanoTime, forcing);
         boolean formsAlone =
                 content.state() == VoterFile.State.FORMING && content.first().size() == 1;
         return RaftServer.newBuilder()
@@ -318,6 +333,11 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
 
     /** Turns what the state machine says into what this process needs to know. */
     private final class Events implements StateMachineListener {
+        private final Elections elections;
+
+        Events(Elections elections) {
+            this.elections = elections;
+        }
 
         @Override
         public void onSnapshot(long index, long nanos) {
@@ -329,11 +349,13 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
         public void onLeaderChanged(boolean self) {
             if (self) {
                 try {
-                    guard.forceVotes();
+                    elections.syncVote();
                 } catch (UncheckedIOException e) {
                     fatal.onFatal("the vote cannot be made durable", e);
                     throw e;
                 }
+            } else {
+                elections.copyTermLater();
             }
         }
 

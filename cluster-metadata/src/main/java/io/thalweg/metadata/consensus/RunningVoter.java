@@ -1,6 +1,7 @@
 package io.thalweg.metadata.consensus;
 
 import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.VoterPeer;
 import io.thalweg.metadata.model.VoterSet;
 import io.thalweg.metadata.quorum.FatalListener;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -40,6 +42,8 @@ final class RunningVoter implements VoterState {
     private final Proposals proposals;
     private final Membership membership;
     private final EarlyElection election;
+    private final Elections elections;
+    private final Resignation resignation;
     private final VoterLinks links;
     private final UnreadyLeader unready;
     private final QuorumCheck quorum;
@@ -49,6 +53,8 @@ final class RunningVoter implements VoterState {
 
     RunningVoter(
             RaftServer server,
+            Elections elections,
+            Supplier<ClusterImage> image,
             ConsensusSettings settings,
             VoterPlaces places,
             PortProbe ports,
@@ -63,6 +69,13 @@ final class RunningVoter implements VoterState {
         this.proposals = new Proposals(server, group, settings.timing().proposal(), listener::onCommitted, nanoTime);
         this.membership = new Membership(division, places);
         this.election = new EarlyElection(server, group, places, nanoTime);
+        this.elections = elections;
+        Runnable onResigned = () -> {
+            elections.abstain();
+            listener.onNotLeading();
+        };
+        this.resignation =
+                new Resignation(division, membership, proposals, settings, image, onResigned, this::nowMillis);
         this.links = new VoterLinks(
                 new ElectionRehearsal(server, division, places, ports),
                 new SilentVoters(settings.timing().electionMax().toMillis()),
@@ -80,11 +93,16 @@ final class RunningVoter implements VoterState {
 
     void startWatching() {
         watch.start();
+        resignation.start();
+    }
+
+    String peerId() {
+        return server.getId().toString();
     }
 
     @Override
     public CompletableFuture<ProposalOutcome> submit(Command command) {
-        return quorumLost
+        return quorumLost || resignation.resignedIn(division.getInfo().getCurrentTerm())
                 ? CompletableFuture.completedFuture(new ProposalOutcome.NotLeader())
                 : proposals.submit(command);
     }
@@ -97,10 +115,13 @@ final class RunningVoter implements VoterState {
     @Override
     public Leadership leadership() {
         DivisionInfo info = division.getInfo();
-        boolean leading = info.isLeader() && info.isLeaderReady();
+        long term = info.getCurrentTerm();
+        if (resignation.resignedIn(term)) {
+            return new Leadership(term, false, null, Leadership.FOLLOWS_NONE);
+        }
+        boolean leading = info.isLeader() && info.isLeaderReady() && info.getCurrentTerm() == term;
         VoterPeer leader = membership.find(info.getLeaderId());
-        return new Leadership(
-                info.getCurrentTerm(), leading, leader == null ? null : leader.voter(), silentMillis(info));
+        return new Leadership(term, leading, leader == null ? null : leader.voter(), silentMillis(info));
     }
 
     private static long silentMillis(DivisionInfo info) {
@@ -158,6 +179,7 @@ final class RunningVoter implements VoterState {
     private void checkLeadership() {
         try {
             DivisionInfo info = division.getInfo();
+            unready.allowFor(TimeUnit.MILLISECONDS.toNanos(elections.slowestVoteMillis()));
             if (unready.mustStepDown(
                     info.isLeader(), info.isLeaderReady(), info.getCurrentTerm(), nanoTime.getAsLong())) {
                 LOG.warn("Stepping down: the metadata leader of term {} did not become ready", info.getCurrentTerm());
@@ -185,6 +207,7 @@ final class RunningVoter implements VoterState {
     /** The first step of a stop: from here on, a server that closes is no failure. */
     void stopWatching() {
         watch.close();
+        resignation.close();
         election.close();
         links.close();
     }

@@ -33,10 +33,6 @@ final class SegmentNames {
         void force(Path folder) throws IOException;
     }
 
-    SegmentNames(Path folder, LongSupplier nanoTime) {
-        this(folder, nanoTime, DurableFiles::force);
-    }
-
     SegmentNames(Path folder, LongSupplier nanoTime, Forcing forcing) {
         this.folder = folder;
         this.nanoTime = nanoTime;

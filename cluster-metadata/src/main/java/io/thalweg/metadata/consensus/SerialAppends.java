@@ -10,6 +10,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
@@ -20,22 +21,26 @@ import org.jspecify.annotations.Nullable;
  * its entries and stores none, so an entry could be committed that only the leader has.
  */
 final class SerialAppends implements InvocationHandler {
-    /** A leader has eight requests under way. More are its repeats to a follower whose disk hangs. */
+    /** A leader has one request under way. More are its repeats to a follower whose disk hangs. */
     private static final int MOST_WAITING = 32;
 
     private final RaftServer server;
+    private final Elections elections;
     private final Semaphore room = new Semaphore(MOST_WAITING);
     private final AtomicReference<CompletableFuture<?>> last =
             new AtomicReference<>(CompletableFuture.completedFuture(null));
 
-    private SerialAppends(RaftServer server) {
+    private SerialAppends(RaftServer server, Elections elections) {
+        this.elections = elections;
         this.server = server;
     }
 
-    /** The server as its port shall see it. */
-    static RaftServer before(RaftServer server) {
+    /** The server as its port shall see it. Vote requests go to {@code elections}. */
+    static RaftServer before(RaftServer server, Elections elections) {
         return (RaftServer) Proxy.newProxyInstance(
-                RaftServer.class.getClassLoader(), new Class<?>[] {RaftServer.class}, new SerialAppends(server));
+                RaftServer.class.getClassLoader(),
+                new Class<?>[] {RaftServer.class},
+                new SerialAppends(server, elections));
     }
 
     @Override
@@ -43,6 +48,9 @@ final class SerialAppends implements InvocationHandler {
         if (method.getName().equals("appendEntriesAsync")) {
             AppendEntriesRequestProto request = (AppendEntriesRequestProto) arguments[0];
             return request.getEntriesCount() == 0 ? server.appendEntriesAsync(request) : enqueue(request);
+        }
+        if (method.getName().equals("requestVote")) {
+            return elections.receive((RequestVoteRequestProto) arguments[0]);
         }
         try {
             return method.invoke(server, arguments);

@@ -8,11 +8,17 @@ package io.thalweg.metadata.consensus;
  */
 final class UnreadyLeader {
     private final long limitNanos;
+    private long extensionNanos;
     private long term = -1;
     private long sinceNanos;
 
     UnreadyLeader(long limitNanos) {
         this.limitNanos = limitNanos;
+    }
+
+    /** Extends the limit for slow disks: the first entry of a term needs about twice as many syncs as a vote. */
+    void allowFor(long voteNanos) {
+        extensionNanos = 4 * voteNanos;
     }
 
     /** Whether to step down now: this voter has led the term for the limit without being ready. */
@@ -26,7 +32,7 @@ final class UnreadyLeader {
             sinceNanos = nowNanos;
             return false;
         }
-        if (nowNanos - sinceNanos < limitNanos) {
+        if (nowNanos - sinceNanos < limitNanos + extensionNanos) {
             return false;
         }
         sinceNanos = nowNanos;

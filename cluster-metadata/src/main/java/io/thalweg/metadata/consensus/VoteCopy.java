@@ -30,6 +30,7 @@ final class VoteCopy {
 
     private final Path original;
     private final Path copy;
+    private final SegmentNames.Forcing forcing;
 
     @GuardedBy("this")
     private @Nullable Vote written;
@@ -46,12 +47,13 @@ final class VoteCopy {
     }
 
     /** The vote that Ratis keeps in {@code currentDirectory}; the copy lies beside that folder. */
-    VoteCopy(Path currentDirectory) {
+    VoteCopy(Path currentDirectory, SegmentNames.Forcing forcing) {
+        this.forcing = forcing;
         this.original = currentDirectory.resolve("raft-meta");
         this.copy = currentDirectory.resolveSibling("vote.copy");
     }
 
-    /** Copies the vote if it has changed; returns when the copy is durable. */
+    /** Copies the vote if it has changed; returns when the original and the copy are durable. */
     synchronized void update() throws IOException {
         Vote now = readOriginal();
         if (now == null) {
@@ -60,6 +62,8 @@ final class VoteCopy {
         if (now.equals(written)) {
             return;
         }
+        // Ratis renames the original into place without syncing the directory.
+        forcing.force(original.resolveSibling("."));
         Path fresh = copy.resolveSibling(copy.getFileName() + ".new");
         try (FileChannel channel = FileChannel.open(
                 fresh, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
@@ -70,7 +74,7 @@ final class VoteCopy {
             channel.force(true);
         }
         Files.move(fresh, copy, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        DurableFiles.force(copy.resolveSibling("."));
+        forcing.force(copy.resolveSibling("."));
         written = now;
     }
 

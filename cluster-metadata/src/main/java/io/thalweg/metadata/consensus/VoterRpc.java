@@ -19,8 +19,8 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 
-/** Ratis' gRPC services, told of peers by name. Everything else goes straight through. */
-record VoterRpc(GrpcServicesImpl services, VoterNames names) implements GrpcServices {
+/** Ratis' gRPC services, told of peers by name. Vote requests go through {@link Elections}. */
+record VoterRpc(GrpcServicesImpl services, VoterNames names, Elections elections) implements GrpcServices {
 
     @Override
     public void addRaftPeers(Collection<RaftPeer> peers) {
@@ -44,7 +44,7 @@ record VoterRpc(GrpcServicesImpl services, VoterNames names) implements GrpcServ
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-        return services.requestVote(request);
+        return elections.send(request, () -> services.requestVote(request));
     }
 
     @Override
@@ -95,6 +95,7 @@ record VoterRpc(GrpcServicesImpl services, VoterNames names) implements GrpcServ
             services.close();
         } finally {
             names.close();
+            elections.close();
         }
     }
 }

@@ -9,22 +9,25 @@ import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.thirdparty.io.grpc.Context;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ratis' gRPC, but for TLS, the addresses of voters ({@link VoterNames}) and {@link SerialAppends}. Ratis makes an
- * instance by the name of the class.
+ * Ratis' gRPC, but for TLS, the addresses of voters ({@link VoterNames}), {@link Elections} and
+ * {@link SerialAppends}. Ratis makes an instance by the name of the class.
  */
 public final class VoterRpcType implements RpcType {
 
     private static final String NAMES = "thalweg.voter.names";
+    private static final String ELECTIONS = "thalweg.voter.elections";
     private static final String TLS = "thalweg.voter.tls";
 
     /** Called by Ratis. */
@@ -33,6 +36,10 @@ public final class VoterRpcType implements RpcType {
     /** Hands the names over to the factory of one Raft server. */
     static void setNames(Parameters parameters, VoterNames names) {
         parameters.put(NAMES, names, VoterNames.class);
+    }
+
+    static void setElections(Parameters parameters, Elections elections) {
+        parameters.put(ELECTIONS, elections, Elections.class);
     }
 
     /** Hands TLS over likewise; null for plaintext. */
@@ -55,21 +62,25 @@ public final class VoterRpcType implements RpcType {
     private static final class Factory extends GrpcFactory {
 
         private final VoterNames names;
+        private final Elections elections;
         private final @Nullable RaftTls tls;
         private final GrpcServices.Customizer guard;
 
         Factory(Parameters parameters) {
             super(parameters);
             this.names = parameters.getNonNull(NAMES, VoterNames.class);
+            this.elections = parameters.getNonNull(ELECTIONS, Elections.class);
             this.tls = parameters.get(TLS, RaftTls.class);
             this.guard = GrpcConfigKeys.Server.servicesCustomizer(parameters);
         }
 
         @Override
         public GrpcServices newRaftServerRpc(RaftServer server) {
-            RaftServer serial = SerialAppends.before(server);
+            RaftServer serial = SerialAppends.before(server, elections);
             return new VoterRpc(
-                    tls == null ? (GrpcServicesImpl) super.newRaftServerRpc(serial) : secured(serial, tls), names);
+                    tls == null ? (GrpcServicesImpl) super.newRaftServerRpc(serial) : secured(serial, tls),
+                    names,
+                    elections);
         }
 
         private GrpcServicesImpl secured(RaftServer server, RaftTls with) {
@@ -92,6 +103,7 @@ public final class VoterRpcType implements RpcType {
         private static final long GRACE_MILLIS = 250;
 
         private static final long STAGING_CHECK_MILLIS = 500;
+        private static final long BACKLOG_CHECK_MILLIS = 20;
 
         Appender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
             super(server, state, follower);
@@ -125,6 +137,21 @@ public final class VoterRpcType implements RpcType {
                             scheduleStagingCheck();
                         }
                     });
+        }
+
+        /** Ratis misses the signal of a response that arrives just before it waits. */
+        @Override
+        public long getWaitTimeMs() {
+            boolean backlog = hasPendingDataRequests() && hasAppendEntries();
+            return Math.min(super.getWaitTimeMs(), backlog ? BACKLOG_CHECK_MILLIS : Long.MAX_VALUE);
+        }
+
+        /** While entries wait for a follower's disk, Ratis would send a heartbeat after each heartbeat response. */
+        @Override
+        public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
+                throws RaftLogIOException {
+            boolean early = heartbeat && hasPendingDataRequests() && getHeartbeatWaitTimeMs() > 0;
+            return early ? null : super.newAppendEntriesRequest(callId, heartbeat);
         }
 
         @Override

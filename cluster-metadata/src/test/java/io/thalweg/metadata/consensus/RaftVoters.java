@@ -53,6 +53,7 @@ final class RaftVoters implements AutoCloseable {
     private final ConsensusSettings.Snapshots snapshots;
     private ConsensusSettings.Timing timing =
             new ConsensusSettings.Timing(Duration.ofMillis(300), Duration.ofMillis(500), Duration.ofSeconds(2));
+    private final Map<Integer, VoterDisk> disks = new ConcurrentSkipListMap<>();
     private final SortedMap<Integer, RaftVoter> running = new ConcurrentSkipListMap<>();
 
     RaftVoters(Path directory, int count, ConsensusSettings.Snapshots snapshots) throws IOException {
@@ -79,6 +80,14 @@ final class RaftVoters implements AutoCloseable {
     static RaftVoters patient(Path directory, int places, int first) throws IOException {
         RaftVoters voters = new RaftVoters(directory, places, first, ConsensusSettings.Snapshots.DEFAULT);
         voters.timing = new ConsensusSettings.Timing(PATIENCE, PATIENCE.plusSeconds(1), PATIENCE);
+        return voters.startOrClose();
+    }
+
+    /** Three voters with a broker's default timeouts, whose every log flush depends on their {@link #disk}. */
+    static RaftVoters onFaultyDisks(Path directory) throws IOException {
+        RaftVoters voters = new RaftVoters(directory, 3, ConsensusSettings.Snapshots.DEFAULT);
+        voters.timing = new ConsensusSettings.Timing(Duration.ofMillis(600), Duration.ofMillis(900), PATIENCE);
+        voters.voters.forEach(voter -> voters.disk(voter.id()).interceptEveryFlush());
         return voters.startOrClose();
     }
 
@@ -141,7 +150,11 @@ final class RaftVoters implements AutoCloseable {
 
     /** Opens nothing yet. */
     RaftVoter create(int id) {
-        return new RaftVoter(settings(id), new Silent(), this::onFatal, OUTLOOK, System::nanoTime);
+        return new RaftVoter(settings(id), new Silent(), this::onFatal, OUTLOOK, System::nanoTime, disk(id));
+    }
+
+    VoterDisk disk(int id) {
+        return disks.computeIfAbsent(id, voter -> new VoterDisk());
     }
 
     private static VoterPeer firstPeer(Voter voter) {
@@ -274,6 +287,7 @@ final class RaftVoters implements AutoCloseable {
 
     @Override
     public void close() {
+        disks.values().forEach(VoterDisk::heal);
         Concurrently.forEach(all(), RaftVoter::closeAbruptly);
     }
 

@@ -24,6 +24,15 @@ class UnreadyLeaderTest {
     }
 
     @Test
+    void shouldWaitLongerAfterASlowVote() {
+        leader.allowFor(2_000);
+        leader.mustStepDown(true, false, 5, 0);
+
+        assertThat(leader.mustStepDown(true, false, 5, 8_999)).isFalse();
+        assertThat(leader.mustStepDown(true, false, 5, 9_000)).isTrue();
+    }
+
+    @Test
     void shouldGiveEachTermItsOwnTime() {
         leader.mustStepDown(true, false, 5, 0);
 

@@ -1,0 +1,78 @@
+package io.thalweg.metadata.consensus;
+
+import java.lang.reflect.Field;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.DivisionProperties;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.TimeDuration;
+
+/**
+ * Extends the time for which a candidate waits for votes, so that {@link Elections} can decide when to give up.
+ *
+ * <p>Ratis 3.3 uses the election timeout both to detect a silent leader and to limit an election. A vote takes four
+ * syncs, so with 300 ms syncs every vote would arrive too late. Ratis has no setting or hook for this, so this class
+ * accesses two private fields. If an upgrade removes them, no voter starts. Thread-safe.
+ */
+final class CandidateTimeout implements DivisionProperties {
+    static final long EXTENSION_MILLIS = 30_000;
+
+    private final DivisionProperties configured;
+    private final DivisionInfo info;
+    private final AtomicBoolean firstElection;
+
+    private CandidateTimeout(RaftServer.Division division, AtomicBoolean firstElection) {
+        this.configured = division.properties();
+        this.info = division.getInfo();
+        this.firstElection = firstElection;
+    }
+
+    /** Must be called before the server starts. */
+    static CandidateTimeout install(RaftServer.Division division) {
+        try {
+            AtomicBoolean first =
+                    (AtomicBoolean) field(division, "firstElectionSinceStartup").get(division);
+            CandidateTimeout timeout = new CandidateTimeout(division, first);
+            field(division, "divisionProperties").set(division, timeout);
+            return timeout;
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this version of Apache Ratis is not supported: use the bundled one", e);
+        }
+    }
+
+    private static Field field(RaftServer.Division division, String name) throws NoSuchFieldException {
+        Field field = division.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
+    }
+
+    /** Ends the short timeouts that Ratis uses after a start, which are not extended. */
+    void endStartup() {
+        firstElection.set(false);
+    }
+
+    @Override
+    public TimeDuration minRpcTimeout() {
+        return extended(configured.minRpcTimeout());
+    }
+
+    @Override
+    public TimeDuration maxRpcTimeout() {
+        return extended(configured.maxRpcTimeout());
+    }
+
+    private TimeDuration extended(TimeDuration timeout) {
+        return info.isCandidate() ? timeout.add(EXTENSION_MILLIS, TimeUnit.MILLISECONDS) : timeout;
+    }
+
+    @Override
+    public TimeDuration rpcSleepTime() {
+        return configured.rpcSleepTime();
+    }
+
+    @Override
+    public TimeDuration rpcSlownessTimeout() {
+        return configured.rpcSlownessTimeout();
+    }
+}
