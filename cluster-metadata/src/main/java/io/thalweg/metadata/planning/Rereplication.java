@@ -139,7 +139,7 @@ public final class Rereplication {
                     .max(Comparator.<BrokerId, Boolean>comparing(planned::equals)
                             .thenComparing(id -> left.getOrDefault(id, 0L)));
             if (target.isEmpty()) {
-                report(lost, "no spare broker reports enough free disk space. Add disk space or a broker");
+                report(lost, "the spare brokers lack disk space or do not respond. Check them, or add a broker");
             } else {
                 left.merge(target.get(), -size, Long::sum);
                 fitting.add(new PlannedMove(move.partition(), replaced(move.replicas(), planned, target.get())));
