@@ -367,8 +367,9 @@ test("a browser that calls by another name than loopback reads, and changes noth
 });
 
 test("a broker is demoted and restored", async () => {
+  await cluster.run("broker demote 2");
   await user.open("");
-  await user.submit("Demote broker 2", {}, "Demote");
+  await user.seesIn("Health", "broker 2 is degraded");
   await user.seesIn("Brokers", /degraded: operator/);
   await user.submit("Restore broker 2", {}, "Restore");
   await user.sees("Broker 2 is restored");

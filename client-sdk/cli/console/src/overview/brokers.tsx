@@ -83,7 +83,8 @@ const BROKERS: Column<Broker>[] = [
     kind: "controls",
     cell: (row) => (
       <>
-        <Drain {...row} /> <Demote {...row} />
+        {row.degradation && <Restore {...row} />}
+        <Drain {...row} />
       </>
     ),
   },
@@ -127,20 +128,14 @@ function Drain({ brokerId, state, leaders }: Broker) {
   );
 }
 
-function Demote({ brokerId, degradation }: Broker) {
-  const demote = !degradation;
-  const label = demote ? "Demote" : "Restore";
+function Restore({ brokerId }: Broker) {
   const apply = async () => {
-    const { leadersLeft } = await call("AdminService/DemoteBroker", { brokerId, demote });
-    return `Broker ${brokerId} is ${demote ? `degraded, and leads ${plural(leadersLeft, "partition")}` : "restored"}`;
+    await call("AdminService/DemoteBroker", { brokerId, demote: false });
+    return `Broker ${brokerId} is restored`;
   };
   return (
-    <Change label={label} title={`${label} broker ${brokerId}`} apply={apply}>
-      <p>
-        {demote
-          ? "Wherever other brokers can replace it, this broker stops leading and leaves the in-sync sets until you restore it."
-          : "The broker may rejoin the in-sync sets and lead partitions again. A fault that persists slows clients again."}
-      </p>
+    <Change label="Restore" title={`Restore broker ${brokerId}`} apply={apply}>
+      <p>The broker may rejoin the in-sync sets and lead partitions. A fault that persists slows clients again.</p>
     </Change>
   );
 }

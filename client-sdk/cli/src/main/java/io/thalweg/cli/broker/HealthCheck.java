@@ -131,10 +131,11 @@ public final class HealthCheck implements Callable<Integer> {
                     + names(cluster.offline(), cluster.offlinePartitions())
                     + "; run `thalweg partition describe` to see the state of their replicas");
         }
+        // Causes precede this symptom, because the console shows only the first problem until it is expanded.
+        problems.addAll(health.problems());
         if (cluster.underReplicatedPartitions() > 0) {
             problems.add(cluster.underReplicatedPartitions() + " partitions have fewer in-sync replicas than replicas");
         }
-        problems.addAll(health.problems());
         return List.copyOf(problems);
     }
 
