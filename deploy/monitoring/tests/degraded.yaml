@@ -66,3 +66,23 @@ tests:
             exp_annotations:
               summary: "Too many producer_ids, most from client 'p-9' of user 'shop' at h."
               runbook: docs/operations/alerts.md#thalwegclientoveruse
+
+  - interval: 1m
+    input_series:
+      - series: thalweg_memory_bytes{job="thalweg", instance="b1", part="groups"}
+        values: 50 71x10
+      - series: thalweg_memory_limit_bytes{job="thalweg", instance="b1", part="groups"}
+        values: 100x10
+      - series: thalweg_memory_bytes{job="thalweg", instance="b1", part="producers"}
+        values: 100x10
+      - series: thalweg_memory_limit_bytes{job="thalweg", instance="b1", part="producers"}
+        values: 100x10
+    alert_rule_test:
+      - {alertname: ThalwegClientStateNearLimit, eval_time: 5m, exp_alerts: []}
+      - alertname: ThalwegClientStateNearLimit
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: thalweg, instance: b1, part: groups}
+            exp_annotations:
+              summary: b1 will soon reject new groups.
+              runbook: docs/operations/alerts.md#thalwegclientstatenearlimit

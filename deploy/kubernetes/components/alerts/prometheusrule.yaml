@@ -133,6 +133,13 @@ spec:
               {{- range printf "topk(1, thalweg_client_top_events{job=%q,kind=%q})" $labels.job $labels.kind | query }},
               most from client '{{ .Labels.client_id }}' of user '{{ .Labels.user }}' at {{ .Labels.address }}{{ end }}.
             runbook: docs/operations/alerts.md#thalwegclientoveruse
+        - alert: ThalwegClientStateNearLimit
+          expr: thalweg_memory_bytes{part=~"groups|members|queues"} / thalweg_memory_limit_bytes > 0.7
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: "{{ $labels.instance }} will soon reject new {{ $labels.part }}."
+            runbook: docs/operations/alerts.md#thalwegclientstatenearlimit
         - alert: ThalwegTransactionOpenTooLong
           expr: >-
             max by (job) (thalweg_transactions_oldest_age_seconds) > 900
