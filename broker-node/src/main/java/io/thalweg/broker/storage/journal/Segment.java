@@ -169,12 +169,7 @@ final class Segment {
      */
     Path endAsTable() throws IOException {
         try (FileChannel table = FileChannel.open(file.path(), StandardOpenOption.WRITE)) {
-            ByteBuffer end = TableEnd.of(batches, size);
-            long place = size;
-            while (end.hasRemaining()) {
-                place += table.write(end, place);
-            }
-            table.truncate(place);
+            table.truncate(TableEnd.append(table, batches, size));
             table.force(true);
         }
         return file.path();

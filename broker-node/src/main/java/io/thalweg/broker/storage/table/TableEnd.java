@@ -1,7 +1,9 @@
 package io.thalweg.broker.storage.table;
 
 import io.thalweg.broker.record.SumOfParts;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,12 +49,17 @@ public final class TableEnd {
 
     private static final int PROPERTIES_BYTES = 2_000;
 
+    /** The batches whose index {@link #append} writes at once, about 700 KB. A multiple of {@link #PART}. */
+    private static final int BATCHES_PER_WRITE = 128 * PART;
+
     private final SumOfParts sum = new SumOfParts();
     private final BatchBlocks blocks;
     private final LongUnaryOperator keys;
     private final long place;
     private final ByteBuffer end;
     private final List<Handle> parts = new ArrayList<>();
+    /** The bytes that have left the buffer. */
+    private long flushed;
 
     /** Where a block lies, and how long it is without its trailer. */
     private record Handle(long place, long length) {
@@ -66,12 +73,12 @@ public final class TableEnd {
         }
     }
 
-    private TableEnd(BatchBlocks blocks, LongUnaryOperator keys, long place) {
+    private TableEnd(BatchBlocks blocks, LongUnaryOperator keys, long place, long maxBuffered) {
         this.blocks = blocks;
         this.keys = keys;
         this.place = place;
         long count = blocks.next() - blocks.first();
-        end = ByteBuffer.allocate(Math.toIntExact((count + count / PART + 1) * MOST_ENTRY_BYTES
+        end = ByteBuffer.allocate(Math.toIntExact((Math.min(count, maxBuffered) + count / PART + 1) * MOST_ENTRY_BYTES
                 + (count / PART + 2) * (Integer.BYTES + Block.TRAILER_BYTES)
                 + PROPERTIES_BYTES));
     }
@@ -88,13 +95,42 @@ public final class TableEnd {
 
     /** @param keys maps the number of each block to its key */
     static ByteBuffer of(BatchBlocks blocks, LongUnaryOperator keys, long place) {
-        return new TableEnd(blocks, keys, place).write().flip();
+        TableEnd table = new TableEnd(blocks, keys, place, Long.MAX_VALUE);
+        table.addParts(blocks.first(), blocks.next());
+        return table.complete().flip();
     }
 
-    private ByteBuffer write() {
-        for (long from = blocks.first(); from < blocks.next(); from += PART) {
-            parts.add(part(from, Math.min(blocks.next(), from + PART)));
+    /**
+     * Writes the bytes of {@link #of} in order, with a bounded buffer: tiny batches make an index of 10 MB.
+     *
+     * @return the size of the table
+     */
+    public static long append(FileChannel file, BatchBlocks blocks, long place) throws IOException {
+        TableEnd table = new TableEnd(blocks, LongUnaryOperator.identity(), place, BATCHES_PER_WRITE);
+        for (long from = blocks.first(); from < blocks.next(); from += BATCHES_PER_WRITE) {
+            table.flush(file);
+            table.addParts(from, Math.min(blocks.next(), from + BATCHES_PER_WRITE));
         }
+        table.complete();
+        table.flush(file);
+        return place + table.flushed;
+    }
+
+    private void flush(FileChannel file) throws IOException {
+        end.flip();
+        while (end.hasRemaining()) {
+            flushed += file.write(end, place + flushed);
+        }
+        end.clear();
+    }
+
+    private void addParts(long first, long next) {
+        for (long from = first; from < next; from += PART) {
+            parts.add(part(from, Math.min(next, from + PART)));
+        }
+    }
+
+    private ByteBuffer complete() {
         Handle index = indexOfParts();
         Handle properties = named(properties(index));
         Handle names = named(Map.of("rocksdb.properties", bytes(properties)));
@@ -159,7 +195,7 @@ public final class TableEnd {
             end.putInt(Integer.reverseBytes(restart));
         }
         end.putInt(Integer.reverseBytes(restarts.length));
-        Handle handle = new Handle(place + begin, end.position() - begin);
+        Handle handle = new Handle(place + flushed + begin, end.position() - begin);
         sum.clear();
         Block.end(end, begin, sum);
         return handle;

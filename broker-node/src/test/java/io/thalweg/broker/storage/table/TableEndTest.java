@@ -9,6 +9,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,6 +48,11 @@ final class TableEndTest {
         Path file = table(count, 3_000);
 
         assertReadable(file, count, 3_000);
+    }
+
+    @Test
+    void shouldWriteALargeIndexInSeveralPieces() throws Exception {
+        assertReadable(table(33_000, 200), 33_000, 200);
     }
 
     @Test
@@ -194,7 +201,12 @@ final class TableEndTest {
         int length = bytes.remaining();
         bytes.get(whole, 0, length);
         end.get(whole, length, end.remaining());
-        return Files.write(folder.resolve("table"), whole);
+        Path file = Files.write(folder.resolve("table"), Arrays.copyOf(whole, length));
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            assertThat(TableEnd.append(channel, blocks, length)).isEqualTo(whole.length);
+        }
+        assertThat(Arrays.mismatch(Files.readAllBytes(file), whole)).isNegative();
+        return file;
     }
 
     private static byte[] key(long position) {
