@@ -13,6 +13,11 @@ public final class TailCache {
      */
     static final int FOLLOWER_SHARE = 16;
 
+    /** Each batch also costs about 130 bytes of objects, so the number of tiny batches has its own limit. */
+    private static final int MIN_AVERAGE_BATCH_BYTES = 256;
+
+    private static final int MIN_BATCH_LIMIT = 1_024;
+
     private final long bytesPerPartition;
     private final long bytesTotal;
     private final Object lock = new Object();
@@ -106,7 +111,8 @@ public final class TailCache {
     /** The batch to go next, or null; also null while another thread is about to report it as dropped. */
     private @Nullable TailBatch overflow() {
         synchronized (lock) {
-            return bytes > bytesTotal && oldest != null && !oldest.isDropped() ? oldest : null;
+            boolean tooMany = batches > Math.max(MIN_BATCH_LIMIT, bytesTotal / MIN_AVERAGE_BATCH_BYTES);
+            return (bytes > bytesTotal || tooMany) && oldest != null && !oldest.isDropped() ? oldest : null;
         }
     }
 }

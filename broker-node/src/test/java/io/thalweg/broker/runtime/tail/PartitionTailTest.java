@@ -27,6 +27,21 @@ final class PartitionTailTest {
     }
 
     @Test
+    void shouldLimitTheNumberOfTinyBatches() {
+        TailCache cache = new TailCache(1 << 20, 1 << 20);
+        PartitionTail tail = filled(cache, 0);
+
+        for (int offset = 0; offset < 10_000; offset++) {
+            RecordBatch tiny =
+                    new BatchBuilder(SEED).add(new byte[0], new byte[1], 0).build();
+            tiny.stamp(offset, 5, 0);
+            tail.append(tiny);
+        }
+
+        assertThat(cache.batches()).isEqualTo(4_096);
+    }
+
+    @Test
     void shouldServeAtLeastOneBatchHoweverSmallTheBound() {
         // given
         PartitionTail tail = filled(new TailCache(100L * LENGTH, 100L * LENGTH), 10);
