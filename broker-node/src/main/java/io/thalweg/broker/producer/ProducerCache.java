@@ -15,6 +15,9 @@ public final class ProducerCache {
     private static final int ROW_BYTES = 200;
     private static final int BATCH_BYTES = 68;
 
+    /** Odd, so that its multiples are distinct. */
+    private static final long OWNER_SPREAD = 0x9e3779b97f4a7c15L;
+
     private record Key(long owner, long producerId) {}
 
     private final long limitBytes;
@@ -63,7 +66,8 @@ public final class ProducerCache {
 
         /** Returns an unused key space. The rows of an abandoned one are evicted like any unused rows. */
         long newOwner() {
-            return ++owners;
+            // Sequential owners and sequential producer ids would give colliding hash codes.
+            return ++owners * OWNER_SPREAD;
         }
 
         Optional<ProducerState> get(long owner, long producerId, Supplier<Optional<ProducerState>> loader) {

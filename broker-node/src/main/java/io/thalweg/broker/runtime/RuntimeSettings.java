@@ -55,9 +55,9 @@ public record RuntimeSettings(
         }
     }
 
-    /** The heap budget for producer rows: normally an eighth of the heap, up to 256 MiB. */
+    /** The heap budget for producer rows: normally a sixteenth of the heap, as for the tails. */
     public long producerBytes() {
-        return 2 * tailBytesTotal;
+        return tailBytesTotal;
     }
 
     /** The same with another bound on what goes to followers that catch up. */

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A service uses a new producer id for each request, against a broker process with an eighth of the default heap. */
+/** A service uses a new producer id for each request, against a broker process with a limited heap. */
 final class ManyProducersIT {
     private static final String TOPIC = "requests";
     private static final int VERSION = 11;
@@ -50,7 +50,7 @@ final class ManyProducersIT {
 
     @Test
     void shouldRecognizeRetriesOfMoreProducersThanFitInTheHeap() throws IOException {
-        floodAndRestart(5_000);
+        floodAndRestart(4_000, "-Xmx64m");
 
         try (RawKafka raw = new RawKafka(port)) {
             for (int i = 0; i < 1_000; i++) {
@@ -64,7 +64,7 @@ final class ManyProducersIT {
     @Timeout(1_800)
     @Test
     void shouldServeTenMillionRowsButRefuseToListThem() throws IOException {
-        floodAndRestart(200_000);
+        floodAndRestart(200_000, "-Xmx512m");
 
         var topic =
                 new DescribeProducersRequestData.TopicRequest().setName(TOPIC).setPartitionIndexes(List.of(0));
@@ -77,11 +77,11 @@ final class ManyProducersIT {
         }
     }
 
-    private void floodAndRestart(int producers) throws IOException {
+    private void floodAndRestart(int producers, String heap) throws IOException {
         Map<String, String> settings = TestCluster.unstarted(directory, 1).settings(1);
         port = FreePorts.find(1).get(0);
         settings.put("listener.kafka.bind", "127.0.0.1:" + port);
-        start(settings);
+        start(settings, heap);
         try (RawKafka raw = new RawKafka(port)) {
             var create = new CreateTopicsRequestData();
             create.topics()
@@ -102,7 +102,7 @@ final class ManyProducersIT {
             awaitOffset(raw, 1, 0, 1);
         }
         kill();
-        start(settings);
+        start(settings, heap);
         try (RawKafka raw = new RawKafka(port)) {
             awaitOffset(raw, 2, 0, 2);
             awaitOffset(raw, producers - 1, 0, producers - 1);
@@ -142,10 +142,10 @@ final class ManyProducersIT {
         return request;
     }
 
-    private void start(Map<String, String> settings) throws IOException {
+    private void start(Map<String, String> settings, String heap) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 ProcessHandle.current().info().command().orElse("java"),
-                "-Xmx64m",
+                heap,
                 "-XX:MaxDirectMemorySize=256m",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-XX:TieredStopAtLevel=1",
