@@ -11,6 +11,7 @@ import io.thalweg.broker.rpc.RequestListener;
 import io.thalweg.broker.rpc.access.AccessEndpoint;
 import io.thalweg.broker.rpc.admin.AdminEndpoint;
 import io.thalweg.broker.rpc.admin.FreshImages;
+import io.thalweg.broker.rpc.admin.LocalSignals;
 import io.thalweg.broker.rpc.admin.MetadataChanges;
 import io.thalweg.broker.rpc.admin.PlacedTopics;
 import io.thalweg.broker.rpc.admin.SecurityCensus;
@@ -195,7 +196,7 @@ final class ClientServices {
                 sources.membership().voters(),
                 planning(),
                 sources.membership().channels(),
-                sources.membership().channels(),
+                new LocalSignals(sources.membership()::diskDelayMillis, authorization.activity()),
                 sources.metadataLeader(),
                 listenerName);
     }

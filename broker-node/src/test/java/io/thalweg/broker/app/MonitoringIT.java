@@ -9,7 +9,9 @@ import io.thalweg.broker.net.certificate.CertificateRequest;
 import io.thalweg.broker.net.certificate.LocalAuthority;
 import io.thalweg.broker.security.authentication.jwt.TestIssuer;
 import io.thalweg.broker.security.quota.ClientEvent;
+import io.thalweg.proto.v1.AdminServiceGrpc;
 import io.thalweg.proto.v1.BrokerStatistics;
+import io.thalweg.proto.v1.DescribeClusterRequest;
 import io.thalweg.proto.v1.DescribeLagRequest;
 import io.thalweg.proto.v1.DescribeLagResponse;
 import io.thalweg.proto.v1.DescribeStatisticsRequest;
@@ -255,6 +257,12 @@ final class MonitoringIT {
             for (int i = 0; i < ClientEvent.PRODUCER_IDS.threshold(); i++) {
                 producers.initProducer(InitProducerRequest.getDefaultInstance());
             }
+            var health =
+                    DescribeClusterRequest.newBuilder().setCheckHealth(true).build();
+            soon(() -> assertThat(AdminServiceGrpc.newBlockingStub(cluster.channel(2))
+                            .describeCluster(health)
+                            .getWarningsList())
+                    .anyMatch(warning -> warning.startsWith("on broker 1") && warning.contains("new producer ids")));
         }
 
         soon(() -> assertThat(named)

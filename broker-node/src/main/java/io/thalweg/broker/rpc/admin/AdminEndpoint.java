@@ -12,7 +12,6 @@ import io.thalweg.broker.rpc.StatusMapper;
 import io.thalweg.broker.rpc.cluster.ImageAnswers;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.link.MetadataLink;
-import io.thalweg.broker.security.quota.ClientActivity;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
@@ -161,31 +160,6 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
             view.subscribe(new PartitionJournal(
                     self, view.image(), CompletableFuture.delayedExecutor(JOURNAL_MILLIS, TimeUnit.MILLISECONDS)));
         }
-    }
-
-    /** Creates a service whose health check reports neither disk delays nor clients. */
-    public AdminEndpoint(
-            SecurityCensus security,
-            ImageView view,
-            PartitionAccess partitions,
-            MetadataLink metadata,
-            VoterGateway voters,
-            TopicPlanning planning,
-            LeaderAsker leaders,
-            ReplicaAsker replicas,
-            IntSupplier metadataLeader,
-            String listener) {
-        this(
-                security,
-                view,
-                partitions,
-                metadata,
-                voters,
-                planning,
-                leaders,
-                new LocalSignals(() -> 0, new ClientActivity(() -> 0)),
-                metadataLeader,
-                listener);
     }
 
     @Override
