@@ -90,6 +90,25 @@ final class QueueCommandsIT {
     }
 
     @Test
+    void shouldDeleteUnusedGroupsAndQueuesByPrefix() {
+        fill("jobs");
+        source.commit("job-1", "jobs", 1);
+        source.commit("jobless", "jobs", 1);
+        source.run("queue alter job-2 --config order=key").ended(0);
+        receive(source, "job-3", "jobs", 1);
+
+        source.run("group delete job- --yes").ended(2, "requires --prefix");
+        source.run("group delete job- --prefix").ended(0, "\"applied\":false,\"groups\":[\"job-1\"]");
+        text("group delete job- --prefix --yes").ended(0, "1 deleted, 0 in use");
+        source.run("queue delete job- --prefix --yes").ended(0, "\"inUse\":[\"job-3\"]");
+
+        source.run("group describe job-1").ended(3);
+        source.run("queue describe job-2").ended(3);
+        source.run("group delete jobless").ended(0);
+        text("queue delete job- --prefix --force --yes").ended(0, "1 deleted");
+    }
+
+    @Test
     void shouldExplainMistakes() {
         fill("wrong");
         source.run("topic create table --config cleanup.policy=compact").ended(0);

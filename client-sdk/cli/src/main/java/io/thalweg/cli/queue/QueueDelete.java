@@ -1,5 +1,7 @@
 package io.thalweg.cli.queue;
 
+import io.thalweg.cli.option.PrefixDeletion;
+import java.util.List;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Json;
@@ -24,6 +26,9 @@ final class QueueDelete implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
+@Mixin
+private final PrefixDeletion byPrefix = new PrefixDeletion();
+
     @Parameters(paramLabel = "GROUP", description = "the name of the queue's share group")
     private String name = "";
 
@@ -36,7 +41,13 @@ final class QueueDelete implements Callable<Integer> {
 
     @Override
     public Integer call() {
+boolean many = byPrefix.isRequested(name);
         try (var client = cluster.connect("queue-delete")) {
+if (many) {
+List<String> names = cluster.await(client.admin().queues().listNames());
+byPrefix.run(name, names, queue -> client.admin().queues().delete(queue, force), cluster, output, terminal);
+return 0;
+}
             cluster.await(client.admin().queues().delete(name, force));
             output.print(
                     terminal, () -> Json.object("group", name, "deleted", true), () -> "queue " + name + " deleted\n");
