@@ -2,6 +2,8 @@ package io.thalweg.broker.app;
 
 import io.grpc.BindableService;
 import io.thalweg.broker.membership.ProcessClock;
+import io.thalweg.broker.metrics.MemoryMeters;
+import io.thalweg.broker.metrics.MetricsRegistry;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.group.CoordinatorTopic;
 import io.thalweg.broker.rpc.group.GroupEndpoint;
@@ -10,6 +12,8 @@ import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.group.GroupAccess;
 import io.thalweg.broker.runtime.group.GroupCoordinators;
 import io.thalweg.broker.runtime.group.TransactionPorts;
+import io.thalweg.broker.runtime.group.memory.StateKind;
+import io.thalweg.broker.runtime.group.memory.StatePool;
 import io.thalweg.broker.runtime.link.CommittedApplierFactory;
 import io.thalweg.metadata.model.BrokerId;
 import java.util.Map;
@@ -27,7 +31,9 @@ final class NodeGroups {
     NodeGroups(ImageView view, ProcessClock clock) {
         this.view = view;
         this.coordinators = new GroupCoordinators(
-                view::image, () -> TimeUnit.NANOSECONDS.toMillis(clock.nanos().getAsLong()));
+                view::image,
+                () -> TimeUnit.NANOSECONDS.toMillis(clock.nanos().getAsLong()),
+                Runtime.getRuntime().maxMemory());
         view.subscribe(coordinators::onImage);
     }
 
@@ -46,6 +52,13 @@ final class NodeGroups {
     /** Enables transactions; called before the first image arrives. */
     void connect(TransactionPorts ports) {
         coordinators.connect(ports);
+    }
+
+    void addMeters(MetricsRegistry metrics) {
+        for (StateKind kind : StateKind.values()) {
+            StatePool pool = coordinators.memory().pool(kind);
+            MemoryMeters.register(metrics, kind.label(), pool::usedBytes, pool.limitBytes());
+        }
     }
 
     PartitionAccess partitions() {

@@ -43,6 +43,7 @@ import io.thalweg.proto.v1.TopicLag;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -127,8 +128,7 @@ final class NodeStatistics {
             metrics.removeDeprecated();
         }
         metrics.add(topics);
-        metrics.add(new LagMeters(
-                () -> census.coordinatedBy(self).thenApply(groups -> sample(groups, limit)), limit, SCRAPE_PATIENCE));
+        metrics.add(new LagMeters(() -> sample(census, self, limit), limit, SCRAPE_PATIENCE));
         StoreMeters.register(metrics, store);
         RoomMeters.diskSize(metrics, fileSystem::totalBytes);
         view.subscribe(new ClusterMeters(metrics, view::image, clock.nanos())::onImage);
@@ -188,8 +188,12 @@ final class NodeStatistics {
         return statistics.build();
     }
 
-    private static LagSample sample(List<GroupLag> groups, SeriesLimit limit) {
+    private static CompletableFuture<LagSample> sample(LagCensus census, BrokerId self, SeriesLimit limit) {
         LagSample sample = new LagSample(limit);
+        return census.coordinatedBy(self, page -> add(page, sample)).thenApply(done -> sample);
+    }
+
+    private static void add(List<GroupLag> groups, LagSample sample) {
         for (GroupLag group : groups) {
             sample.addGroup(group.getGroup(), group.getMembers());
             for (TopicLag topic : group.getTopicsList()) {
@@ -201,6 +205,5 @@ final class NodeStatistics {
                                 group.getGroup(), topic.getTopic(), one.getPartition(), one.getLag()));
             }
         }
-        return sample;
     }
 }

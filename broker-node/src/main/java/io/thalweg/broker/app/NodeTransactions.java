@@ -56,6 +56,7 @@ final class NodeTransactions implements AutoCloseable {
         view.subscribe((image, changes) -> router.onImage(image));
         long interval = TransactionRouter.EXPIRY_INTERVAL_MILLIS;
         timer.scheduleWithFixedDelay(router::expire, interval, interval, TimeUnit.MILLISECONDS);
+        groups.addMeters(metrics);
         metrics.bind(new TransactionMeters(groups.access().transactions()::figures, this::led, clock.wallMillis()));
     }
 

@@ -32,9 +32,12 @@ final class ConsumerGroup {
     private final GroupId id;
     private final ReadRights rights;
     private final SortedMap<MemberId, GroupMember> members = new TreeMap<>();
-    private final SortedMap<PartitionId, CommittedOffset> offsets = new TreeMap<>(PartitionOrder.BY_TOPIC_AND_INDEX);
+    private SortedMap<PartitionId, CommittedOffset> offsets = new TreeMap<>(PartitionOrder.BY_TOPIC_AND_INDEX);
     private final Map<MemberId, Session> sessions = new HashMap<>();
     private final Map<MemberId, HeartbeatSession> heartbeats = new HashMap<>();
+
+    /** Whether a description refers to {@link #offsets}, which must then be copied before a change. */
+    private boolean offsetsShared;
 
     private long heartbeatBytes;
     /** Whether the group has had heartbeat members, and no classic ones since. */
@@ -94,11 +97,23 @@ final class ConsumerGroup {
         }
     }
 
-    /** A copy of the offsets, without the negative ones. */
+    /** A snapshot of the offsets, without the negative ones. Copy-on-write keeps a list of all groups small. */
     SortedMap<PartitionId, CommittedOffset> positions() {
+        if (offsets.values().stream().allMatch(CommittedOffset::isPosition)) {
+            offsetsShared = true;
+            return offsets();
+        }
         SortedMap<PartitionId, CommittedOffset> positions = new TreeMap<>(offsets);
         positions.values().removeIf(offset -> !offset.isPosition());
         return positions;
+    }
+
+    private SortedMap<PartitionId, CommittedOffset> writableOffsets() {
+        if (offsetsShared) {
+            offsets = new TreeMap<>(offsets);
+            offsetsShared = false;
+        }
+        return offsets;
     }
 
     GroupState state() {
@@ -138,7 +153,7 @@ final class ConsumerGroup {
     }
 
     void restore(PartitionId partition, CommittedOffset offset) {
-        offsets.put(partition, offset);
+        writableOffsets().put(partition, offset);
     }
 
     void put(GroupMember member, DecisionBuilder decision) {
@@ -157,13 +172,13 @@ final class ConsumerGroup {
         if (offset.equals(CommittedOffset.REMOVAL)) {
             forgetOffset(partition, decision);
         } else {
-            offsets.put(partition, offset);
+            writableOffsets().put(partition, offset);
             decision.put(id, partition, offset);
         }
     }
 
     void forgetOffset(PartitionId partition, DecisionBuilder decision) {
-        offsets.remove(partition);
+        writableOffsets().remove(partition);
         decision.remove(id, partition);
     }
 

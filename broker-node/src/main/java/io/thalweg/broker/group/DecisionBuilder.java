@@ -40,6 +40,10 @@ final class DecisionBuilder {
                 .formatted(group, member.id().value(), origin.clientId(), origin.host(), user, what));
     }
 
+    void note(String line) {
+        notes.add(line);
+    }
+
     void add(GroupDecision other) {
         other.rows().forEach(this::row);
         effects.addAll(other.effects());

@@ -17,6 +17,7 @@ public record GroupRejection(Reason reason, String message, Map<String, String> 
         GROUP_NOT_FOUND,
         GROUP_NOT_EMPTY,
         WRONG_GROUP_TYPE,
+        OVERLOADED,
         TOPIC_NOT_FOUND,
         PARTITION_OUT_OF_RANGE
     }

@@ -92,6 +92,10 @@ public final class GroupShard {
 
     /** The topics that exist now. Assignments follow; new topics and added partitions are read from their start. */
     public GroupDecision onCatalog(List<TopicShape> topics) {
+        return onCatalog(topics, StateBudget.UNLIMITED);
+    }
+
+    public GroupDecision onCatalog(List<TopicShape> topics, StateBudget budget) {
         Map<TopicId, TopicShape> before = catalog;
         catalog = new LinkedHashMap<>();
         topicsByName = new HashMap<>();
@@ -101,7 +105,7 @@ public final class GroupShard {
         }
         var decision = new DecisionBuilder();
         if (hasCatalog) {
-            topics.forEach(topic -> startAddedPartitions(topic, before.get(topic.id()), decision));
+            topics.forEach(topic -> startAddedPartitions(topic, before.get(topic.id()), budget, decision));
         } else {
             groups.values().forEach(group -> group.startUnassignedPartitions(topics, decision));
         }
@@ -110,15 +114,14 @@ public final class GroupShard {
         return decision.build();
     }
 
-    private void startAddedPartitions(TopicShape topic, @Nullable TopicShape before, DecisionBuilder decision) {
+    private void startAddedPartitions(
+            TopicShape topic, @Nullable TopicShape before, StateBudget budget, DecisionBuilder decision) {
         int had = before == null ? 0 : before.partitions();
         if (topic.partitions() > had) {
             classic.ids().stream()
                     .filter(id -> classic.subscribed(id).orElse(Set.of()).contains(topic.name()))
                     .forEach(id -> group(id).grown(topic, had, decision));
-            groups.values().stream()
-                    .filter(group -> group.reads(topic))
-                    .forEach(group -> group.grown(topic, had, decision));
+            TopicExpansion.start(topic, had, groups.values(), classic, budget, decision);
         }
     }
 
@@ -432,6 +435,17 @@ public final class GroupShard {
         return classic.size(groupId) + (group == null ? 0 : group.members().size());
     }
 
+    /** Whether the group has a member, other than a classic one, with this id or this static id. */
+    public boolean hasMember(GroupId groupId, MemberId member, String staticId) {
+        ConsumerGroup group = groups.get(groupId);
+        return group != null && (group.member(member) != null || group.staticMember(staticId) != null);
+    }
+
+    public @Nullable CommittedOffset offset(GroupId groupId, PartitionId partition) {
+        ConsumerGroup group = groups.get(groupId);
+        return group == null ? null : group.offsets().get(partition);
+    }
+
     /** Whether the group has a committed position. */
     public boolean hasOffsets(GroupId groupId) {
         ConsumerGroup group = groups.get(groupId);
@@ -443,12 +457,13 @@ public final class GroupShard {
         return exists(groupId) ? description(groupId) : null;
     }
 
-    /** The wanted groups of this shard, by name. */
-    public List<GroupDescription> describeAll(Predicate<GroupId> wanted) {
+    /** The first wanted groups of this shard, by name. */
+    public List<GroupDescription> describeAll(Predicate<GroupId> wanted, int limit) {
         return Stream.concat(groups.keySet().stream(), classic.ids().stream())
                 .filter(wanted)
                 .sorted()
                 .distinct()
+                .limit(limit)
                 .map(this::description)
                 .collect(Collectors.toList());
     }

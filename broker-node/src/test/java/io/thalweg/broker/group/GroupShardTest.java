@@ -51,7 +51,7 @@ class GroupShardTest {
     @Test
     void shouldDescribeAMomentThatLaterCommitsDoNotChange() {
         shard.onReset(GROUP, Map.of(new PartitionId(ORDERS.id(), 0), AT_7));
-        GroupDescription before = shard.describeAll(any -> true).get(0);
+        GroupDescription before = shard.describeAll(any -> true, 10).get(0);
 
         shard.onReset(GROUP, Map.of(new PartitionId(ORDERS.id(), 1), AT_7));
 
@@ -225,7 +225,7 @@ class GroupShardTest {
 
         // then
         assertThat(reasonOf(claimed)).isEqualTo(Reason.UNKNOWN_MEMBER);
-        assertThat(shard.describeAll(any -> true)).isEmpty();
+        assertThat(shard.describeAll(any -> true, 10)).isEmpty();
     }
 
     private static void isReplaced(GroupRejection reason) {

@@ -116,6 +116,36 @@ final class StatisticsIT {
     }
 
     @Test
+    void shouldPageThroughACrowdedCoordinatorPartition() {
+        List<String> names = IntStream.range(0, 100_000)
+                .mapToObj(number -> "a-" + number)
+                .filter(name -> coordinatorPartition(name) == 0)
+                .limit(200)
+                .sorted()
+                .toList();
+        String last = names.get(names.size() - 1);
+        names.stream()
+                .map(name -> admin.applyReset(new OffsetPlan(
+                        name, Map.of(), Map.of(new TopicPartition(name.equals(last) ? "orders" : "secret", 0), 0L))))
+                .toList()
+                .forEach(CompletableFuture::join);
+
+        assertThat(whole(admin, LagQuery.all()))
+                .map(GroupLag::group)
+                .containsAll(names)
+                .contains("billing")
+                .doesNotHaveDuplicates();
+        assertThat(whole(admin, LagQuery.ofTopic("orders")))
+                .map(GroupLag::group)
+                .contains(last, "billing");
+    }
+
+    /** FNV-1a modulo 64. */
+    private static int coordinatorPartition(String group) {
+        return group.chars().reduce(0x811c9dc5, (hash, next) -> (hash ^ next) * 0x01000193) & 63;
+    }
+
+    @Test
     void shouldCountWhatWasProduced() {
         ClusterStatistics all = await().atMost(Duration.ofMinutes(1))
                 .until(

@@ -81,6 +81,11 @@ public final class ClassicShard {
         return decision.build();
     }
 
+    /** Whether this is the first request of a member that replaces no other. */
+    public boolean isFirstJoin(ClassicJoin join) {
+        return join.memberId().isEmpty() && groups.get(join.group()).members().find(join.identity()) == null;
+    }
+
     private Optional<JoinRule.Refusal> refusal(ClassicJoin join, ClassicGroup group) {
         if (shard.isShareGroup(group.id())) {
             return Optional.of(SHARE_GROUP);

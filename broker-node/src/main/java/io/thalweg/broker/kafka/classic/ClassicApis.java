@@ -58,7 +58,7 @@ public final class ClassicApis {
                 reply.refuse(Errors.INVALID_REQUEST);
                 return;
             }
-            groups.join(join, listener);
+            groups.join(join, listener.attributed(call.caller()::record, call.caller()::recordRejected));
         });
     }
 

@@ -25,6 +25,7 @@ public final class CoordinatorErrors implements GroupRefusal.Handler<Errors> {
             case UNKNOWN_MEMBER -> Errors.UNKNOWN_MEMBER_ID;
             case FENCED_MEMBER -> Errors.FENCED_MEMBER_EPOCH;
             case GROUP_NOT_FOUND, WRONG_GROUP_TYPE -> Errors.GROUP_ID_NOT_FOUND;
+            case OVERLOADED -> Errors.GROUP_MAX_SIZE_REACHED;
             case GROUP_NOT_EMPTY -> Errors.NON_EMPTY_GROUP;
             case TOPIC_NOT_FOUND, PARTITION_OUT_OF_RANGE -> Errors.UNKNOWN_TOPIC_OR_PARTITION;
         };

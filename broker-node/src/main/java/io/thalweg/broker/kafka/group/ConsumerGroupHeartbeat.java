@@ -54,8 +54,10 @@ final class ConsumerGroupHeartbeat {
             ConsumerGroupHeartbeatRequestData request, KafkaCall call) {
         return GroupCalls.group(call.caller(), Operation.READ, request.groupId())
                 .thenApply(group -> heartbeat(group, request, call))
-                .thenCompose(heartbeat -> calls.<HeartbeatAnswer>ask(
-                                (groups, answer) -> groups.heartbeats().heartbeat(heartbeat, answer))
+                .thenCompose(heartbeat -> calls.<HeartbeatAnswer>ask((groups, answer) -> groups.heartbeats()
+                                .heartbeat(
+                                        heartbeat,
+                                        answer.attributed(call.caller()::record, call.caller()::recordRejected)))
                         .thenApply(answer -> response(heartbeat.member(), answer)))
                 .exceptionally(problem -> refused(GroupErrors.of(problem), KafkaErrors.message(problem)));
     }

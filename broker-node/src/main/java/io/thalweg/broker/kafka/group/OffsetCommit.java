@@ -55,7 +55,7 @@ public final class OffsetCommit {
     }
 
     CompletableFuture<OffsetCommitResponseData> answer(OffsetCommitRequestData request, KafkaCall call) {
-        return commit(request, call, (group, offsets) -> store(group, request, call.version(), offsets));
+        return commit(request, call, (group, offsets) -> store(group, request, call, offsets));
     }
 
     /** Checks the group, the topics and the offsets of a request. The store checks the member. */
@@ -108,21 +108,32 @@ public final class OffsetCommit {
 
     /** A request does not say which protocol its member speaks; at most one of the two knows the member. */
     private CompletableFuture<Errors> store(
-            GroupId group, OffsetCommitRequestData request, short version, Map<PartitionId, CommittedOffset> offsets) {
+            GroupId group, OffsetCommitRequestData request, KafkaCall call, Map<PartitionId, CommittedOffset> offsets) {
         var identity =
                 new ClassicIdentity(request.memberId(), Objects.requireNonNullElse(request.groupInstanceId(), ""));
         int epoch = request.generationIdOrMemberEpoch();
-        return calls.<ClassicError>ask(
-                        (groups, answer) -> groups.classic().commit(group, identity, epoch, offsets, answer))
+        return calls.<ClassicError>ask((groups, answer) -> groups.classic()
+                        .commit(
+                                group,
+                                identity,
+                                epoch,
+                                offsets,
+                                answer.attributed(call.caller()::record, call.caller()::recordRejected)))
                 .thenCompose(error -> {
                     MemberId member =
-                            error == ClassicError.UNKNOWN_MEMBER_ID && version >= FIRST_VERSION_WITH_MEMBER_EPOCH
+                            error == ClassicError.UNKNOWN_MEMBER_ID && call.version() >= FIRST_VERSION_WITH_MEMBER_EPOCH
                                     ? member(request.memberId())
                                     : null;
                     return member == null
                             ? CompletableFuture.completedFuture(error.name())
-                            : calls.<HeartbeatError>ask((groups, answer) ->
-                                            groups.heartbeats().commit(group, member, epoch, offsets, answer))
+                            : calls.<HeartbeatError>ask((groups, answer) -> groups.heartbeats()
+                                            .commit(
+                                                    group,
+                                                    member,
+                                                    epoch,
+                                                    offsets,
+                                                    answer.attributed(
+                                                            call.caller()::record, call.caller()::recordRejected)))
                                     .thenApply(HeartbeatError::name);
                 })
                 .thenApply(Errors::valueOf);

@@ -8,8 +8,10 @@ import io.thalweg.broker.kafka.KafkaIds;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.authorization.Caller;
+import io.thalweg.broker.rpc.queue.leader.QueueFailures;
 import io.thalweg.broker.runtime.share.ShareGroups;
 import io.thalweg.broker.security.authorization.Right;
+import io.thalweg.broker.security.quota.ClientEvent;
 import io.thalweg.broker.share.ShareHeartbeat;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.metadata.model.access.Operation;
@@ -42,7 +44,11 @@ final class ShareGroupHeartbeat implements ApiTable.Handler<ShareGroupHeartbeatR
     public CompletableFuture<ShareGroupHeartbeatResponseData> answer(
             ShareGroupHeartbeatRequestData request, KafkaCall call) {
         return ShareCalls.group(call.caller(), Operation.READ, request.groupId(), view.image())
-                .thenCompose(group -> groups.heartbeat(heartbeat(group, request, call)))
+                .thenCompose(group -> QueueFailures.attributed(
+                        groups.heartbeat(heartbeat(group, request, call)),
+                        joined -> request.memberEpoch() == JOIN,
+                        call.caller(),
+                        ClientEvent.MEMBERS))
                 .thenApply(response -> response(request.memberId(), response))
                 .exceptionally(problem -> new ShareGroupHeartbeatResponseData()
                         .setErrorCode(ShareCalls.error(problem).code())

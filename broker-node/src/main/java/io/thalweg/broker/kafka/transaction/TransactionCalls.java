@@ -8,6 +8,7 @@ import io.thalweg.broker.rpc.TransactionFailures;
 import io.thalweg.broker.runtime.group.GroupListener;
 import io.thalweg.broker.runtime.group.GroupRefusal;
 import io.thalweg.broker.runtime.group.TransactionAccess;
+import io.thalweg.broker.security.quota.ClientEvent;
 import io.thalweg.broker.transaction.TransactionError;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +36,16 @@ final class TransactionCalls {
     <T> CompletableFuture<T> ask(ApiKeys api, KafkaCall call, BiConsumer<TransactionAccess, GroupListener<T>> request) {
         var future = new CompletableFuture<T>();
         request.accept(coordinators, new GroupListener<>() {
+            @Override
+            public void admitted(ClientEvent event) {
+                call.caller().record(event);
+            }
+
+            @Override
+            public void rejected(ClientEvent event) {
+                call.caller().recordRejected(event);
+            }
+
             @Override
             public void done(T result) {
                 future.complete(result);

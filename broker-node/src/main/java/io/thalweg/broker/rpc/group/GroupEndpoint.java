@@ -20,6 +20,7 @@ import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.runtime.group.GroupAccess;
 import io.thalweg.broker.runtime.group.GroupCoordinators;
 import io.thalweg.broker.runtime.group.GroupRefusal;
+import io.thalweg.broker.security.quota.ClientEvent;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.access.Operation;
@@ -117,6 +118,16 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
         }
 
         @Override
+        public void admitted(ClientEvent event) {
+            caller.record(event);
+        }
+
+        @Override
+        public void rejected(ClientEvent event) {
+            caller.recordRejected(event);
+        }
+
+        @Override
         public JoinRequest request(JoinGroup join) throws RejectedException {
             return rights.join(join, new MemberId(ids.get().toString()));
         }
@@ -144,13 +155,18 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
 
     @Override
     public void commitOffsets(CommitOffsetsRequest request, StreamObserver<CommitOffsetsResponse> client) {
+        Caller caller = Caller.current();
         answer(client, rights -> {
             GroupId group = rights.group(Operation.READ, request.getGroup());
             MemberId member = request.getMemberId().isEmpty() ? null : GroupMessages.member(request.getMemberId());
             var offsets = GroupMessages.offsets(request.getOffsetsList());
             return rights.commit(member != null, offsets.keySet(), existing)
-                    .thenCompose(exist -> calls.<Boolean>call(
-                            outcome -> groups.commit(group, member, request.getMemberEpoch(), offsets, outcome)))
+                    .thenCompose(exist -> calls.<Boolean>call(outcome -> groups.commit(
+                            group,
+                            member,
+                            request.getMemberEpoch(),
+                            offsets,
+                            outcome.attributed(caller::record, caller::recordRejected))))
                     .thenApply(done -> CommitOffsetsResponse.getDefaultInstance());
         });
     }

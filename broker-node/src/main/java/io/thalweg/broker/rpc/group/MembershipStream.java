@@ -9,10 +9,12 @@ import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.StatusMapper;
+import io.thalweg.broker.runtime.group.AdmissionListener;
 import io.thalweg.broker.runtime.group.GroupAccess;
 import io.thalweg.broker.runtime.group.GroupListener;
 import io.thalweg.broker.runtime.group.GroupRefusal;
 import io.thalweg.broker.runtime.group.MemberStream;
+import io.thalweg.broker.security.quota.ClientEvent;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.proto.v1.JoinGroup;
 import io.thalweg.proto.v1.MemberAssignment;
@@ -32,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MembershipStream implements StreamObserver<MemberCommand>, MemberStream {
     /** Makes join requests, checks rights and finds names for this stream. */
-    interface Context {
+    interface Context extends AdmissionListener {
         JoinRequest request(JoinGroup join) throws RejectedException;
 
         void requireToStay(JoinRequest member) throws RejectedException;
@@ -180,6 +182,16 @@ final class MembershipStream implements StreamObserver<MemberCommand>, MemberStr
     }
 
     // ---- from the coordinator
+
+    @Override
+    public void admitted(ClientEvent event) {
+        context.admitted(event);
+    }
+
+    @Override
+    public void rejected(ClientEvent event) {
+        context.rejected(event);
+    }
 
     @Override
     public void joined(MemberId id, int heartbeatIntervalMillis) {

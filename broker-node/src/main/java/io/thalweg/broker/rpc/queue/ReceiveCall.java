@@ -159,8 +159,9 @@ final class ReceiveCall {
 
     private void openGroup(long patienceNanos) {
         opening = true;
-        CompletableFuture<?> opened =
-                demand.createsGroup() ? router.create(group, patienceNanos) : router.find(group, patienceNanos);
+        CompletableFuture<?> opened = demand.createsGroup()
+                ? worker.attributed(router.create(group, patienceNanos))
+                : router.find(group, patienceNanos);
         opened.whenCompleteAsync(
                 (created, problem) -> {
                     opening = false;

@@ -7,7 +7,10 @@ import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.RequestListener;
 import io.thalweg.broker.rpc.StatusMapper;
 import io.thalweg.broker.rpc.authorization.Caller;
+import io.thalweg.broker.rpc.queue.leader.QueueFailures;
+import io.thalweg.broker.runtime.share.ShareGroups;
 import io.thalweg.broker.security.authorization.Right;
+import io.thalweg.broker.security.quota.ClientEvent;
 import io.thalweg.broker.security.quota.Direction;
 import io.thalweg.broker.security.quota.Throttle;
 import io.thalweg.metadata.model.access.Operation;
@@ -64,6 +67,11 @@ final class RemoteWorker implements Worker {
     @Override
     public CompletableFuture<?> ended() {
         return ended;
+    }
+
+    @Override
+    public CompletableFuture<ShareGroups.Creation> attributed(CompletableFuture<ShareGroups.Creation> creation) {
+        return QueueFailures.attributed(creation, ShareGroups.Creation::created, caller, ClientEvent.QUEUES);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.thalweg.broker.rpc.queue;
 
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.broker.runtime.share.ShareGroups;
 import io.thalweg.broker.security.quota.Throttle;
 import io.thalweg.proto.v1.ReceiveResponse;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,9 @@ interface Worker {
 
     /** Whether a response cannot reach the client. */
     boolean isGone();
+
+    /** Attributes the creation of a queue to this client. */
+    CompletableFuture<ShareGroups.Creation> attributed(CompletableFuture<ShareGroups.Creation> creation);
 
     void respond(ReceiveResponse response);
 

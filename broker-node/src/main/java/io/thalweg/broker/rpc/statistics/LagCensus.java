@@ -13,7 +13,6 @@ import io.thalweg.proto.v1.DescribeLagResponse;
 import io.thalweg.proto.v1.GroupLag;
 import io.thalweg.proto.v1.GroupOffsets;
 import io.thalweg.proto.v1.ReportGroupsResponse;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -51,18 +51,16 @@ public final class LagCensus {
         this.worker = worker;
     }
 
-    /** All groups of one coordinator, with their partitions. */
-    public CompletableFuture<List<GroupLag>> coordinatedBy(BrokerId broker) {
-        return pages("", new Scope(broker::equals, group -> true, topic -> true), new ArrayList<>());
+    /** Passes all groups of one coordinator, with their partitions, to the consumer, one page at a time. */
+    public CompletableFuture<Void> coordinatedBy(BrokerId broker, Consumer<List<GroupLag>> found) {
+        return pages("", new Scope(broker::equals, group -> true, topic -> true), found);
     }
 
-    private CompletableFuture<List<GroupLag>> pages(String after, Scope scope, List<GroupLag> found) {
+    private CompletableFuture<Void> pages(String after, Scope scope, Consumer<List<GroupLag>> found) {
         var request = DescribeLagRequest.newBuilder().setPartitions(true).setAfter(after);
         return page(request.build(), scope).thenCompose(page -> {
-            found.addAll(page.getGroupsList());
-            return page.getNextAfter().isEmpty()
-                    ? CompletableFuture.completedFuture(found)
-                    : pages(page.getNextAfter(), scope, found);
+            found.accept(page.getGroupsList());
+            return page.getNextAfter().isEmpty() ? CompletableFuture.allOf() : pages(page.getNextAfter(), scope, found);
         });
     }
 

@@ -2,6 +2,7 @@ package io.thalweg.broker.rpc.statistics;
 
 import io.thalweg.broker.group.ClassicDescription;
 import io.thalweg.broker.group.GroupDescription;
+import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.RejectedException;
@@ -45,6 +46,9 @@ public final class LocalReports implements BrokerReports {
 
     private static final int MOST_CALLS = 64;
 
+    /** Bounds the memory of a page, and the time for which it occupies the partition loops. */
+    private static final int MAX_GROUPS_PER_SHARD = 64;
+
     private final BrokerId self;
     private final ImageView view;
     private final GroupAccess coordinators;
@@ -79,28 +83,37 @@ public final class LocalReports implements BrokerReports {
 
     @Override
     public CompletableFuture<ReportGroupsResponse> groups(DescribeLagRequest request) {
-        Set<String> named = new HashSet<>(request.getGroupsList());
-        String after = request.getAfter();
-        return bounded(() -> {
-            var shards = coordinators.describeShards(
-                    group -> group.value().compareTo(after) > 0 && (named.isEmpty() || named.contains(group.value())));
-            // A shard that cannot commit must not hide the others.
-            shards.values()
-                    .forEach(shard ->
-                            shard.completeOnTimeout(Optional.empty(), TIMEOUT_MILLIS / 2, TimeUnit.MILLISECONDS));
-            return CompletableFuture.allOf(shards.values().toArray(CompletableFuture<?>[]::new))
-                    .thenApplyAsync(answered -> page(shards, request.getTopic()), worker);
-        });
+        return bounded(() -> groupsAfter(request.getAfter(), request));
     }
 
-    private ReportGroupsResponse page(
-            Map<Integer, CompletableFuture<Optional<List<GroupDescription>>>> shards, String topic) {
+    private CompletableFuture<ReportGroupsResponse> groupsAfter(String after, DescribeLagRequest request) {
+        Set<String> named = new HashSet<>(request.getGroupsList());
+        var shards = coordinators.describeShards(
+                group -> group.value().compareTo(after) > 0 && (named.isEmpty() || named.contains(group.value())),
+                MAX_GROUPS_PER_SHARD + 1);
+        // A shard that cannot commit must not hide the others.
+        shards.values()
+                .forEach(shard -> shard.completeOnTimeout(Optional.empty(), TIMEOUT_MILLIS / 2, TimeUnit.MILLISECONDS));
+        return CompletableFuture.allOf(shards.values().toArray(CompletableFuture<?>[]::new))
+                .thenComposeAsync(answered -> page(shards, request), worker);
+    }
+
+    private CompletableFuture<ReportGroupsResponse> page(
+            Map<Integer, CompletableFuture<Optional<List<GroupDescription>>>> shards, DescribeLagRequest request) {
+        String topic = request.getTopic();
         ReportGroupsResponse.Builder response = ReportGroupsResponse.newBuilder();
         List<GroupDescription> all = new ArrayList<>();
         shards.forEach((index, shard) -> shard.join().ifPresent(groups -> {
             response.addShards(index);
             all.addAll(groups);
         }));
+        // Only up to this name has every shard returned all its groups.
+        Optional<GroupId> end = shards.values().stream()
+                .flatMap(shard -> shard.join().stream())
+                .filter(groups -> groups.size() > MAX_GROUPS_PER_SHARD)
+                .map(groups -> groups.get(MAX_GROUPS_PER_SHARD - 1).group())
+                .min(Comparator.naturalOrder());
+        end.ifPresent(last -> all.removeIf(group -> group.group().compareTo(last) > 0));
         all.sort(Comparator.comparing(GroupDescription::group));
         ClusterImage image = view.image();
         GroupPage page = new GroupPage(image, name -> topic.isEmpty() || topic.equals(name), !topic.isEmpty());
@@ -108,7 +121,11 @@ public final class LocalReports implements BrokerReports {
         while (left.hasNext() && !page.isFull()) {
             page.add(offsets(image, left.next()));
         }
-        return response.addAllGroups(page.groups()).setMore(left.hasNext()).build();
+        if (page.groups().isEmpty() && end.isPresent()) {
+            return groupsAfter(end.get().value(), request);
+        }
+        response.addAllGroups(page.groups()).setMore(left.hasNext() || end.isPresent());
+        return CompletableFuture.completedFuture(response.build());
     }
 
     private GroupOffsets offsets(ClusterImage image, GroupDescription group) {

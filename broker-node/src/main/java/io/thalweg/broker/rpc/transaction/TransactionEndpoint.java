@@ -100,7 +100,8 @@ public final class TransactionEndpoint extends TransactionServiceGrpc.Transactio
                     caller.actor().user(),
                     Connections.NONE);
             return topic.whenThere()
-                    .thenCompose(exists -> calls.<TransactionRef>call(outcome -> transactions.init(init, outcome)))
+                    .thenCompose(exists -> calls.<TransactionRef>call(outcome ->
+                            transactions.init(init, outcome.attributed(caller::record, caller::recordRejected))))
                     .thenApply(next -> InitTransactionsResponse.newBuilder()
                             .setNext(TransactionMessages.ref(next))
                             .build());
@@ -129,8 +130,8 @@ public final class TransactionEndpoint extends TransactionServiceGrpc.Transactio
                             caller.actor().user()),
                     Connections.NONE);
             return rights.commit(byMember, pending.offsets().keySet(), existing)
-                    .thenCompose(allowed ->
-                            groupCalls.<OffsetsResult>call(outcome -> transactions.commitOffsets(pending, outcome)))
+                    .thenCompose(allowed -> groupCalls.<OffsetsResult>call(outcome -> transactions.commitOffsets(
+                            pending, outcome.attributed(caller::record, caller::recordRejected))))
                     .thenCompose(this::added);
         });
     }

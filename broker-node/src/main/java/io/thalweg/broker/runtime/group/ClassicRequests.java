@@ -47,7 +47,12 @@ final class ClassicRequests implements ClassicAccess {
         if (image.get().counters().featureLevel() < FeatureLevel.KAFKA_RECORDS) {
             listener.done(new ClassicAnswer.Plain(ClassicError.COORDINATOR_NOT_AVAILABLE));
         } else {
-            run(join.group(), (shard, ticket, now) -> shard.onJoin(join, ticket, now), listener);
+            Call call = (shard, ticket, now) -> shard.onJoin(join, ticket, now);
+            route.run(
+                    join.group(),
+                    partition -> new GroupAdmission(partition, join.group(), listener)
+                            .join(shard -> shard.isFirstJoin(join), () -> partition.classic(call, listener)),
+                    listener::refused);
         }
     }
 
@@ -76,7 +81,13 @@ final class ClassicRequests implements ClassicAccess {
             GroupListener<ClassicError> listener) {
         Call call = (shard, ticket, now) -> shard.onCommit(group, identity, generation, offsets, ticket, now);
         commits.run(
-                group, partition -> partition.classic(call, listener.mapping(ClassicAnswer::error)), listener::refused);
+                group,
+                partition -> new GroupAdmission(partition, group, listener)
+                        .commit(
+                                generation >= 0,
+                                offsets,
+                                () -> partition.classic(call, listener.mapping(ClassicAnswer::error))),
+                listener::refused);
     }
 
     private void run(GroupId group, Call call, GroupListener<ClassicAnswer> listener) {

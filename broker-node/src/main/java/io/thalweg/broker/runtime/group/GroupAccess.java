@@ -93,6 +93,16 @@ public interface GroupAccess {
     /** All groups that this broker coordinates now, by shard; called once, from some loop or the calling thread. */
     void list(Consumer<Map<Integer, List<GroupDescription>>> listener);
 
-    /** The wanted groups by the index of their coordinator partition; empty for one that does not serve here. */
-    Map<Integer, CompletableFuture<Optional<List<GroupDescription>>>> describeShards(Predicate<GroupId> wanted);
+    /**
+     * The wanted groups by the index of their coordinator partition; empty for one that does not serve here.
+     *
+     * @param limit the number of groups of each partition, which are the first by name
+     */
+    Map<Integer, CompletableFuture<Optional<List<GroupDescription>>>> describeShards(
+            Predicate<GroupId> wanted, int limit);
+
+    default Map<Integer, CompletableFuture<Optional<List<GroupDescription>>>> describeShards(
+            Predicate<GroupId> wanted) {
+        return describeShards(wanted, Integer.MAX_VALUE);
+    }
 }

@@ -10,11 +10,13 @@ import io.thalweg.broker.group.MemberConnection;
 import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.ReadRights;
 import io.thalweg.broker.group.TopicShape;
+import io.thalweg.broker.group.classic.ClassicShard;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.Refusal;
+import io.thalweg.broker.runtime.group.memory.CoordinatorMemory;
 import io.thalweg.broker.runtime.link.CommittedApplier;
 import io.thalweg.broker.runtime.link.PartitionMailbox;
 import io.thalweg.broker.runtime.link.TableReader;
@@ -63,13 +65,22 @@ public final class GroupCoordinators implements GroupAccess {
     private final TransactionContext context;
     private final TransactionAccess transactions;
     private final ShareCoordinators shares;
+    private final CoordinatorMemory memory;
     private volatile @Nullable PartitionAccess replicas;
+
+    /** Coordinators without memory limits. */
+    public GroupCoordinators(Supplier<ClusterImage> image, LongSupplier clockMillis) {
+        this(image, clockMillis, Long.MAX_VALUE);
+    }
 
     /**
      * @param image the newest image of this broker
      * @param clockMillis milliseconds of a steady clock, for sessions
+     * @param heapBytes the size of the heap, from which the memory limits follow
      */
-    public GroupCoordinators(Supplier<ClusterImage> image, LongSupplier clockMillis) {
+    public GroupCoordinators(Supplier<ClusterImage> image, LongSupplier clockMillis, long heapBytes) {
+        this.memory = new CoordinatorMemory(
+                heapBytes, hosted::size, () -> image.get().counters().featureLevel() >= FeatureLevel.CLIENT_LIMITS);
         this.image = image;
         this.clockMillis = clockMillis;
         NewestPolicy policy = new NewestPolicy(image);
@@ -88,6 +99,10 @@ public final class GroupCoordinators implements GroupAccess {
                 () -> image.get().counters().featureLevel());
     }
 
+    public CoordinatorMemory memory() {
+        return memory;
+    }
+
     /** Enables transactions; called before the first partition is hosted. */
     public void connect(TransactionPorts ports) {
         context.connect(ports);
@@ -99,7 +114,7 @@ public final class GroupCoordinators implements GroupAccess {
         replicas = partitions;
         var created = new GroupPartition(
                 partition,
-                tables,
+                new CommittedRows(tables, memory),
                 mailbox,
                 partitions,
                 clockMillis,
@@ -153,10 +168,17 @@ public final class GroupCoordinators implements GroupAccess {
 
     @Override
     public void join(JoinRequest request, MemberConnection connection, MemberStream stream) {
+        Predicate<ClassicShard> addsMember = serving -> request.memberId().isEmpty()
+                && !serving.shard().hasMember(request.group(), request.newMemberId(), request.staticId());
         run(
                 request.group(),
-                partition ->
-                        partition.join(shard -> shard.onJoin(request, connection, partition.now()), connection, stream),
+                partition -> new GroupAdmission(partition, request.group(), stream, stream::ended)
+                        .join(
+                                addsMember,
+                                () -> partition.join(
+                                        shard -> shard.onJoin(request, connection, partition.now()),
+                                        connection,
+                                        stream)),
                 stream::ended);
     }
 
@@ -201,7 +223,12 @@ public final class GroupCoordinators implements GroupAccess {
             GroupListener<Boolean> listener) {
         runCommit(
                 group,
-                partition -> partition.change(shard -> shard.onCommit(group, member, memberEpoch, offsets), listener),
+                partition -> new GroupAdmission(partition, group, listener)
+                        .commit(
+                                member != null,
+                                offsets,
+                                () -> partition.change(
+                                        shard -> shard.onCommit(group, member, memberEpoch, offsets), listener)),
                 listener::refused);
     }
 
@@ -242,7 +269,8 @@ public final class GroupCoordinators implements GroupAccess {
     public void reset(GroupId group, Map<PartitionId, CommittedOffset> offsets, GroupListener<Boolean> listener) {
         runCommit(
                 group,
-                partition -> partition.change(shard -> shard.onReset(group, offsets), listener),
+                partition -> new GroupAdmission(partition, group, listener)
+                        .reset(offsets, () -> partition.change(shard -> shard.onReset(group, offsets), listener)),
                 listener::refused);
     }
 
@@ -294,16 +322,17 @@ public final class GroupCoordinators implements GroupAccess {
     }
 
     @Override
-    public Map<Integer, CompletableFuture<Optional<List<GroupDescription>>>> describeShards(Predicate<GroupId> wanted) {
+    public Map<Integer, CompletableFuture<Optional<List<GroupDescription>>>> describeShards(
+            Predicate<GroupId> wanted, int limit) {
         Map<Integer, CompletableFuture<Optional<List<GroupDescription>>>> shards = new HashMap<>();
-        hosted.forEach((id, partition) -> shards.put(id.index(), describeShard(partition, wanted)));
+        hosted.forEach((id, partition) -> shards.put(id.index(), describeShard(partition, wanted, limit)));
         return shards;
     }
 
     private static CompletableFuture<Optional<List<GroupDescription>>> describeShard(
-            GroupPartition partition, Predicate<GroupId> wanted) {
+            GroupPartition partition, Predicate<GroupId> wanted, int limit) {
         var found = new CompletableFuture<Optional<List<GroupDescription>>>();
-        if (!partition.mailbox().offer(() -> partition.describeAll(wanted, found::complete))) {
+        if (!partition.mailbox().offer(() -> partition.describeAll(wanted, limit, found::complete))) {
             found.complete(Optional.empty());
         }
         return found;

@@ -1,17 +1,39 @@
 package io.thalweg.broker.runtime.group;
 
+import io.thalweg.broker.security.quota.ClientEvent;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Receives the outcome of one group request: one of the two methods, once, on the partition's loop. Must not block. */
-public interface GroupListener<T> {
+public interface GroupListener<T> extends AdmissionListener {
     void done(T answer);
 
     void refused(GroupRefusal refusal);
 
+    /** This listener, which also reports the state that its request adds, or is not allowed to add. */
+    default GroupListener<T> attributed(Consumer<ClientEvent> admitted, Consumer<ClientEvent> rejected) {
+        return forwarding(Function.identity(), admitted, rejected);
+    }
+
     /** This listener, for an answer of another type. */
     default <S> GroupListener<S> mapping(Function<S, T> mapping) {
+        return forwarding(mapping, this::admitted, this::rejected);
+    }
+
+    private <S> GroupListener<S> forwarding(
+            Function<S, T> mapping, Consumer<ClientEvent> admitted, Consumer<ClientEvent> rejected) {
         GroupListener<T> target = this;
         return new GroupListener<>() {
+            @Override
+            public void admitted(ClientEvent event) {
+                admitted.accept(event);
+            }
+
+            @Override
+            public void rejected(ClientEvent event) {
+                rejected.accept(event);
+            }
+
             @Override
             public void done(S answer) {
                 target.done(mapping.apply(answer));

@@ -21,9 +21,10 @@ import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.Refusal;
+import io.thalweg.broker.runtime.group.memory.StateKind;
+import io.thalweg.broker.runtime.group.memory.StatePool;
 import io.thalweg.broker.runtime.link.CommittedApplier;
 import io.thalweg.broker.runtime.link.PartitionMailbox;
-import io.thalweg.broker.runtime.link.TableReader;
 import io.thalweg.broker.runtime.link.TableWriter;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
@@ -91,7 +92,7 @@ final class GroupPartition implements CommittedApplier {
      */
     GroupPartition(
             PartitionId partition,
-            TableReader tables,
+            CommittedRows rows,
             PartitionMailbox mailbox,
             PartitionAccess partitions,
             LongSupplier clockMillis,
@@ -101,7 +102,7 @@ final class GroupPartition implements CommittedApplier {
             Runnable removed) {
         this.partition = partition;
         this.partitions = partitions;
-        this.rows = new CommittedRows(tables);
+        this.rows = rows;
         this.appender = new RowAppender(partitions, partition);
         this.snapshots = new TableSnapshots(
                 partition, partitions, rows, appender, clockMillis, maySnapshot, this::onChunkRefused);
@@ -128,6 +129,19 @@ final class GroupPartition implements CommittedApplier {
 
     PartitionMailbox mailbox() {
         return mailbox;
+    }
+
+    @Nullable
+    ClassicShard serving() {
+        return shard;
+    }
+
+    StatePool budget(StateKind kind) {
+        return rows.memory().pool(kind);
+    }
+
+    void afterPending(Runnable cleanup) {
+        pending.afterAll(cleanup);
     }
 
     boolean isLeading() {
@@ -171,6 +185,7 @@ final class GroupPartition implements CommittedApplier {
     @Override
     public void onRemoved() {
         stopServing(new GroupRefusal.NotCoordinator(partition));
+        rows.clear();
         removed.run();
     }
 
@@ -272,7 +287,7 @@ final class GroupPartition implements CommittedApplier {
                 submit(serving.shard().onTopicsDeleted(deleted), () -> {}, refusal -> {});
             }
             if (serving.equals(shard)) {
-                submit(serving.shard().onCatalog(catalog), () -> {}, refusal -> {});
+                submit(serving.shard().onCatalog(catalog, budget(StateKind.GROUPS)), () -> {}, refusal -> {});
             }
             shares.onTopics(catalog, deleted);
         }
@@ -386,13 +401,13 @@ final class GroupPartition implements CommittedApplier {
      * Tells the wanted groups, or nothing if this partition cannot answer. Monitors ask again and again, so only a
      * few such copies may wait for a commit.
      */
-    void describeAll(Predicate<GroupId> wanted, Consumer<Optional<List<GroupDescription>>> listener) {
+    void describeAll(Predicate<GroupId> wanted, int limit, Consumer<Optional<List<GroupDescription>>> listener) {
         if (waitingLists >= MAX_WAITING_LISTS) {
             listener.accept(Optional.empty());
             return;
         }
         waitingLists++;
-        ask(serving -> serving.describeAll(wanted), new GroupListener<>() {
+        ask(serving -> serving.describeAll(wanted, limit), new GroupListener<>() {
             @Override
             public void done(List<GroupDescription> groups) {
                 waitingLists--;

@@ -8,13 +8,16 @@ import io.thalweg.broker.group.HeartbeatAnswer;
 import io.thalweg.broker.group.HeartbeatError;
 import io.thalweg.broker.group.HeartbeatRequest;
 import io.thalweg.broker.group.MemberId;
+import io.thalweg.broker.group.classic.ClassicShard;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Takes the requests of heartbeat members to the loops of their groups. Thread-safe. */
@@ -39,9 +42,12 @@ final class HeartbeatRequests implements HeartbeatAccess {
                     HeartbeatError.COORDINATOR_NOT_AVAILABLE,
                     "the cluster's feature level is below " + FeatureLevel.KAFKA_RECORDS));
         } else {
+            Predicate<ClassicShard> addsMember = serving -> request.epoch() == HeartbeatRequest.JOIN
+                    && !serving.shard().hasMember(request.group(), request.member(), request.staticId());
             run(
                     route,
                     request.group(),
+                    (admission, task) -> admission.join(addsMember, task),
                     (shard, now) -> shard.onMemberHeartbeat(request, level >= FeatureLevel.KAFKA_GROUP_ROWS, now),
                     listener);
         }
@@ -54,25 +60,33 @@ final class HeartbeatRequests implements HeartbeatAccess {
             long memberEpoch,
             Map<PartitionId, CommittedOffset> offsets,
             GroupListener<HeartbeatError> listener) {
-        run(commits, group, (shard, now) -> shard.onHeartbeatCommit(group, member, memberEpoch, offsets), listener);
+        run(
+                commits,
+                group,
+                (admission, task) -> admission.commit(true, offsets, task),
+                (shard, now) -> shard.onHeartbeatCommit(group, member, memberEpoch, offsets),
+                listener);
     }
 
     private static <T> void run(
             ClassicRequests.Route via,
             GroupId group,
+            BiConsumer<GroupAdmission, Runnable> check,
             BiFunction<GroupShard, Long, Answered<T>> call,
             GroupListener<T> listener) {
         var answer = new AtomicReference<T>();
         via.run(
                 group,
-                partition -> partition.change(
-                        shard -> {
-                            Answered<T> answered = call.apply(shard, partition.now());
-                            answer.set(answered.answer());
-                            return answered.decision();
-                        },
-                        shard -> Objects.requireNonNull(answer.get()),
-                        listener),
+                partition -> check.accept(
+                        new GroupAdmission(partition, group, listener),
+                        () -> partition.change(
+                                shard -> {
+                                    Answered<T> answered = call.apply(shard, partition.now());
+                                    answer.set(answered.answer());
+                                    return answered.decision();
+                                },
+                                shard -> Objects.requireNonNull(answer.get()),
+                                listener)),
                 listener::refused);
     }
 }

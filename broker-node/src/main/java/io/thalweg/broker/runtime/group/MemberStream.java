@@ -5,7 +5,7 @@ import io.thalweg.metadata.model.PartitionId;
 import java.util.List;
 
 /** The coordinator's end of one member's stream. Called on the partition's loop; must not block. */
-public interface MemberStream {
+public interface MemberStream extends AdmissionListener {
     /** The member is in the group under this id. */
     void joined(MemberId member, int heartbeatIntervalMillis);
 

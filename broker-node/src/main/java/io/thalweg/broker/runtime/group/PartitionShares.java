@@ -4,6 +4,7 @@ import io.thalweg.broker.group.GroupRow;
 import io.thalweg.broker.group.GroupShard;
 import io.thalweg.broker.group.TopicShape;
 import io.thalweg.broker.runtime.access.Refusal;
+import io.thalweg.broker.runtime.group.memory.StateKind;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.coordinator.ShardLimits;
@@ -42,6 +43,7 @@ final class PartitionShares {
                 restored.restore(key, value);
             }
         });
+        restored.limitBy(partition.budget(StateKind.QUEUES), partition.budget(StateKind.MEMBERS));
         consumerGroups.excludeNames(restored::exists);
         shard = restored;
     }

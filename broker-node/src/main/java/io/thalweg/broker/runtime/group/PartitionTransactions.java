@@ -5,6 +5,7 @@ import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.group.TransactionTerm.Call;
+import io.thalweg.broker.runtime.group.memory.StateKind;
 import io.thalweg.broker.share.coordinator.ShareShard;
 import io.thalweg.broker.transaction.coordinator.ShardFigures;
 import io.thalweg.broker.transaction.coordinator.TransactionShard;
@@ -45,6 +46,7 @@ final class PartitionTransactions {
     /** Restores the groups and the transactions of a new term, which the caller starts. */
     TransactionTerm restore(CommittedRows rows, ClassicShard groups) {
         var restored = new TransactionTerm(partition, context, groups);
+        restored.shard().limitIds(partition.budget(StateKind.TRANSACTIONAL_IDS)::isFull);
         long nowMillis = partition.now();
         rows.forEach((key, value) -> {
             if (TransactionShard.owns(key)) {

@@ -15,6 +15,7 @@ final class PendingDecisions {
     static final class Entry {
         private final Runnable onCommitted;
         private final Consumer<GroupRefusal> onFailed;
+        private final List<Runnable> cleanups = new ArrayList<>();
         private boolean committed;
 
         private Entry(Runnable committed, Consumer<GroupRefusal> failed) {
@@ -41,6 +42,7 @@ final class PendingDecisions {
         Entry first = entries.peek();
         while (first != null && first.committed) {
             entries.remove();
+            first.cleanups.forEach(Runnable::run);
             first.onCommitted.run();
             first = entries.peek();
         }
@@ -56,9 +58,19 @@ final class PendingDecisions {
         return entry.equals(entries.peek());
     }
 
+    /** Runs a task when all present decisions are committed or have failed. */
+    void afterAll(Runnable cleanup) {
+        if (entries.isEmpty()) {
+            cleanup.run();
+        } else {
+            entries.getLast().cleanups.add(cleanup);
+        }
+    }
+
     void failAll(GroupRefusal refusal) {
         List<Entry> failing = new ArrayList<>(entries);
         entries.clear();
+        failing.forEach(entry -> entry.cleanups.forEach(Runnable::run));
         failing.forEach(entry -> entry.onFailed.accept(refusal));
     }
 }

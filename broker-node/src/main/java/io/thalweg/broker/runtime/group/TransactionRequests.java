@@ -6,12 +6,14 @@ import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.GroupRejection;
 import io.thalweg.broker.group.GroupText;
 import io.thalweg.broker.group.MemberId;
+import io.thalweg.broker.group.transactional.Committer;
 import io.thalweg.broker.group.transactional.OffsetParticipant;
 import io.thalweg.broker.group.transactional.OffsetsRequest;
 import io.thalweg.broker.group.transactional.OffsetsResult;
 import io.thalweg.broker.group.transactional.StableOffsets;
 import io.thalweg.broker.record.TransactionMarker;
 import io.thalweg.broker.runtime.group.TransactionTerm.Call;
+import io.thalweg.broker.security.quota.ClientEvent;
 import io.thalweg.broker.transaction.EnlistResponse;
 import io.thalweg.broker.transaction.Enlistment;
 import io.thalweg.broker.transaction.TransactionError;
@@ -89,6 +91,9 @@ final class TransactionRequests implements TransactionAccess {
                 (term, call) -> term.withProducerId(request.id(), call, () -> {
                     GroupRejection absent = term.checkOwner(request.id());
                     if (absent == null) {
+                        if (term.shard().describe(request.id()) == null) {
+                            listener.admitted(ClientEvent.TRANSACTIONAL_IDS);
+                        }
                         term.shard().init(request, call);
                     } else {
                         call.reject(absent);
@@ -141,14 +146,16 @@ final class TransactionRequests implements TransactionAccess {
                     "The " + offsets.size() + " offsets of the commit take up to " + bytes + " bytes; the limit is "
                             + MAX_OFFSET_BYTES + ". Give the group more members."));
         } else {
-            write(
-                    request.id()::coordinatorPartition,
-                    listener,
-                    (term, call) -> term.withProducerId(
-                            request.id(),
-                            call,
-                            () -> term.shard()
-                                    .end(request, () -> offsetRows(term, request, memberEpoch, offsets, call), call)));
+            BiConsumer<TransactionTerm, Call<TransactionRef>> end = (term, call) -> term.withProducerId(
+                    request.id(),
+                    call,
+                    () -> term.shard().end(request, () -> offsetRows(term, request, memberEpoch, offsets, call), call));
+            TransactionalId.Member owner = request.id().member();
+            if (owner == null || offsets.isEmpty()) {
+                write(request.id()::coordinatorPartition, listener, end);
+            } else if (hasValidOwner(request.id(), listener)) {
+                writeOffsets(new GroupId(owner.group()), true, offsets, listener, end);
+            }
         }
     }
 
@@ -174,8 +181,12 @@ final class TransactionRequests implements TransactionAccess {
 
     @Override
     public void commitOffsets(OffsetsRequest request, GroupListener<OffsetsResult> listener) {
-        write(
-                request.group()::coordinatorPartition,
+        boolean byMember = request.committer() instanceof Committer.Native
+                || (request.committer() instanceof Committer.Kafka kafka && kafka.generationOrEpoch() >= 0);
+        writeOffsets(
+                request.group(),
+                byMember,
+                request.offsets(),
                 listener,
                 (term, call) -> term.offsets().commit(request, call));
     }
@@ -295,6 +306,24 @@ final class TransactionRequests implements TransactionAccess {
             IntUnaryOperator index, GroupListener<T> listener, BiConsumer<TransactionTerm, Call<T>> request) {
         if (isEnabled(listener)) {
             route.run(index, partition -> partition.transactions().run(listener, request), listener::refused);
+        }
+    }
+
+    private <T> void writeOffsets(
+            GroupId group,
+            boolean byMember,
+            Map<PartitionId, CommittedOffset> offsets,
+            GroupListener<T> listener,
+            BiConsumer<TransactionTerm, Call<T>> request) {
+        if (isEnabled(listener)) {
+            route.run(
+                    group::coordinatorPartition,
+                    partition -> new GroupAdmission(partition, group, listener)
+                            .commit(
+                                    byMember,
+                                    offsets,
+                                    () -> partition.transactions().run(listener, request)),
+                    listener::refused);
         }
     }
 

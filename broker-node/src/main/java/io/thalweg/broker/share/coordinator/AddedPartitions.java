@@ -1,10 +1,13 @@
 package io.thalweg.broker.share.coordinator;
 
+import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.TopicShape;
 import io.thalweg.broker.share.ShareKey;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +21,8 @@ import java.util.Set;
 final class AddedPartitions {
     private final ShareTable table;
     private final Map<String, TopicId> topicsByName = new HashMap<>();
+    /** Groups that may be abandoned, and whose added partitions start only when they are used, to save memory. */
+    private Set<GroupId> deferred = new HashSet<>();
 
     AddedPartitions(ShareTable table) {
         this.table = table;
@@ -31,19 +36,45 @@ final class AddedPartitions {
             topicsByName.put(topic.name(), topic.id());
         }
         table.setPartitionCounts(counts);
+        Map<GroupId, Integer> missing = new HashMap<>();
         for (ShareGroup group : table.groups()) {
-            Map<TopicId, Integer> seen = seenPartitionCounts(group);
-            for (TopicId topic : topicsReadBy(group)) {
-                int first = Math.max(0, seen.getOrDefault(topic, 0));
-                for (int index = first; index < table.partitionCount(topic); index++) {
-                    start(group, new PartitionId(topic, index));
-                }
+            int count = group.members.isEmpty() ? added(group).size() : 0;
+            if (count > 0) {
+                missing.put(group.id, count);
             }
         }
+        int most = missing.values().stream().max(Integer::compare).orElse(0);
+        deferred = new HashSet<>(table.budget.tooManyToExpand(List.copyOf(missing.keySet()), most));
+        table.groups().stream().filter(group -> !deferred.contains(group.id)).forEach(this::startAdded);
+    }
+
+    /** Called before a request stores a head or a member, which would record the new partition counts as seen. */
+    void beforeUse(GroupId id) {
+        ShareGroup group = deferred.remove(id) ? table.find(id) : null;
+        if (group != null) {
+            startAdded(group);
+        }
+    }
+
+    private void startAdded(ShareGroup group) {
+        added(group).forEach(partition -> start(group, partition));
+    }
+
+    private List<PartitionId> added(ShareGroup group) {
+        List<PartitionId> added = new ArrayList<>();
+        Map<TopicId, Integer> seen = seenPartitionCounts(group);
+        for (TopicId topic : topicsReadBy(group)) {
+            int first = Math.max(0, seen.getOrDefault(topic, 0));
+            for (int index = first; index < table.partitionCount(topic); index++) {
+                added.add(new PartitionId(topic, index));
+            }
+        }
+        return added;
     }
 
     /** The leader of an added partition can learn of it before the coordinator does. */
     void beforeTakeOver(ShareKey key) {
+        beforeUse(key.group());
         ShareGroup group = table.require(key.group());
         PartitionId partition = key.partition();
         int count = table.partitionCount(partition.topic());

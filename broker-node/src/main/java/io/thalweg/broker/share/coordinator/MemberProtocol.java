@@ -1,6 +1,7 @@
 package io.thalweg.broker.share.coordinator;
 
 import io.thalweg.broker.group.GroupText;
+import io.thalweg.broker.group.StateBudget;
 import io.thalweg.broker.group.TopicShape;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
@@ -78,6 +79,9 @@ final class MemberProtocol {
                     ShareError.LIMIT_REACHED,
                     "Share group " + group.id + " has reached the limit of " + table.limits.maxGroupMembers()
                             + " members.");
+        }
+        if (former == null) {
+            ShareTable.requireMemory(table.memberBudget, group.id, StateBudget.Addition.NEW_MEMBER);
         }
         requireRoom(former, topics);
         ShareMember member = store(group, request, topics, shortened(request.rack()));

@@ -1,6 +1,7 @@
 package io.thalweg.broker.share.coordinator;
 
 import io.thalweg.broker.group.GroupId;
+import io.thalweg.broker.group.StateBudget;
 import io.thalweg.broker.group.TopicShape;
 import io.thalweg.broker.group.classic.ListeningClock;
 import io.thalweg.broker.share.ShareError;
@@ -70,6 +71,12 @@ public final class ShareShard {
         restore.restore(key, value);
     }
 
+    /** Applies the broker's memory budgets to new state. Called after the last {@link #restore}. */
+    public void limitBy(StateBudget queues, StateBudget memberBudget) {
+        table.budget = queues;
+        table.memberBudget = memberBudget;
+    }
+
     /** Ends the restore. The decision has rows only if the table was incomplete. */
     public ShareDecision<Boolean> start() {
         restore.repair();
@@ -91,6 +98,7 @@ public final class ShareShard {
 
     /** Returns a result for each write, in order. The shard keeps the page arrays, so nobody may modify them. */
     public ShareDecision<List<ShareWriteResult>> write(List<ShareWrite> writes) {
+        writes.forEach(write -> added.beforeUse(write.key().group()));
         return table.decide(states.write(writes));
     }
 
@@ -98,6 +106,7 @@ public final class ShareShard {
 
     /** A member joins, stays or leaves. A join creates the group if necessary. */
     public ShareDecision<ShareHeartbeat.Response> heartbeat(ShareHeartbeat request, long nowMillis) {
+        added.beforeUse(request.group());
         return table.decide(members.heartbeat(request, clock.at(nowMillis)));
     }
 
@@ -181,6 +190,7 @@ public final class ShareShard {
                 offsets.keySet().stream()
                         .filter(partition -> known == null || !known.states.containsKey(partition))
                         .count());
+        added.beforeUse(id);
         ShareGroup group = known == null ? add(id, Map.of(), nowMillis) : known;
         long epoch = table.nextEpoch();
         offsets.forEach((partition, offset) -> table.restart(group, partition, epoch, offset));
@@ -293,6 +303,7 @@ public final class ShareShard {
     }
 
     private void fenceOwners(ShareGroup group) {
+        added.beforeUse(group.id);
         long epoch = table.nextEpoch();
         group.states.values().forEach(state -> table.put(state, state.head.fenced(epoch)));
     }

@@ -2,6 +2,7 @@ package io.thalweg.broker.share.coordinator;
 
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.GroupRow;
+import io.thalweg.broker.group.StateBudget;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.metadata.model.PartitionId;
@@ -11,6 +12,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,8 @@ final class ShareTable {
     private static final byte[] NO_PAGE = {};
 
     final ShardLimits limits;
+    StateBudget budget = StateBudget.UNLIMITED;
+    StateBudget memberBudget = StateBudget.UNLIMITED;
 
     private final Predicate<GroupId> isConsumerGroup;
     private final Map<GroupId, ShareGroup> groups = new LinkedHashMap<>();
@@ -114,6 +118,14 @@ final class ShareTable {
                     "Share group " + id + " cannot be created, because its coordinator partition has reached the limit"
                             + " of " + limits.maxGroups() + " share groups. Delete unused groups.");
         }
+        requireMemory(budget, id, StateBudget.Addition.NEW_GROUP);
+    }
+
+    static void requireMemory(StateBudget budget, GroupId id, StateBudget.Addition addition) {
+        Optional<String> refusal = budget.refusal(id, addition, 0);
+        if (refusal.isPresent()) {
+            throw new ShareException(ShareError.LIMIT_REACHED, refusal.get());
+        }
     }
 
     private void requireNoConsumerGroup(GroupId id) {
@@ -175,6 +187,9 @@ final class ShareTable {
                     "Share group " + id + " cannot read more partitions, because the share groups of its coordinator"
                             + " partition would exceed the limit of " + limits.maxPartitions()
                             + ". Delete unused groups or their offsets.");
+        }
+        if (count > 0) {
+            requireMemory(budget, id, StateBudget.Addition.GROWTH);
         }
     }
 

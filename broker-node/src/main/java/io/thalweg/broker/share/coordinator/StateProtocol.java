@@ -20,6 +20,9 @@ import java.util.TreeMap;
  * its next take-over. A write that does not advance the read position is never refused for its size.
  */
 final class StateProtocol {
+    /** A shard may have this many bytes of pages even if the memory for queues is full. */
+    private static final int MIN_PAGE_BYTES = 64 << 10;
+
     /** The rows of a larger call may be split into several batches. */
     static final long MAX_ATOMIC_BYTES = 14 << 20;
 
@@ -123,6 +126,7 @@ final class StateProtocol {
     }
 
     private boolean isFull() {
-        return table.pageBytes() >= table.limits.maxPageBytes();
+        return table.pageBytes() >= table.limits.maxPageBytes()
+                || (table.pageBytes() >= MIN_PAGE_BYTES && table.budget.isFull());
     }
 }

@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Init: fences the earlier producers of an id, aborts their transaction, and waits for all their markers. */
 final class InitProtocol {
+    /** A shard may have this many ids even if the other shards have used up the memory. */
+    private static final int MIN_IDS = 32;
+
     private final Ledger ledger;
 
     InitProtocol(Ledger ledger) {
@@ -55,7 +58,9 @@ final class InitProtocol {
     }
 
     private void raiseEpoch(@Nullable IdState known, InitRequest request, Reply<TransactionRef> reply) {
-        boolean full = known == null && ledger.ids.size() >= ledger.limits.maxIds();
+        boolean full = known == null
+                && (ledger.ids.size() >= ledger.limits.maxIds()
+                        || (ledger.ids.size() >= MIN_IDS && ledger.memoryFull.getAsBoolean()));
         IdState victim = full ? ledger.ids.victim() : null;
         if (full && victim == null) {
             ledger.refuse(

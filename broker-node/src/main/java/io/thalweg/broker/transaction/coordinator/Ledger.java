@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,7 @@ final class Ledger {
 
     long recoveryEpoch;
     long firstConnection;
+    BooleanSupplier memoryFull = () -> false;
 
     private final MarkerDelivery markers;
     /** The removals of finished transactions. They go with the next write, since losing them only repeats markers. */

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -37,6 +38,11 @@ public final class TransactionShard {
         this.inits = new InitProtocol(ledger);
         this.enlistments = new EnlistProtocol(ledger);
         this.ends = new EndProtocol(ledger);
+    }
+
+    /** While the condition holds, a new id displaces an idle one, as it does at the maximum number of ids. */
+    public void limitIds(BooleanSupplier memoryFull) {
+        ledger.memoryFull = memoryFull;
     }
 
     /** Whether a row of the coordinator's table is for {@link #restore}. All others belong to groups. */

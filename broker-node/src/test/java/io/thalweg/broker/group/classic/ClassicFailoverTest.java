@@ -131,10 +131,10 @@ final class ClassicFailoverTest {
         coordinator.stable(List.of(bob));
 
         coordinator.pass(ClassicLimits.EMPTY_GROUP_MILLIS);
-        assertThat(coordinator.shard().shard().describeAll(group -> true)).hasSize(2);
+        assertThat(coordinator.shard().shard().describeAll(group -> true, 10)).hasSize(2);
         coordinator.pass(SESSION_MILLIS);
 
-        assertThat(coordinator.shard().shard().describeAll(group -> true)).containsExactly(coordinator.group());
+        assertThat(coordinator.shard().shard().describeAll(group -> true, 10)).containsExactly(coordinator.group());
         assertThat(coordinator.table.kinds()).as("offset, group, floor").containsExactly(2, 3, 6);
     }
 

@@ -15,6 +15,7 @@ import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.authorization.ScriptedAccess;
 import io.thalweg.broker.rpc.peer.PeerSettings;
 import io.thalweg.broker.rpc.queue.leader.Receipt;
+import io.thalweg.broker.runtime.share.ShareGroups;
 import io.thalweg.broker.security.quota.Direction;
 import io.thalweg.broker.security.quota.Throttle;
 import io.thalweg.broker.share.Acknowledgement;
@@ -72,6 +73,11 @@ final class QueueRouterTest {
         @Override
         public CompletableFuture<?> ended() {
             return ended;
+        }
+
+        @Override
+        public CompletableFuture<ShareGroups.Creation> attributed(CompletableFuture<ShareGroups.Creation> creation) {
+            return creation;
         }
 
         @Override

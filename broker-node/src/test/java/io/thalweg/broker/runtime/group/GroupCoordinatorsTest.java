@@ -9,6 +9,7 @@ import io.thalweg.broker.group.HeartbeatRequest;
 import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.MemberOrigin;
 import io.thalweg.broker.group.ReadRights;
+import io.thalweg.broker.runtime.group.memory.CoordinatorMemory;
 import io.thalweg.metadata.apply.Applied;
 import io.thalweg.metadata.apply.CommandApply;
 import io.thalweg.metadata.command.Command;
@@ -50,7 +51,7 @@ final class GroupCoordinatorsTest {
     private final GroupCoordinators groups = new GroupCoordinators(() -> seen, () -> 1_000);
     private GroupPartition hosted = new GroupPartition(
             partition,
-            log.reader(),
+            new CommittedRows(log.reader(), CoordinatorMemory.unlimited()),
             task -> true,
             log,
             () -> 1_000,

@@ -13,6 +13,7 @@ import io.thalweg.broker.group.ReadRights;
 import io.thalweg.broker.group.TopicShape;
 import io.thalweg.broker.group.TopicSubscription;
 import io.thalweg.broker.replication.action.Rejection;
+import io.thalweg.broker.runtime.group.memory.CoordinatorMemory;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import java.util.ArrayList;
@@ -351,7 +352,7 @@ final class GroupPartitionTest {
     private GroupPartition open() {
         GroupPartition opened = new GroupPartition(
                 COORDINATOR,
-                log.reader(),
+                new CommittedRows(log.reader(), CoordinatorMemory.unlimited()),
                 task -> true,
                 log,
                 () -> nowMillis,

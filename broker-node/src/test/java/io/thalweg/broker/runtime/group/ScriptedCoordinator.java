@@ -9,6 +9,7 @@ import io.thalweg.broker.group.GroupShard;
 import io.thalweg.broker.group.ReadRights;
 import io.thalweg.broker.group.TopicShape;
 import io.thalweg.broker.replication.action.Rejection;
+import io.thalweg.broker.runtime.group.memory.CoordinatorMemory;
 import io.thalweg.metadata.model.LeaderEpoch;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
@@ -134,7 +135,7 @@ final class ScriptedCoordinator {
     private GroupPartition open() {
         var opened = new GroupPartition(
                 ID,
-                log.reader(),
+                new CommittedRows(log.reader(), CoordinatorMemory.unlimited()),
                 task -> true,
                 log,
                 () -> nowMillis,

@@ -16,6 +16,7 @@ import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.access.ReplicaReport;
 import io.thalweg.broker.runtime.access.Subscription;
+import io.thalweg.broker.runtime.group.memory.CoordinatorMemory;
 import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.broker.runtime.link.TableReader;
 import io.thalweg.broker.runtime.link.TableWriter;
@@ -96,7 +97,7 @@ final class ScriptedPartition implements PartitionAccess {
     /** The table of a replica that has nothing but the committed batches from the log start on. */
     NavigableMap<byte[], byte[]> tableOfNewReplica() {
         var replica = new ScriptedPartition(id);
-        var rows = new CommittedRows(replica.reader());
+        var rows = new CommittedRows(replica.reader(), CoordinatorMemory.unlimited());
         kept.forEach(batch -> rows.apply(batch, replica.writer()));
         return replica.table;
     }

@@ -1,12 +1,12 @@
 package io.thalweg.cli.group;
 
-import io.thalweg.client.api.admin.group.GroupSummary;
-import io.thalweg.cli.option.PrefixDeletion;
-import java.util.List;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
+import io.thalweg.cli.option.PrefixDeletion;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Terminal;
+import io.thalweg.client.api.admin.group.GroupSummary;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,8 +23,8 @@ final class GroupDelete implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-@Mixin
-private final PrefixDeletion byPrefix = new PrefixDeletion();
+    @Mixin
+    private final PrefixDeletion byPrefix = new PrefixDeletion();
 
     @Parameters(paramLabel = "GROUP", description = "the group")
     private String name = "";
@@ -35,13 +35,15 @@ private final PrefixDeletion byPrefix = new PrefixDeletion();
 
     @Override
     public Integer call() {
-boolean many = byPrefix.isRequested(name);
+        boolean many = byPrefix.isRequested(name);
         try (var client = cluster.connect("group-delete")) {
-if (many) {
-List<String> names = cluster.await(client.admin().listGroups()).stream().map(GroupSummary::group).toList();
-byPrefix.run(name, names, client.admin()::deleteGroup, cluster, output, terminal);
-return 0;
-}
+            if (many) {
+                List<String> names = cluster.await(client.admin().listGroups()).stream()
+                        .map(GroupSummary::group)
+                        .toList();
+                byPrefix.run(name, names, client.admin()::deleteGroup, cluster, output, terminal);
+                return 0;
+            }
             QueueNames.await(
                     cluster, client.admin(), "delete", name, client.admin().deleteGroup(name));
             output.print(

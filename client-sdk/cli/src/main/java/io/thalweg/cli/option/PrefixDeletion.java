@@ -1,9 +1,9 @@
 package io.thalweg.cli.option;
 
-import io.thalweg.client.api.ErrorReason;
-import io.thalweg.client.api.ThalwegException;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Terminal;
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.ThalwegException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -38,18 +38,30 @@ public final class PrefixDeletion {
     }
 
     /** Deletes or lists the names that begin with {@code start}, and prints the result. */
-    public void run(String start, List<String> names, Function<String, CompletableFuture<?>> delete, ClusterOptions cluster, OutputOptions output, Terminal terminal) {
-        List<String> matching = names.stream().filter(name -> name.startsWith(start)).toList();
+    public void run(
+            String start,
+            List<String> names,
+            Function<String, CompletableFuture<?>> delete,
+            ClusterOptions cluster,
+            OutputOptions output,
+            Terminal terminal) {
+        List<String> matching =
+                names.stream().filter(name -> name.startsWith(start)).toList();
         List<String> inUse = yes ? deleteAll(matching, delete, cluster) : List.of();
-        output.print(terminal, () -> Json.object("applied", yes, "groups", matching, "inUse", inUse),
-            () -> yes ? (matching.size() - inUse.size()) + " deleted, " + inUse.size() + " in use\n" : String.join("\n", matching) + "\n");
+        output.print(
+                terminal,
+                () -> Json.object("applied", yes, "groups", matching, "inUse", inUse),
+                () -> yes
+                        ? (matching.size() - inUse.size()) + " deleted, " + inUse.size() + " in use\n"
+                        : String.join("\n", matching) + "\n");
         if (!yes && !output.json()) {
             terminal.err().println("nothing was changed; --yes deletes these " + matching.size() + ", unless in use");
         }
     }
 
     /** Returns the groups that were kept because they are in use. */
-    private static List<String> deleteAll(List<String> names, Function<String, CompletableFuture<?>> delete, ClusterOptions cluster) {
+    private static List<String> deleteAll(
+            List<String> names, Function<String, CompletableFuture<?>> delete, ClusterOptions cluster) {
         List<String> inUse = new ArrayList<>();
         for (int from = 0; from < names.size(); from += CONCURRENT_CALLS) {
             List<String> batch = names.subList(from, Math.min(names.size(), from + CONCURRENT_CALLS));

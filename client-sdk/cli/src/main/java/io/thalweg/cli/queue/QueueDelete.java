@@ -1,11 +1,11 @@
 package io.thalweg.cli.queue;
 
-import io.thalweg.cli.option.PrefixDeletion;
-import java.util.List;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
+import io.thalweg.cli.option.PrefixDeletion;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Terminal;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,8 +26,8 @@ final class QueueDelete implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-@Mixin
-private final PrefixDeletion byPrefix = new PrefixDeletion();
+    @Mixin
+    private final PrefixDeletion byPrefix = new PrefixDeletion();
 
     @Parameters(paramLabel = "GROUP", description = "the name of the queue's share group")
     private String name = "";
@@ -41,13 +41,14 @@ private final PrefixDeletion byPrefix = new PrefixDeletion();
 
     @Override
     public Integer call() {
-boolean many = byPrefix.isRequested(name);
+        boolean many = byPrefix.isRequested(name);
         try (var client = cluster.connect("queue-delete")) {
-if (many) {
-List<String> names = cluster.await(client.admin().queues().listNames());
-byPrefix.run(name, names, queue -> client.admin().queues().delete(queue, force), cluster, output, terminal);
-return 0;
-}
+            if (many) {
+                List<String> names = cluster.await(client.admin().queues().listNames());
+                byPrefix.run(
+                        name, names, queue -> client.admin().queues().delete(queue, force), cluster, output, terminal);
+                return 0;
+            }
             cluster.await(client.admin().queues().delete(name, force));
             output.print(
                     terminal, () -> Json.object("group", name, "deleted", true), () -> "queue " + name + " deleted\n");

@@ -16,6 +16,7 @@ import io.thalweg.broker.rpc.statistics.CallLimit;
 import io.thalweg.broker.runtime.group.GroupCoordinators;
 import io.thalweg.broker.runtime.share.ShareGroups;
 import io.thalweg.broker.security.authorization.Right;
+import io.thalweg.broker.security.quota.ClientEvent;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareFigures;
@@ -74,7 +75,8 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
     public void createQueue(CreateQueueRequest request, StreamObserver<CreateQueueResponse> client) {
         respond(client, Operation.READ, request.getGroup(), (caller, group) -> {
             Map<String, String> settings = ShareSettingCatalogue.nativeSettings(request.getSettingsMap());
-            return create(caller, group, settings)
+            return QueueFailures.attributed(
+                            create(caller, group, settings), ShareGroups.Creation::created, caller, ClientEvent.QUEUES)
                     .thenApply(creation -> CreateQueueResponse.newBuilder()
                             .setCreated(creation.created())
                             .putAllSettings(ShareSettingCatalogue.effective(creation.storedSettings()))

@@ -4,6 +4,8 @@ import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.Replies;
+import io.thalweg.broker.rpc.authorization.Caller;
+import io.thalweg.broker.security.quota.ClientEvent;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.metadata.image.ClusterImage;
@@ -11,7 +13,9 @@ import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.PeerQueueResponse;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 
 /** Converts the failures of share groups and of forwarded calls to what clients are told. Pure. */
 public final class QueueFailures {
@@ -72,6 +76,19 @@ public final class QueueFailures {
                     ERROR_REASON_TIMED_OUT -> true;
             default -> false;
         };
+    }
+
+    /** Attributes the state that a request creates, or that a limit rejects, to its client. */
+    public static <T> CompletableFuture<T> attributed(
+            CompletableFuture<T> request, Predicate<T> created, Caller caller, ClientEvent event) {
+        return request.whenComplete((result, problem) -> {
+            Throwable cause = problem instanceof CompletionException ? problem.getCause() : problem;
+            if (problem == null && created.test(result)) {
+                caller.record(event);
+            } else if (cause instanceof ShareException refused && refused.error() == ShareError.LIMIT_REACHED) {
+                caller.recordRejected(event);
+            }
+        });
     }
 
     /** Refuses a call while brokers of the cluster may not know queues. */

@@ -276,7 +276,7 @@ public final class GroupMembership {
             refused(error.toException());
             return;
         }
-        if (error.reason() == ErrorReason.TLS_FAILED) {
+        if (error.reason() == ErrorReason.TLS_FAILED || error.reason() == ErrorReason.OVERLOADED) {
             warn(error);
         }
         boolean atOnce = route.learn(error);
