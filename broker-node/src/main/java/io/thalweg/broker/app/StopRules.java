@@ -77,7 +77,9 @@ record StopRules(BrokerId self) {
         return inSync.contains(self)
                 && inSync.size() <= image.minInsyncReplicas(partition)
                 && partition.replicas().stream()
-                        .anyMatch(replica -> !inSync.contains(replica) && stays(image.broker(replica)));
+                        .filter(replica -> !inSync.contains(replica))
+                        .map(image::broker)
+                        .anyMatch(broker -> broker != null && broker.mayJoin());
     }
 
     private boolean stays(@Nullable Broker broker) {

@@ -153,7 +153,8 @@ public final class SettingCatalogue {
                     "2s",
                     DURATION + "2s to 60s",
                     "The time without a heartbeat after which the metadata leader fences this broker and elects new"
-                            + " leaders for its partitions. Below feature level 4, the default is 6s."),
+                            + " leaders for its partitions. Below feature level 4, the default is 6s."
+                            + " Otherwise it grows to three times metadata.election.timeout, up to 6s."),
             new Setting(
                     ELECTION_TIMEOUT,
                     "600ms",

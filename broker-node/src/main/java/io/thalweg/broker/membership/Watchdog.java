@@ -100,7 +100,9 @@ public final class Watchdog {
             Broker peer = peers.get(i);
             Measurement link = Objects.requireNonNullElseGet(links.get(peer.identity()), Measurement::new);
             next.put(peer.identity(), link);
-            delays.put(peer.id().value(), Math.max(0, link.read(pauseMillis) - link.minMillis));
+            delays.put(
+                    peer.id().value(),
+                    Math.max(link.read(pauseMillis) - link.minMillis, link.isBroken() ? FAILURE_PAUSE_MILLIS : 0));
             if (Math.floorMod(i - nextPeer, peers.size()) < MAX_PINGS_PER_TICK) {
                 link.startAfter(0, () -> probes.ping(peer));
             }
@@ -119,6 +121,7 @@ public final class Watchdog {
         private long pausedMillis;
         private long idleSinceMillis = Long.MIN_VALUE;
         private long lastMillis;
+        private long failures;
         private long minMillis = Long.MAX_VALUE;
 
         /** Returns the duration of the last probe, or the age of the running one if that is greater. */
@@ -132,11 +135,17 @@ public final class Watchdog {
             }
             Completion completion = running.join();
             running = null;
+            failures = completion.failed() ? failures + 1 : 0;
             long millis = completion.atMillis() - startedMillis;
             minMillis = completion.failed() ? minMillis : Math.min(minMillis, millis);
             lastMillis = Math.max(0, millis - pausedMillis);
             idleSinceMillis = completion.atMillis() + (completion.failed() ? FAILURE_PAUSE_MILLIS : 0);
             return lastMillis;
+        }
+
+        /** Whether probes that used to succeed keep failing, which can take them no time at all. */
+        boolean isBroken() {
+            return failures > 1 && minMillis != Long.MAX_VALUE;
         }
 
         void startAfter(long idleMillis, Supplier<CompletableFuture<?>> probe) {

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The holder set that a leader wants. Joins: replicas that are active, not draining, and have everything committed, in
+ * The holder set that a leader wants. Joins: replicas that may join, and have everything committed, in
  * the leader's epoch. Leaves: entries that fell behind for too long, whose broker is fenced, or that are suspect and
  * did not catch up; but only if enough validated entries remain, else the set stays and writes wait. A degraded
  * broker is in the set only while {@link DegradedHolders} needs it.
@@ -93,8 +93,7 @@ final class HolderChange {
             Holder candidate = new Holder(replica, epoch);
             boolean joins = !candidate.equals(current)
                     && status != null
-                    && status.active()
-                    && !status.draining()
+                    && status.mayJoin()
                     && view.replicas().contains(replica)
                     && joined.test(candidate);
             if (joins) {

@@ -103,6 +103,22 @@ final class WatchdogTest implements Watchdog.Probes {
     }
 
     @Test
+    void shouldReportALinkThatRejectsConnections() {
+        join(2);
+        pass(100);
+        pings.get(0).complete(true);
+        pass(100);
+
+        pings.get(1).cancel(false);
+        pass(1_000);
+        assertThat(watchdog.vitals().linkMillis()).containsEntry(2, 0L);
+
+        pings.get(2).cancel(false);
+        pass(100);
+        assertThat(watchdog.vitals().linkMillis()).containsEntry(2, 1_000L);
+    }
+
+    @Test
     void shouldPingThePeersOfALargeClusterInTurn() {
         IntStream.rangeClosed(1, 31).forEach(this::join);
 

@@ -62,8 +62,10 @@ final class HolderChangeTest {
                 replicas.add(broker);
             }
             if (random.nextInt(8) > 0) {
-                statuses.put(
-                        broker, new ReplicaStatus(epoch(), random.nextInt(8) > 0, random.nextInt(4) == 0, 0, 0, false));
+                BrokerEpoch epoch = epoch();
+                boolean active = random.nextInt(8) > 0;
+                boolean draining = random.nextInt(4) == 0;
+                statuses.put(broker, new ReplicaStatus(epoch, active, draining, 0, 0, false, active && !draining));
             }
         }
         Collections.shuffle(replicas, random);

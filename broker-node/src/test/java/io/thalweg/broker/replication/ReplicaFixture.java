@@ -60,13 +60,15 @@ final class ReplicaFixture {
 
     void status(int broker, boolean active, boolean draining) {
         statuses.put(
-                new BrokerId(broker), new ReplicaStatus(new BrokerEpoch(10 + broker), active, draining, 0, 0, false));
+                new BrokerId(broker),
+                new ReplicaStatus(new BrokerEpoch(10 + broker), active, draining, 0, 0, false, active && !draining));
     }
 
     /** A fault of the broker's replica was reported: its entry does not count. */
     void fault(int broker, long index) {
         statuses.put(
-                new BrokerId(broker), new ReplicaStatus(new BrokerEpoch(10 + broker), true, false, index, 0, false));
+                new BrokerId(broker),
+                new ReplicaStatus(new BrokerEpoch(10 + broker), true, false, index, 0, false, true));
         forget(broker);
     }
 

@@ -84,6 +84,20 @@ final class SickBrokerSimulationTest {
     }
 
     @Test
+    void shouldReadmitADrainedBrokerAfterItsProbation() {
+        scripted(simulation -> {
+            SimBroker sick = simulation.randomBroker();
+            simulation.metadata().apply(new Command.DrainBroker(sick.id(), true));
+            Sickness.HUNG_SYNCS.inflict(simulation, sick, 2_000);
+
+            pass(simulation, PROBATION_MILLIS + 5_000);
+
+            assertThat(simulation.metadata().image().partitions())
+                    .allMatch(partition -> partition.holder(sick.id()) != null);
+        });
+    }
+
+    @Test
     void shouldPreferABrokerOnProbationToOneWhoseDiskHangs() {
         scripted(simulation -> {
             SimBroker second = demoteOneAndReturnAnother(simulation, 5_000);

@@ -63,7 +63,7 @@ public final class MetadataNode implements AutoCloseable {
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 System::currentTimeMillis);
         this.lifecycle = new VoterLifecycle(settings, voter, client, running);
-        this.loop = new LeaderLoop(leader, voter, probe, meters);
+        this.loop = new LeaderLoop(leader, voter, voter, probe, meters);
         this.changes = new VoterChanges(leader, voter, voter, probe, client);
         this.service = new MetadataService(leader, voter, loop, changes, lifecycle);
     }

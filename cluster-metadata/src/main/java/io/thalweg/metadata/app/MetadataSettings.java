@@ -100,8 +100,11 @@ public record MetadataSettings(
             return new Timing(session, heartbeat, electionMin, proposal, fixedSession, time);
         }
 
+        /** An operator who has raised the election timeout expects long delays, so the default session follows it. */
         Supervision supervision() {
-            return Supervision.of(session.toMillis(), fixedSession, heartbeat.toMillis(), probation.toMillis());
+            long minMillis = fixedSession ? 0 : Math.min(3 * electionMin.toMillis(), Supervision.LONG_SESSION_MILLIS);
+            return Supervision.of(
+                    Math.max(session.toMillis(), minMillis), fixedSession, heartbeat.toMillis(), probation.toMillis());
         }
     }
 

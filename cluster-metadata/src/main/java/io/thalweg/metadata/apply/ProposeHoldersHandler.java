@@ -77,7 +77,7 @@ final class ProposeHoldersHandler {
         return removes && validated < edit.minInsyncReplicas(partition) ? RejectionReason.WOULD_LOSE_DATA : null;
     }
 
-    /** A new entry must be a replica, alive and not draining, in the very life that caught up. */
+    /** A new entry must be a replica whose broker may join, in the very life that caught up. */
     private @Nullable RejectionReason joinProblem(Partition partition, Holder holder) {
         Broker broker = edit.broker(holder.broker());
         if (broker == null || !partition.replicas().contains(holder.broker())) {
@@ -86,7 +86,7 @@ final class ProposeHoldersHandler {
         if (!broker.validates(holder)) {
             return RejectionReason.STALE_BROKER_EPOCH;
         }
-        return broker.active() && !broker.draining() ? null : RejectionReason.BROKER_NOT_READY;
+        return broker.mayJoin() ? null : RejectionReason.BROKER_NOT_READY;
     }
 
     private static List<Holder> inPreferenceOrder(Partition partition, List<Holder> holders) {

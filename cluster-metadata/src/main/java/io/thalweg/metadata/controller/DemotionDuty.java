@@ -32,6 +32,8 @@ final class DemotionDuty {
     /** A broker that an operator has demoted has this long to hand off its partitions, which interrupts nothing. */
     private static final long HAND_OFF_MILLIS = 2_000;
 
+    private static final long STALL_OVER_MILLIS = 60_000;
+
     private final Supervision settings;
     private final SessionTable sessions;
     private final Leases leases;
@@ -42,7 +44,8 @@ final class DemotionDuty {
     private static final class History {
         private long markIndex = -1;
         private long markedMillis;
-        private long healthySinceMillis;
+        private long healthySinceMillis = Long.MAX_VALUE;
+        private long stalledMillis;
         private long sickUntilMillis = Long.MIN_VALUE;
         private long nextProposalMillis = Long.MIN_VALUE;
         private long scannedIndex;
@@ -103,7 +106,7 @@ final class DemotionDuty {
         if (history.markIndex != broker.degradation().index()) {
             history.markIndex = broker.degradation().index();
             history.markedMillis = nowMillis;
-            history.healthySinceMillis = nowMillis;
+            history.stalledMillis = nowMillis;
             history.nextProposalMillis = nowMillis;
         }
         if (sick) {
@@ -111,34 +114,48 @@ final class DemotionDuty {
         }
         BrokerSession session = sessions.session(broker.identity());
         Vitals vitals = session == null ? null : session.vitals();
-        if (sick || !broker.active() || vitals == null || vitals.diskMillis() >= Outliers.STALL_MILLIS) {
-            history.healthySinceMillis = nowMillis;
+        boolean stalled = vitals == null || vitals.diskMillis() >= Outliers.STALL_MILLIS;
+        if (stalled) {
+            history.stalledMillis = nowMillis;
         }
+        boolean onProbation = broker.degraded() && broker.active() && !sick && !stalled;
+        history.healthySinceMillis = onProbation ? Math.min(history.healthySinceMillis, nowMillis) : nowMillis;
     }
 
     /** Returns the mark that the broker should get, or null to leave it. */
     private Outliers.@Nullable Finding change(
             ClusterImage image, Broker broker, Outliers.@Nullable Finding finding, long nowMillis) {
         Degradation mark = broker.degradation();
-        if (finding == null) {
-            boolean cured =
-                    mark.cause().automatic() && nowMillis - history(broker).healthySinceMillis >= probationMillis(mark);
-            return cured ? new Outliers.Finding(Cause.NONE, "") : null;
+        Cause cause = finding == null ? Cause.NONE : finding.cause();
+        if (cause == Cause.NONE && hasPassedProbation(broker)) {
+            return new Outliers.Finding(Cause.NONE, "");
         }
-        if (finding.cause() == Cause.STALLED_DISK
-                && mark.cause() != Cause.STALLED_DISK
-                && mark.cause() != Cause.OPERATOR) {
+        if (cause == Cause.STALLED_DISK && mark.cause() != Cause.STALLED_DISK && mark.cause() != Cause.OPERATOR) {
             return finding;
         }
-        Stream<Broker> degraded = image.brokers().stream().filter(other -> other.active() && other.degraded());
-        Predicate<Broker> sick = other -> nowMillis < history(other).sickUntilMillis;
-        if (broker.degraded()) {
-            // A new mark ranks this broker behind one that has recovered in the meantime.
-            return degraded.anyMatch(other -> other.degradation().rank() > mark.rank() && !sick.test(other))
-                    ? finding
-                    : null;
+        Stream<Broker> lessFit = image.brokers().stream()
+                .filter(other -> other.active() && other.degradation().rank() > mark.rank());
+        if (mark.cause() == Cause.STALLED_DISK && nowMillis - history(broker).stalledMillis >= STALL_OVER_MILLIS) {
+            // Re-replication takes a lasting stall for a lost disk, so a long probation must not look like one.
+            return new Outliers.Finding(Cause.SLOW_DISK, "its disk stalled earlier");
         }
-        return degraded.filter(sick).count() < Math.max(1, (image.brokers().size() - 1) / 2) ? finding : null;
+        Predicate<Broker> sick = other -> nowMillis < history(other).sickUntilMillis;
+        if (finding == null || !broker.degraded()) {
+            return lessFit.filter(sick).count() < Math.max(1, (image.brokers().size() - 1) / 2) ? finding : null;
+        }
+        // A new mark ranks this broker behind one that has recovered, or that is merely slow while this one is stalled.
+        Predicate<Broker> milder =
+                other -> cause == Cause.STALLED_DISK && nowMillis - history(other).stalledMillis > SAMPLE_MILLIS;
+        return lessFit.anyMatch(sick.negate().or(milder)) ? finding : null;
+    }
+
+    /** Counts up to the last heartbeat, so that a probation does not end during a pause. */
+    private boolean hasPassedProbation(Broker broker) {
+        BrokerSession session = sessions.session(broker.identity());
+        Degradation mark = broker.degradation();
+        return mark.cause().automatic()
+                && session != null
+                && session.heardMillis() - history(broker).healthySinceMillis >= probationMillis(mark);
     }
 
     private long probationMillis(Degradation mark) {

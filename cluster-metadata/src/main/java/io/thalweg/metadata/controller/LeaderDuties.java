@@ -111,6 +111,20 @@ public final class LeaderDuties {
                 .toList();
     }
 
+    /**
+     * Whether the sessions of most voters have timed out. A leader has the Raft responses of a majority, so the fault
+     * is then probably in its own peer port.
+     */
+    public boolean isCutOff(ClusterImage image, List<BrokerId> voters, long nowMillis) {
+        long silent = voters.stream()
+                .map(image::broker)
+                .filter(broker -> broker != null
+                        && !dead.contains(broker.identity())
+                        && nowMillis >= deadlineMillis(broker.identity()))
+                .count();
+        return 2 * silent > voters.size();
+    }
+
     /** A process that stood still heard nobody; that is no reason to fence everybody. */
     private void noticeOwnPause(long nowMillis) {
         if (nowMillis - lastRunMillis > sessionMillis / 4) {

@@ -78,6 +78,11 @@ public record Broker(
         return degradation.rank() > 0;
     }
 
+    /** Whether it may join holder sets. A drain must not keep out a broker that a demotion has removed from them. */
+    public boolean mayJoin() {
+        return active() && (!draining() || degradation.index() > 0 && !stopping());
+    }
+
     public BrokerIdentity identity() {
         return new BrokerIdentity(id(), epoch);
     }

@@ -8,8 +8,11 @@ import io.thalweg.metadata.model.Voter;
 import io.thalweg.metadata.quorum.Leadership;
 import io.thalweg.metadata.quorum.MetadataQuorum;
 import io.thalweg.metadata.quorum.PortProbe;
+import io.thalweg.metadata.quorum.VoterGroup;
+import io.thalweg.metadata.quorum.VoterPosition;
 import io.thalweg.proto.v1.OpenSession;
 import io.thalweg.proto.v1.SessionRequest;
+import java.util.Comparator;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -24,20 +27,29 @@ public final class LeaderLoop implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderLoop.class);
     private static final long PERIOD_MILLIS = 25;
+    private static final long TRANSFER_INTERVAL_MILLIS = 10_000;
 
     private final LeaderSettings settings;
     private final MetadataQuorum quorum;
+    private final VoterGroup group;
     private final PortProbe probe;
     private final LeaderListener listener;
     private final LeaderThread thread = new LeaderThread();
     private final AtomicBoolean woken = new AtomicBoolean();
     private final Predecessor predecessor;
     private @Nullable LeaderTerm current;
+    private long nextTransferMillis = Long.MIN_VALUE;
 
     /** Starts its thread. */
-    public LeaderLoop(LeaderSettings settings, MetadataQuorum quorum, PortProbe probe, LeaderListener listener) {
+    public LeaderLoop(
+            LeaderSettings settings,
+            MetadataQuorum quorum,
+            VoterGroup group,
+            PortProbe probe,
+            LeaderListener listener) {
         this.settings = settings;
         this.quorum = quorum;
+        this.group = group;
         this.probe = probe;
         this.listener = listener;
         this.predecessor = new Predecessor(settings.electionTimeout().toMillis());
@@ -119,7 +131,27 @@ public final class LeaderLoop implements AutoCloseable {
         if (term != null) {
             term.run();
             term.pump();
+            transferIfCutOff(term);
         }
+    }
+
+    private void transferIfCutOff(LeaderTerm term) {
+        long nowMillis = settings.monotonicMillis().getAsLong();
+        if (nowMillis < nextTransferMillis || !term.isCutOff()) {
+            return;
+        }
+        nextTransferMillis = nowMillis + TRANSFER_INTERVAL_MILLIS;
+        group.positions().stream()
+                .filter(position -> position.peer().brokerId() != settings.self())
+                .min(Comparator.comparingLong(VoterPosition::silentMillis))
+                .map(VoterPosition::peer)
+                .ifPresent(successor -> {
+                    LOG.warn(
+                            "Most voters have no session with this broker: transferring the metadata leadership to"
+                                    + " broker {}. Check that they can reach this broker's peer port",
+                            successor.brokerId());
+                    group.transferLeadership(successor);
+                });
     }
 
     /** The term that runs now, begun or ended as the quorum says; null when this voter does not lead. */

@@ -102,6 +102,14 @@ final class LeaderTerm {
                 settings.supervision().atLevel(image().counters().featureLevel()));
     }
 
+    /** Whether another voter should lead, because most brokers of the voters cannot reach this one. */
+    boolean isCutOff() {
+        List<BrokerId> voters = quorum.voters().peers().stream()
+                .map(peer -> new BrokerId(peer.brokerId()))
+                .toList();
+        return supervision.probationMillis() > 0 && duties.isCutOff(image(), voters, now());
+    }
+
     long term() {
         return term;
     }

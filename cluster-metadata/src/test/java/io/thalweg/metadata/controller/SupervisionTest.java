@@ -64,7 +64,7 @@ final class SupervisionTest {
         for (long seconds : new long[] {30, 60, 120, 240, 480, 960, 1_800, 30}) {
             pass(duties, 500, id -> id == 3 ? 1_500 : 2);
             pass(duties, seconds * 1_000 - 500, id -> 2);
-            assertThat(broker(3).degradation().cause()).isEqualTo(Cause.STALLED_DISK);
+            assertThat(broker(3).degradation().cause()).isEqualTo(seconds > 60 ? Cause.SLOW_DISK : Cause.STALLED_DISK);
 
             pass(duties, 1_000 + (seconds == 1_800 ? Degradation.RELAPSE_MILLIS : 0), id -> 2);
             assertThat(broker(3).degraded()).isFalse();
@@ -81,6 +81,40 @@ final class SupervisionTest {
                 id -> random.nextInt(5) < 2 ? SILENT : (long) (900 * Math.pow(random.nextDouble(), 20)));
 
         assertNeverDemoted();
+    }
+
+    @Test
+    void shouldNotEndAProbationDuringAPause() {
+        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        pass(duties, 500, id -> id == 3 ? 1_500 : 2);
+        pass(duties, 29_500, id -> 2);
+
+        pass(duties, 1_000, id -> id == 3 ? SILENT : 2);
+
+        assertThat(broker(3).degraded()).isTrue();
+    }
+
+    @Test
+    void shouldRankAHungDiskBehindADiskThatBecomesSlowLater() {
+        LeaderDuties duties = lead(DEFAULTS, 4, 5);
+
+        pass(duties, 5_000, id -> id == 5 ? 1_500 : id == 4 ? 300 : 2);
+
+        assertThat(broker(4).degradation().rank())
+                .isPositive()
+                .isLessThan(broker(5).degradation().rank());
+    }
+
+    @Test
+    void shouldNoticeThatMostVotersCannotReachIt() {
+        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        List<BrokerId> voters = cluster.image.brokers().stream().map(Broker::id).toList();
+
+        pass(duties, 10_000, id -> id == 3 ? SILENT : 2);
+        assertThat(duties.isCutOff(cluster.image, voters, now)).isFalse();
+
+        pass(duties, 2_500, id -> id > 1 ? SILENT : 2);
+        assertThat(duties.isCutOff(cluster.image, voters, now)).isTrue();
     }
 
     @Test

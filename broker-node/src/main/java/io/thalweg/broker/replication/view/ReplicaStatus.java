@@ -13,9 +13,10 @@ import io.thalweg.metadata.model.Partition;
  * @param fault image index of the newest fault reported of its replica in its present life, 0 for none
  * @param rank 0 unless the broker is degraded; higher for a less fit broker
  * @param stopping it is shutting down
+ * @param mayJoin it may join holder sets
  */
 public record ReplicaStatus(
-        BrokerEpoch epoch, boolean active, boolean draining, long fault, long rank, boolean stopping) {
+        BrokerEpoch epoch, boolean active, boolean draining, long fault, long rank, boolean stopping, boolean mayJoin) {
 
     /** Returns the status of a broker's replica of a partition. */
     public static ReplicaStatus of(Broker broker, Partition partition) {
@@ -25,6 +26,7 @@ public record ReplicaStatus(
                 broker.draining(),
                 partition.fault(broker.id()),
                 broker.degradation().rank(),
-                broker.stopping());
+                broker.stopping(),
+                broker.mayJoin());
     }
 }
