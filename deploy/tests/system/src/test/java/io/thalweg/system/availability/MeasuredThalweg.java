@@ -69,7 +69,7 @@ final class MeasuredThalweg implements MeasuredCluster {
         return client.admin().listDegradedBrokers().join();
     }
 
-    /** Writes 100-byte records to another topic as fast as possible, and returns the acknowledged records per second. */
+    /** Writes 100-byte records to another topic as fast as possible, and returns the records per second. */
     double saturate(Duration time) {
         String name = "saturation";
         client.admin()

@@ -131,7 +131,7 @@ final class SickBrokerCases {
     }
 
     /** The degraded broker must rejoin, and fetch the records that were acknowledged without it. */
-    void surviveSecondCrash() throws InterruptedException {
+    void surviveSecondCrashAndOutage() throws InterruptedException {
         BrokerProcess victim = metadataFollower();
         inject(Sickness.SLOW_SYNCS, victim);
         awaitDiagnosis(Sickness.SLOW_SYNCS, victim);
@@ -141,12 +141,16 @@ final class SickBrokerCases {
         brokers.except(victim).get(0).kill();
 
         awaitEstablishedClients();
+        startProducersWithoutAMajority();
         heal();
     }
 
     /** Makes a request for a block of producer ids fail. The next liveness check needs ids from that broker. */
-    void startProducersWithoutAMajority() {
-        BrokerProcess survivor = metadataFollower();
+    private void startProducersWithoutAMajority() {
+        BrokerProcess survivor = brokers.except(metadataLeader()).stream()
+                .filter(BrokerProcess::isRunning)
+                .findFirst()
+                .orElseThrow();
         report("only " + survivor + " runs");
         brokers.except(survivor).forEach(BrokerProcess::kill);
 
@@ -157,7 +161,6 @@ final class SickBrokerCases {
                 })
                 .as("more ids than one block has")
                 .isInstanceOf(ExecutionException.class);
-        heal();
     }
 
     private void awaitEstablishedClients() throws InterruptedException {

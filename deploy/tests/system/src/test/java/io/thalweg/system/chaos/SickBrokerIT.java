@@ -37,8 +37,7 @@ final class SickBrokerIT {
             cases.survive(Sickness.LOSSY_LINK, cases.metadataFollower());
             cases.demoteNobodyIfAllDisksAreSlow();
             cases.serveThroughAllBrokers();
-            cases.surviveSecondCrash();
-            cases.startProducersWithoutAMajority();
+            cases.surviveSecondCrashAndOutage();
         });
     }
 
