@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param storageId made once with the folder; another folder of the same broker has another
  */
 record FolderIdentity(int format, UUID clusterId, int brokerId, UUID storageId) {
-    /** The layout that this version writes: it has run tables, which the software of format 3 cannot read. */
-    static final int FORMAT = 4;
+    /** The layout that this version writes: producer rows may be in a table that format 4 does not have. */
+    static final int FORMAT = 5;
 
     String toJson() {
         return FlatJson.sealed(String.format(Locale.ROOT, """

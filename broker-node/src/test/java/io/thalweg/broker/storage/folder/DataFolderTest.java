@@ -116,13 +116,13 @@ class DataFolderTest {
     @Test
     void shouldRefuseANewerFormat() throws Exception {
         open("boot-1").close();
-        Files.writeString(path.resolve("node.json"), "{\"format\": 5, \"unknown\": \"x\"}");
+        Files.writeString(path.resolve("node.json"), "{\"format\": 6, \"unknown\": \"x\"}");
 
         assertRefused(3, CLUSTER, DataFolderException.Reason.NEWER_FORMAT, "newer");
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3})
+    @ValueSource(ints = {1, 2, 3, 4})
     void shouldTakeOverAFolderOfAnEarlierFormatAndKeepItFromOlderBuilds(int format) throws Exception {
         open("boot-1").close();
         String before = new FolderIdentity(format, CLUSTER, 3, STORAGE).toJson();
@@ -133,7 +133,7 @@ class DataFolderTest {
             assertThat(folder.storageId()).isEqualTo(STORAGE);
         }
 
-        assertThat(path.resolve("node.json")).content().contains("\"format\": 4");
+        assertThat(path.resolve("node.json")).content().contains("\"format\": 5");
         assertThat(path.resolve("node.json")).hasSameTextualContentAs(path.resolve("node.copy.json"));
     }
 
