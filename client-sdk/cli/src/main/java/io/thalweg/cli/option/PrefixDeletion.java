@@ -17,7 +17,9 @@ import picocli.CommandLine.Spec;
 public final class PrefixDeletion {
     private static final int CONCURRENT_CALLS = 64;
 
-    @Option(names = "--prefix", description = "delete all whose names begin with GROUP, except those in use")
+    @Option(
+            names = "--prefix",
+            description = "delete all whose names begin with GROUP, except those with members or locks")
     private boolean prefix;
 
     @Option(names = "--yes", description = "with --prefix, apply the change; without this option, only list the names")
@@ -55,7 +57,10 @@ public final class PrefixDeletion {
                         ? (matching.size() - inUse.size()) + " deleted, " + inUse.size() + " in use\n"
                         : String.join("\n", matching) + "\n");
         if (!yes && !output.json()) {
-            terminal.err().println("nothing was changed; --yes deletes these " + matching.size() + ", unless in use");
+            terminal.err()
+                    .println("nothing was changed; --yes deletes these " + matching.size()
+                            + ", unless they have members or locked records. Idle workers and consumers that use"
+                            + " assign() are not detected");
         }
     }
 
