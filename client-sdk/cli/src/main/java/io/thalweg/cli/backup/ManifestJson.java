@@ -39,9 +39,7 @@ final class ManifestJson {
         manifest.groups()
                 .forEach((group, positions) -> groups.put(
                         group,
-                        positions.entrySet().stream()
-                                .map(ManifestJson::positionJson)
-                                .toList()));
+                        positions.entrySet().stream().map(ManifestJson::positionJson).toList()));
         Map<String, Object> queues = new TreeMap<>();
         manifest.queues().forEach((name, queue) -> queues.put(name, queueJson(queue)));
         ExportedAccess access = manifest.access();
@@ -161,7 +159,7 @@ final class ManifestJson {
 
     /** The first line alone. */
     static Manifest parse(byte[] content) {
-        var json = new Node(Json.parse(content));
+        var json = new Node(Json.parse(content, ManifestJson::compact));
         require(json.number("format") == FORMAT, "it was written by a newer version of thalweg");
         Map<String, Map<TopicPartition, CommittedOffset>> groups = new TreeMap<>();
         json.at("groups").members().forEach((group, positions) -> groups.put(group, positions(positions)));
@@ -191,6 +189,11 @@ final class ManifestJson {
                     new CommittedOffset(position.number("offset"), -1, position.text("metadata")));
         }
         return positions;
+    }
+
+    /** A manifest can have hundreds of thousands of positions, and a command has a small heap. */
+    private static Object compact(Map<String, @Nullable Object> object) {
+        return object.containsKey("offset") && !object.containsValue(null) ? Map.copyOf(object) : object;
     }
 
     private static QueueCopy queue(Node json) {

@@ -1,5 +1,6 @@
 package io.thalweg.cli.terminal;
 
+import java.util.function.Function;
 import java.io.OutputStream;
 import java.io.StringWriter;
 import java.util.ArrayList;
@@ -63,11 +64,16 @@ public final class Json {
      * @throws IllegalArgumentException if it is no JSON, has a name twice, or something follows it
      */
     public static @Nullable Object parse(byte[] document) {
+return parse(document, object -> object);
+}
+
+/** @param compact replaces each JSON object as soon as it has been read, to save memory */
+public static @Nullable Object parse(byte[] document, Function<Map<String, @Nullable Object>, Object> compact) {
         try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), document)) {
             if (parser.nextToken() == null) {
                 throw new IllegalArgumentException("it is empty");
             }
-            Object value = read(parser);
+            Object value = read(parser, compact);
             if (parser.nextToken() != null) {
                 throw new IllegalArgumentException("unexpected content after the end of the document");
             }
@@ -97,21 +103,21 @@ public final class Json {
         }
     }
 
-    private static @Nullable Object read(JsonParser parser) {
+    private static @Nullable Object read(JsonParser parser, Function<Map<String, @Nullable Object>, Object> compact) {
         return switch (parser.currentToken()) {
             case START_OBJECT -> {
                 Map<String, @Nullable Object> object = new LinkedHashMap<>();
                 while (parser.nextToken() != JsonToken.END_OBJECT) {
                     String name = parser.currentName();
                     parser.nextToken();
-                    object.put(name, read(parser));
+                    object.put(name, read(parser, compact));
                 }
-                yield object;
+                yield compact.apply(object);
             }
             case START_ARRAY -> {
                 List<@Nullable Object> elements = new ArrayList<>();
                 while (parser.nextToken() != JsonToken.END_ARRAY) {
-                    elements.add(read(parser));
+                    elements.add(read(parser, compact));
                 }
                 yield elements;
             }
