@@ -8,7 +8,8 @@ import java.util.function.IntPredicate;
  * Unlike a client's identity, the pattern follows from the stored rows, so it survives a failover.
  */
 public final class NamePattern {
-    private static final int MIN_HEX_DIGITS = 6;
+    /** Shorter words, such as {@code k8s}, are not random. */
+    private static final int MIN_RANDOM_CHARS = 6;
 
     private NamePattern() {}
 
@@ -18,9 +19,10 @@ public final class NamePattern {
         while (start < name.length()) {
             int end = skip(name, start, Character::isLetterOrDigit);
             int letters = skip(name, start, Character::isLetter);
-            boolean hex = end - start >= MIN_HEX_DIGITS && skip(name, start, c -> Character.digit(c, 16) >= 0) == end;
-            if (hex || letters < end) {
-                boolean numbered = !hex && skip(name, letters, Character::isDigit) == end;
+            boolean longWord = end - start >= MIN_RANDOM_CHARS;
+            boolean hex = longWord && skip(name, start, c -> Character.digit(c, 16) >= 0) == end;
+            boolean numbered = !hex && letters < end && skip(name, letters, Character::isDigit) == end;
+            if (hex || numbered || (longWord && letters < end)) {
                 return name.substring(0, numbered ? letters : start) + "*";
             }
             start = end + 1;

@@ -7,11 +7,11 @@ import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Starts a group at offset 0 in the partitions that were added to its topics, so that it skips none of their records.
@@ -21,8 +21,6 @@ import java.util.Set;
 final class AddedPartitions {
     private final ShareTable table;
     private final Map<String, TopicId> topicsByName = new HashMap<>();
-    /** Groups that may be abandoned, and whose added partitions start only when they are used, to save memory. */
-    private Set<GroupId> deferred = new HashSet<>();
 
     AddedPartitions(ShareTable table) {
         this.table = table;
@@ -44,19 +42,27 @@ final class AddedPartitions {
             }
         }
         int most = missing.values().stream().max(Integer::compare).orElse(0);
-        deferred = new HashSet<>(table.budget.tooManyToExpand(List.copyOf(missing.keySet()), most));
-        table.groups().stream().filter(group -> !deferred.contains(group.id)).forEach(this::startAdded);
+        Set<GroupId> deferred = table.budget.tooManyToExpand(List.copyOf(missing.keySet()), most);
+        for (ShareGroup group : table.groups()) {
+            if (deferred.contains(group.id)) {
+                group.deferredTopics =
+                        added(group).stream().map(PartitionId::topic).collect(Collectors.toUnmodifiableSet());
+            } else {
+                startAdded(group);
+            }
+        }
     }
 
-    /** Called before a request stores a head or a member, which would record the new partition counts as seen. */
-    void beforeUse(GroupId id) {
-        ShareGroup group = deferred.remove(id) ? table.find(id) : null;
-        if (group != null) {
+    /** A member records the new partition counts as seen, so no partition may remain deferred. */
+    void beforeHeartbeat(GroupId id) {
+        ShareGroup group = table.find(id);
+        if (group != null && !group.deferredTopics.isEmpty()) {
             startAdded(group);
         }
     }
 
     private void startAdded(ShareGroup group) {
+        group.deferredTopics = Set.of();
         added(group).forEach(partition -> start(group, partition));
     }
 
@@ -72,16 +78,19 @@ final class AddedPartitions {
         return added;
     }
 
-    /** The leader of an added partition can learn of it before the coordinator does. */
+    /** Starts a deferred partition, or one whose leader has learned of it before the coordinator. */
     void beforeTakeOver(ShareKey key) {
-        beforeUse(key.group());
         ShareGroup group = table.require(key.group());
         PartitionId partition = key.partition();
-        int count = table.partitionCount(partition.topic());
+        boolean deferred = group.deferredTopics.contains(partition.topic());
+        int count = deferred
+                ? seenPartitionCounts(group).getOrDefault(partition.topic(), 0)
+                : table.partitionCount(partition.topic());
         if (count > 0
                 && partition.index() >= count
                 && !group.states.containsKey(partition)
                 && topicsReadBy(group).contains(partition.topic())) {
+            table.requireRoomForStates(group.id, 1);
             start(group, partition);
         }
     }

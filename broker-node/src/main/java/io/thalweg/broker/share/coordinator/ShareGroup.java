@@ -5,10 +5,12 @@ import io.thalweg.broker.share.ShareGroupDescription;
 import io.thalweg.broker.share.ShareSettingCatalogue;
 import io.thalweg.broker.share.ShareSettings;
 import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.TopicId;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -25,6 +27,9 @@ final class ShareGroup {
 
     /** When the group last had members, state or settings, or was created. */
     long usedMillis;
+
+    /** The topics whose added partitions start only at their take-over, because memory is short. */
+    Set<TopicId> deferredTopics = Set.of();
 
     private Map<String, String> storedSettings;
     private ShareSettings settings;

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /**
  * The share groups of one coordinator partition, at its leader. It holds the committed rows plus what was decided
@@ -98,7 +99,6 @@ public final class ShareShard {
 
     /** Returns a result for each write, in order. The shard keeps the page arrays, so nobody may modify them. */
     public ShareDecision<List<ShareWriteResult>> write(List<ShareWrite> writes) {
-        writes.forEach(write -> added.beforeUse(write.key().group()));
         return table.decide(states.write(writes));
     }
 
@@ -106,7 +106,7 @@ public final class ShareShard {
 
     /** A member joins, stays or leaves. A join creates the group if necessary. */
     public ShareDecision<ShareHeartbeat.Response> heartbeat(ShareHeartbeat request, long nowMillis) {
-        added.beforeUse(request.group());
+        added.beforeHeartbeat(request.group());
         return table.decide(members.heartbeat(request, clock.at(nowMillis)));
     }
 
@@ -190,7 +190,6 @@ public final class ShareShard {
                 offsets.keySet().stream()
                         .filter(partition -> known == null || !known.states.containsKey(partition))
                         .count());
-        added.beforeUse(id);
         ShareGroup group = known == null ? add(id, Map.of(), nowMillis) : known;
         long epoch = table.nextEpoch();
         offsets.forEach((partition, offset) -> table.restart(group, partition, epoch, offset));
@@ -303,7 +302,6 @@ public final class ShareShard {
     }
 
     private void fenceOwners(ShareGroup group) {
-        added.beforeUse(group.id);
         long epoch = table.nextEpoch();
         group.states.values().forEach(state -> table.put(state, state.head.fenced(epoch)));
     }
@@ -322,6 +320,11 @@ public final class ShareShard {
                 .filter(state -> topics.contains(state.partition.topic()))
                 .toList();
         removed.forEach(state -> table.remove(group, state));
+        if (!removed.isEmpty()) {
+            group.deferredTopics = group.deferredTopics.stream()
+                    .filter(topic -> !topics.contains(topic))
+                    .collect(Collectors.toUnmodifiableSet());
+        }
         return !removed.isEmpty();
     }
 

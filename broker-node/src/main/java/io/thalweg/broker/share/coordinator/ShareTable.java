@@ -216,7 +216,10 @@ final class ShareTable {
     }
 
     private void addHeadRow(StoredState state, int pageCount) {
-        state.topicPartitions = Math.max(state.topicPartitions, partitionCount(state.partition.topic()));
+        ShareGroup group = groups.get(state.group);
+        if (group == null || !group.deferredTopics.contains(state.partition.topic())) {
+            state.topicPartitions = Math.max(state.topicPartitions, partitionCount(state.partition.topic()));
+        }
         rows.add(ShareRows.head(state, pageCount));
     }
 

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The head and the pages of one group in one partition. Only {@link ShareTable} changes them. */
 final class StoredState {
+    final GroupId group;
     final PartitionId partition;
     /** The key of the head's row. */
     final byte[] key;
@@ -20,6 +21,7 @@ final class StoredState {
     int topicPartitions;
 
     StoredState(GroupId group, PartitionId partition, StateHead head) {
+        this.group = group;
         this.partition = partition;
         this.key = ShareRows.headKey(group, partition);
         this.head = head;

@@ -162,6 +162,22 @@ final class GroupAdmissionTest {
     }
 
     @Test
+    void shouldExpandTheGroupsOfALightPatternDuringAFlood() {
+        List<GroupId> tenants = IntStream.range(0, 10_000)
+                .mapToObj(n -> new GroupId("tenant-" + n))
+                .filter(group -> group.coordinatorPartition(64) == 0)
+                .limit(5)
+                .toList();
+        tenants.forEach(group -> commit(group, 6));
+        flood(n -> commit(generated(n), 6));
+
+        broker.expandOrders(7);
+
+        tenants.forEach(group ->
+                assertThat(broker.shardOf(group).offsets(group, Set.of())).hasSize(7));
+    }
+
+    @Test
     void shouldLimitQueuesAndExpandThemOnlyWhenTheyAreUsed() {
         flood(n -> createQueue(generated(n)));
 
@@ -171,7 +187,24 @@ final class GroupAdmissionTest {
         assertThat(createQueue(generated(FLOOD))).isFalse();
         assertThat(createQueue(BILLING)).isTrue();
         assertThat(takeOver(0).readPosition()).hasValue(7);
+        broker.restart();
+        broker.expandOrders(60);
         assertThat(takeOver(59).readPosition()).hasValue(0);
+    }
+
+    @Test
+    void shouldStayBoundedWhenAScrapeLoadsEveryPartitionOfAbandonedQueues() {
+        flood(n -> createQueue(generated(n)));
+        broker.expandOrders(20);
+
+        for (int n = 0; n < 20 * 500; n++) {
+            var key = new ShareKey(generated(n / 20), orders(n % 20));
+            assertThat(broker.share(key.group(), (shard, now) -> shard.takeOver(key, 1)))
+                    .isDone();
+        }
+
+        assertThat(broker.percent(StateKind.QUEUES)).isEqualTo(125);
+        assertThat(takeOver(0).readPosition()).hasValue(7);
     }
 
     @Test
@@ -196,7 +229,15 @@ final class GroupAdmissionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"billing,billing", "app-12-eu,app-*", "app-abcdefab-1,app-*", "app.x7Yq,app.*", "job42,job*", "7f3a,*"})
+    @CsvSource({
+        "billing,billing",
+        "app-12-eu,app-*",
+        "app-abcdefab-1,app-*",
+        "app.x7Yq2k,app.*",
+        "job42,job*",
+        "7f3a09,*",
+        "k8s-orders,k8s-orders"
+    })
     void shouldFindThePatternOfAName(String name, String pattern) {
         assertThat(NamePattern.of(name)).isEqualTo(pattern);
     }

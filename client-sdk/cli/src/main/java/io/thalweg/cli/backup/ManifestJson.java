@@ -39,7 +39,9 @@ final class ManifestJson {
         manifest.groups()
                 .forEach((group, positions) -> groups.put(
                         group,
-                        positions.entrySet().stream().map(ManifestJson::positionJson).toList()));
+                        positions.entrySet().stream()
+                                .map(ManifestJson::positionJson)
+                                .toList()));
         Map<String, Object> queues = new TreeMap<>();
         manifest.queues().forEach((name, queue) -> queues.put(name, queueJson(queue)));
         ExportedAccess access = manifest.access();

@@ -1,12 +1,12 @@
 package io.thalweg.cli.terminal;
 
-import java.util.function.Function;
 import java.io.OutputStream;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -64,11 +64,11 @@ public final class Json {
      * @throws IllegalArgumentException if it is no JSON, has a name twice, or something follows it
      */
     public static @Nullable Object parse(byte[] document) {
-return parse(document, object -> object);
-}
+        return parse(document, object -> object);
+    }
 
-/** @param compact replaces each JSON object as soon as it has been read, to save memory */
-public static @Nullable Object parse(byte[] document, Function<Map<String, @Nullable Object>, Object> compact) {
+    /** @param compact replaces each JSON object as soon as it has been read, to save memory */
+    public static @Nullable Object parse(byte[] document, Function<Map<String, @Nullable Object>, Object> compact) {
         try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), document)) {
             if (parser.nextToken() == null) {
                 throw new IllegalArgumentException("it is empty");

@@ -71,7 +71,7 @@ public final class StatePool implements StateBudget {
             return Optional.empty();
         }
         String pattern = NamePattern.of(group.value());
-        long own = extrapolated(Math.min(sketch.get(slot(pattern, 0)), sketch.get(slot(pattern, 1))));
+        long own = usedBy(pattern);
         boolean heavy = own > limitBytes / HEAVY_DIVISOR;
         if (!exceeds(bytes, addition.maxPercent(heavy))) {
             return Optional.empty();
@@ -89,12 +89,15 @@ public final class StatePool implements StateBudget {
 
     @Override
     public Set<GroupId> tooManyToExpand(List<GroupId> groups, int addedPartitions) {
+        long bytesPerGroup = (long) SHARDS * addedPartitions * kind.positionBytes;
         Set<GroupId> generated =
                 groups.stream().collect(Collectors.groupingBy(group -> NamePattern.of(group.value()))).values().stream()
                         .filter(alike -> alike.size() >= MIN_GENERATED_GROUPS)
+                        .filter(alike -> usedBy(NamePattern.of(alike.get(0).value())) + alike.size() * bytesPerGroup
+                                > limitBytes / HEAVY_DIVISOR)
                         .flatMap(List::stream)
                         .collect(Collectors.toSet());
-        long bytes = (long) SHARDS * generated.size() * addedPartitions * kind.positionBytes;
+        long bytes = generated.size() * bytesPerGroup;
         return exceeds(bytes, Addition.NEW_GROUP.maxPercent(true)) ? generated : Set.of();
     }
 
@@ -106,6 +109,10 @@ public final class StatePool implements StateBudget {
 
     private boolean exceeds(long addedBytes, int maxPercent) {
         return percent(usedBytes() + addedBytes) >= maxPercent && enforced.getAsBoolean();
+    }
+
+    private long usedBy(String pattern) {
+        return extrapolated(Math.min(sketch.get(slot(pattern, 0)), sketch.get(slot(pattern, 1))));
     }
 
     private long percent(long bytes) {
