@@ -13,6 +13,7 @@ import io.grpc.Status;
 import io.netty.buffer.ByteBufHolder;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.thalweg.broker.rpc.CallerAddress;
@@ -59,6 +60,7 @@ public final class ClientConnections extends ServerStreamTracer.Factory implemen
             onEvicted.accept(consumer != null ? consumer : new ClientIdentity("", "", CallerAddress.of(ends.remote())));
         });
         Client client = new Client(connection, account);
+        account.checkProgressWith(client::checkProgress);
         clients.put(ends, client);
         connection.attr(StreamPort.UNSENT_BYTES).set(account::add);
         connection.pipeline().addLast(client);
@@ -118,6 +120,7 @@ public final class ClientConnections extends ServerStreamTracer.Factory implemen
         private final Channel connection;
         private final ResponseBudget.Account account;
         private long rejections;
+        private long partialBytes;
         private boolean paused;
 
         Client(Channel connection, ResponseBudget.Account account) {
@@ -134,6 +137,18 @@ public final class ClientConnections extends ServerStreamTracer.Factory implemen
                 promise.addListener(sent -> account.add(-memory));
             }
             context.write(message, promise);
+        }
+
+        /** Any thread. Polls, because a progress listener on each write would slow every fetch. */
+        void checkProgress() {
+            connection.newSucceededFuture().addListener(onEventLoop -> {
+                ChannelOutboundBuffer unsent = connection.unsafe().outboundBuffer();
+                long written = unsent == null ? 0 : unsent.currentProgress();
+                if (written != partialBytes) {
+                    partialBytes = written;
+                    account.onPartialWrite();
+                }
+            });
         }
 
         void onRejected() {

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>Below a third of the limit, fetches do not wait.
- *   <li>From a third, a fetch waits until its connection has sent its earlier responses. A connection that makes no
- *       progress for 10 s is evicted.
- *   <li>From two thirds, only small responses are sent, and the eviction takes 2 s. Reads are made that small.
+ *   <li>From a third, a fetch waits until its connection has sent its earlier responses, and reads are small. A
+ *       connection that makes no progress for 10 s is evicted.
+ *   <li>From two thirds, only small responses are sent, and the eviction takes 2 s.
  *   <li>From five sixths, only responses of half that size are sent. A backlog yields larger ones, so consumers that
  *       keep up continue while thousands of stalled ones wait.
  *   <li>From eleven twelfths, all fetches wait. The rest is for concurrent reads, and for other calls.
@@ -87,6 +87,8 @@ public final class ResponseBudget {
             for (Account account : accounts) {
                 if (account.age() > maxTicks) {
                     account.evict.accept(account.consumer);
+                } else if (!account.drained) {
+                    account.progressCheck.run();
                 }
             }
         }
@@ -115,6 +117,7 @@ public final class ResponseBudget {
 
         private final Consumer<@Nullable ClientIdentity> evict;
         private volatile @Nullable ClientIdentity consumer;
+        private volatile Runnable progressCheck = () -> {};
         private volatile boolean drained = true;
 
         // Guarded by this.
@@ -151,6 +154,16 @@ public final class ResponseBudget {
             return drained && !wasDrained;
         }
 
+        /** Sets a check that runs at each tick while responses wait and memory is short. It must not block. */
+        public void checkProgressWith(Runnable check) {
+            progressCheck = check;
+        }
+
+        /** The socket has taken part of a response, which can take a slow link longer than the eviction timeout. */
+        public synchronized void onPartialWrite() {
+            stalledTicks = 0;
+        }
+
         private synchronized int age() {
             return drained ? 0 : ++stalledTicks;
         }
@@ -167,7 +180,7 @@ public final class ResponseBudget {
 
         /** How much a fetch should read. */
         int portion(int maxBytes) {
-            return total.get() < 8 * twelfthBytes ? maxBytes : Math.min(maxBytes, SMALL_BYTES);
+            return total.get() < 4 * twelfthBytes ? maxBytes : Math.min(maxBytes, SMALL_BYTES);
         }
 
         /** Whether a response may be sent now. If not, {@code wake} runs once when that may have changed. */

@@ -47,6 +47,16 @@ final class ResponseBudgetTest {
     }
 
     @Test
+    void shouldKeepAConnectionThatTakesALargeResponseSlowly() {
+        healthy.checkProgressWith(healthy::onPartialWrite);
+        healthy.add(8L * MIB);
+
+        IntStream.range(0, 2 * ResponseBudget.STALL_TICKS).forEach(tick -> budget.tick());
+
+        assertThat(events).isEmpty();
+    }
+
+    @Test
     void shouldEvictNobodyWhileThereIsMemory() {
         stalled.add(3L * MIB);
 
