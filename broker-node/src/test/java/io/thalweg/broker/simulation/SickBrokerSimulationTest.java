@@ -98,6 +98,21 @@ final class SickBrokerSimulationTest {
     }
 
     @Test
+    void shouldGiveAFencedBrokerNoLeaseUntilItsPartitionsKnow() {
+        scripted(simulation -> {
+            SimBroker sick = simulation.randomBroker();
+            Sickness.HUNG_WRITES.inflict(simulation, sick, 5_000);
+            sick.session().cut(true, true);
+            pass(simulation, 3_000);
+
+            sick.session().cut(false, false);
+            pass(simulation, 4_000);
+
+            assertThat(sick.session().leased()).isTrue();
+        });
+    }
+
+    @Test
     void shouldPreferABrokerOnProbationToOneWhoseDiskHangs() {
         scripted(simulation -> {
             SimBroker second = demoteOneAndReturnAnother(simulation, 5_000);
