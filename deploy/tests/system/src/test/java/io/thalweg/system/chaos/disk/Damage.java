@@ -25,7 +25,7 @@ public enum Damage {
     JOURNAL_HEADER("logs/journal/*.journal", Reaction.STARTS_LOSSY, ""),
     JOURNAL_MIDDLE("logs/journal/*.journal", Reaction.STARTS_LOSSY, ""),
     JOURNAL_TAIL("logs/journal/*.journal", Reaction.STARTS_LOSSY, ""),
-    TABLE_FOOTER("logs/*.sst", Reaction.REFUSES_STORE, "checksum mismatch"),
+    TABLE_FOOTER("logs/*.sst", Reaction.REFUSES_STORE, "Bad table magic number"),
     RAFT_HEADER("metadata/*/current/log_*", Reaction.REFUSES, "damaged at byte 0"),
     RAFT_MIDDLE("metadata/*/current/log_inprogress_*", Reaction.REFUSES, "damaged at byte"),
     RAFT_TAIL("metadata/*/current/log_inprogress_*", Reaction.REFUSES, "damaged at byte"),
@@ -59,7 +59,8 @@ public enum Damage {
             case MANIFEST, RAFT_CLOSED, RAFT_SNAPSHOT -> content.length / 2;
             case OPTIONS -> 200;
             case JOURNAL_TAIL -> end(content) - 3;
-            case TABLE_FOOTER -> content.length - 20;
+            // The magic number. Most other bytes in the footer of a former journal file are unused padding.
+            case TABLE_FOOTER -> content.length - 3;
             case RAFT_HEADER -> 2;
             case JOURNAL_MIDDLE, RAFT_MIDDLE -> end(content) / 2;
             case RAFT_TAIL -> end(content) - 6;
@@ -97,10 +98,13 @@ public enum Damage {
         return !files(data).isEmpty();
     }
 
-    /** Turns one bit of the byte, in all files for the identities, else in the largest one. */
+    /**
+     * Flips one bit in the largest file, or in all files for identities and footers. After a kill, any single table
+     * may be one that the store has replaced, or has not yet adopted.
+     */
     public void inflict(Path data) throws IOException {
         List<Path> files = files(data);
-        for (Path file : this == BOTH_IDENTITIES ? files : files.subList(0, 1)) {
+        for (Path file : this == BOTH_IDENTITIES || this == TABLE_FOOTER ? files : files.subList(0, 1)) {
             byte[] content = Files.readAllBytes(file);
             int place = place(content);
             content[place] ^= (byte) bit(content[place]);
