@@ -1,5 +1,7 @@
 package io.thalweg.broker.group;
 
+import io.thalweg.broker.coordinator.Row;
+import io.thalweg.broker.coordinator.TopicShape;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,5 +24,5 @@ public interface ClassicGroups {
     ClassicDescription describe(GroupId group, Map<String, TopicShape> topicsByName);
 
     /** Forgets a group without members, and returns the rows that say so. */
-    List<GroupRow> forget(GroupId group);
+    List<Row> forget(GroupId group);
 }

@@ -1,5 +1,6 @@
 package io.thalweg.broker.group;
 
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import java.util.ArrayList;

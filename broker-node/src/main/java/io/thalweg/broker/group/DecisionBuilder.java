@@ -1,5 +1,6 @@
 package io.thalweg.broker.group;
 
+import io.thalweg.broker.coordinator.Row;
 import io.thalweg.metadata.model.PartitionId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -9,24 +10,24 @@ import java.util.Map;
 
 /** Collects the rows and effects of one call. A later row of the same key replaces the earlier one. */
 final class DecisionBuilder {
-    private final Map<ByteBuffer, GroupRow> rows = new LinkedHashMap<>();
+    private final Map<ByteBuffer, Row> rows = new LinkedHashMap<>();
     private final List<GroupEffect> effects = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
     void put(GroupId group, GroupMember member) {
-        row(new GroupRow(GroupRows.memberKey(group, member.id()), GroupRows.encode(member)));
+        row(new Row(GroupRows.memberKey(group, member.id()), GroupRows.encode(member)));
     }
 
     void remove(GroupId group, MemberId member) {
-        row(new GroupRow(GroupRows.memberKey(group, member), null));
+        row(new Row(GroupRows.memberKey(group, member), null));
     }
 
     void put(GroupId group, PartitionId partition, CommittedOffset offset) {
-        row(new GroupRow(GroupRows.offsetKey(group, partition), GroupRows.encode(offset)));
+        row(new Row(GroupRows.offsetKey(group, partition), GroupRows.encode(offset)));
     }
 
     void remove(GroupId group, PartitionId partition) {
-        row(new GroupRow(GroupRows.offsetKey(group, partition), null));
+        row(new Row(GroupRows.offsetKey(group, partition), null));
     }
 
     void effect(GroupEffect effect) {
@@ -54,7 +55,7 @@ final class DecisionBuilder {
         return new GroupDecision(List.copyOf(rows.values()), effects, notes, null);
     }
 
-    void row(GroupRow row) {
+    void row(Row row) {
         ByteBuffer key = ByteBuffer.wrap(row.key());
         rows.remove(key);
         rows.put(key, row);

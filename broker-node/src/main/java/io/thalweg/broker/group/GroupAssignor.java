@@ -1,5 +1,6 @@
 package io.thalweg.broker.group;
 
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.Collection;
 import java.util.List;

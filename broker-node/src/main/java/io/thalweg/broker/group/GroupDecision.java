@@ -1,5 +1,6 @@
 package io.thalweg.broker.group;
 
+import io.thalweg.broker.coordinator.Row;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param notes who joined or left, as lines for the log
  */
 public record GroupDecision(
-        List<GroupRow> rows,
+        List<Row> rows,
         List<GroupEffect> effects,
         List<String> notes,
         @Nullable GroupRejection rejection) {
@@ -31,7 +32,7 @@ public record GroupDecision(
     /** The members that the rows remove, other than those of the classic protocol. */
     public List<RemovedMember> removedMembers() {
         List<RemovedMember> removed = new ArrayList<>();
-        for (GroupRow row : rows) {
+        for (Row row : rows) {
             RemovedMember member = GroupRows.removedMember(row);
             if (member != null) {
                 removed.add(member);

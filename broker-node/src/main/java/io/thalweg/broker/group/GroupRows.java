@@ -1,5 +1,7 @@
 package io.thalweg.broker.group;
 
+import io.thalweg.broker.coordinator.Row;
+import io.thalweg.broker.coordinator.RowKind;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import java.io.ByteArrayInputStream;
@@ -24,9 +26,6 @@ import org.jspecify.annotations.Nullable;
  * numbers big-endian. docs/design/groups.md has the layout; a stored version is read for ever.
  */
 final class GroupRows {
-    private static final int MEMBER = 1;
-    private static final int OFFSET = 2;
-    private static final int CONSUMER_TYPE = 7;
     private static final int VERSION = 1;
 
     private GroupRows() {}
@@ -46,16 +45,16 @@ final class GroupRows {
 
     static byte[] memberKey(GroupId group, MemberId member) {
         return bytes(out -> {
-            out.writeByte(MEMBER);
+            out.writeByte(RowKind.MEMBER.code);
             out.writeUTF(group.value());
             out.writeUTF(member.value());
         });
     }
 
     /** Null unless the row removes a member. */
-    static @Nullable RemovedMember removedMember(GroupRow row) {
+    static @Nullable RemovedMember removedMember(Row row) {
         byte[] key = row.key();
-        if (row.value() != null || key[0] != MEMBER) {
+        if (row.value() != null || key[0] != RowKind.MEMBER.code) {
             return null;
         }
         try (var in = new DataInputStream(new ByteArrayInputStream(key, 1, key.length - 1))) {
@@ -67,19 +66,19 @@ final class GroupRows {
 
     static byte[] offsetKey(GroupId group, PartitionId partition) {
         return bytes(out -> {
-            out.writeByte(OFFSET);
+            out.writeByte(RowKind.OFFSET.code);
             out.writeUTF(group.value());
             write(out, partition);
         });
     }
 
     /** The row that gives a group the consumer type, or its removal. */
-    static GroupRow consumerType(GroupId group, boolean present) {
+    static Row consumerType(GroupId group, boolean present) {
         byte[] key = bytes(out -> {
-            out.writeByte(CONSUMER_TYPE);
+            out.writeByte(RowKind.CONSUMER_TYPE.code);
             out.writeUTF(group.value());
         });
-        return new GroupRow(key, present ? new byte[] {VERSION} : null);
+        return new Row(key, present ? new byte[] {VERSION} : null);
     }
 
     static byte[] encode(CommittedOffset offset) {
@@ -141,7 +140,7 @@ final class GroupRows {
             if (version != VERSION) {
                 throw new IllegalArgumentException("unknown group row version " + version);
             }
-            switch (kind) {
+            switch (RowKind.of(kind)) {
                 case MEMBER -> reader.member(group, readMember(new MemberId(keyIn.readUTF()), valueIn));
                 case OFFSET -> reader.offset(group, readPartition(keyIn), readOffset(valueIn));
                 case CONSUMER_TYPE -> reader.consumerType(group);

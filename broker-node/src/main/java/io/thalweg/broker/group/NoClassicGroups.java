@@ -1,5 +1,7 @@
 package io.thalweg.broker.group;
 
+import io.thalweg.broker.coordinator.Row;
+import io.thalweg.broker.coordinator.TopicShape;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +31,7 @@ final class NoClassicGroups implements ClassicGroups {
     }
 
     @Override
-    public List<GroupRow> forget(GroupId group) {
+    public List<Row> forget(GroupId group) {
         return List.of();
     }
 }

@@ -1,5 +1,6 @@
 package io.thalweg.broker.group;
 
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.GroupRejection.Reason;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;

@@ -1,5 +1,7 @@
 package io.thalweg.broker.group;
 
+import io.thalweg.broker.coordinator.Row;
+import io.thalweg.broker.coordinator.RowKind;
 import io.thalweg.broker.group.PendingOffsets.Owner;
 import io.thalweg.broker.group.PendingOffsets.PendingOffset;
 import java.io.ByteArrayInputStream;
@@ -8,18 +10,16 @@ import java.io.IOException;
 
 /** The rows of {@link PendingOffsets}, encoded like {@link GroupRows}. docs/design/transactions.md has the layout. */
 final class PendingOffsetRows {
-    private static final int PENDING = 11;
-    private static final int ENDED = 12;
     private static final int VERSION = 1;
 
     private PendingOffsetRows() {}
 
     static boolean owns(byte[] key) {
-        return key.length > 0 && (key[0] == PENDING || key[0] == ENDED);
+        return key.length > 0 && (key[0] == RowKind.PENDING_OFFSET.code || key[0] == RowKind.ENDED_TRANSACTION.code);
     }
 
-    static GroupRow of(PendingOffset entry) {
-        return new GroupRow(key(entry), GroupRows.bytes(out -> {
+    static Row of(PendingOffset entry) {
+        return new Row(key(entry), GroupRows.bytes(out -> {
             out.writeByte(VERSION);
             out.writeLong(entry.sequence());
             out.writeLong(entry.offset().offset());
@@ -29,19 +29,19 @@ final class PendingOffsetRows {
         }));
     }
 
-    static GroupRow removal(PendingOffset entry) {
-        return new GroupRow(key(entry), null);
+    static Row removal(PendingOffset entry) {
+        return new Row(key(entry), null);
     }
 
-    static GroupRow ended(long producerId, long number) {
-        return new GroupRow(endedKey(producerId), GroupRows.bytes(out -> {
+    static Row ended(long producerId, long number) {
+        return new Row(endedKey(producerId), GroupRows.bytes(out -> {
             out.writeByte(VERSION);
             out.writeLong(number);
         }));
     }
 
-    static GroupRow endedRemoval(long producerId) {
-        return new GroupRow(endedKey(producerId), null);
+    static Row endedRemoval(long producerId) {
+        return new Row(endedKey(producerId), null);
     }
 
     /** @throws IllegalArgumentException if the row is malformed */
@@ -54,7 +54,7 @@ final class PendingOffsetRows {
             if (version != VERSION) {
                 throw new IllegalArgumentException("unknown pending offset row version " + version);
             }
-            if (kind == ENDED) {
+            if (kind == RowKind.ENDED_TRANSACTION.code) {
                 into.restoreEnded(producerId, in.readLong());
             } else {
                 into.put(new PendingOffset(
@@ -71,7 +71,7 @@ final class PendingOffsetRows {
 
     private static byte[] key(PendingOffset entry) {
         return GroupRows.bytes(out -> {
-            out.writeByte(PENDING);
+            out.writeByte(RowKind.PENDING_OFFSET.code);
             out.writeLong(entry.owner().producerId());
             out.writeLong(entry.owner().number());
             out.writeUTF(entry.group().value());
@@ -81,7 +81,7 @@ final class PendingOffsetRows {
 
     private static byte[] endedKey(long producerId) {
         return GroupRows.bytes(out -> {
-            out.writeByte(ENDED);
+            out.writeByte(RowKind.ENDED_TRANSACTION.code);
             out.writeLong(producerId);
         });
     }

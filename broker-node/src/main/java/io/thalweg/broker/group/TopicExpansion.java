@@ -1,5 +1,6 @@
 package io.thalweg.broker.group;
 
+import io.thalweg.broker.coordinator.TopicShape;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.thalweg.broker.group;
 
 import com.google.re2j.Pattern;
+import io.thalweg.broker.coordinator.TopicShape;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;

@@ -1,5 +1,6 @@
 package io.thalweg.broker.group;
 
+import io.thalweg.broker.coordinator.Row;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
@@ -9,7 +10,7 @@ final class CommittedTable {
     private final Map<String, byte[]> rows = new HashMap<>();
 
     GroupDecision keep(GroupDecision decision) {
-        for (GroupRow row : decision.rows()) {
+        for (Row row : decision.rows()) {
             String key = HexFormat.of().formatHex(row.key());
             byte[] value = row.value();
             if (value == null) {

@@ -2,6 +2,7 @@ package io.thalweg.broker.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.coordinator.Row;
 import io.thalweg.fuzzing.Allocation;
 import io.thalweg.fuzzing.FuzzRules;
 import io.thalweg.metadata.model.PartitionId;
@@ -108,7 +109,7 @@ final class GroupRowsFuzzTest implements FuzzRules {
 
         @Override
         public void consumerType(GroupId group) {
-            GroupRow row = GroupRows.consumerType(group, true);
+            Row row = GroupRows.consumerType(group, true);
             key = row.key();
             value = Objects.requireNonNull(row.value());
             what = group;

@@ -3,6 +3,7 @@ package io.thalweg.broker.group;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.HeartbeatRequest.Changes;
 import io.thalweg.harness.Slow;
 import io.thalweg.metadata.model.PartitionId;

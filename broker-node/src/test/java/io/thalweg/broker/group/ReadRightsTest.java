@@ -2,6 +2,8 @@ package io.thalweg.broker.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.coordinator.Row;
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.metadata.model.TopicId;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +24,7 @@ final class ReadRightsTest {
         // given
         GroupShard first = new GroupShard(ONLY_BOB);
         first.onCatalog(List.of(WAGES));
-        List<GroupRow> rows = new ArrayList<>();
+        List<Row> rows = new ArrayList<>();
         for (String user : List.of("alice", "bob", "")) {
             var everything = new TopicSubscription(new TreeSet<>(), ".*", assignor);
             var join = new JoinRequest(

@@ -1,7 +1,7 @@
 package io.thalweg.broker.share;
 
+import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.group.GroupId;
-import io.thalweg.broker.group.GroupRow;
 import io.thalweg.broker.share.coordinator.ShardLimits;
 import io.thalweg.broker.share.coordinator.ShareDecision;
 import io.thalweg.broker.share.coordinator.ShareShard;
@@ -60,7 +60,7 @@ final class DrivenPartition {
     }
 
     private <T> T commit(ShareDecision<T> decision) {
-        for (GroupRow row : decision.rows()) {
+        for (Row row : decision.rows()) {
             rows.compute(row.key(), (key, old) -> row.value());
         }
         return decision.result();

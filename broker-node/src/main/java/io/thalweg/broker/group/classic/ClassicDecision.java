@@ -1,8 +1,8 @@
 package io.thalweg.broker.group.classic;
 
+import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.group.GroupDecision;
 import io.thalweg.broker.group.GroupEffect;
-import io.thalweg.broker.group.GroupRow;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.Map;
  * @param notes lines for the log
  */
 public record ClassicDecision(
-        List<GroupRow> rows, Map<Ticket, ClassicAnswer> answers, List<GroupEffect> effects, List<String> notes) {
+        List<Row> rows, Map<Ticket, ClassicAnswer> answers, List<GroupEffect> effects, List<String> notes) {
 
     /** Whether there is nothing to do. */
     public boolean isEmpty() {
@@ -25,12 +25,12 @@ public record ClassicDecision(
 
     /** Collects the outcome of one call. Of two rows of one key the later one counts, as in the table. */
     static final class Builder {
-        private final List<GroupRow> rows = new ArrayList<>();
+        private final List<Row> rows = new ArrayList<>();
         private final Map<Ticket, ClassicAnswer> answers = new LinkedHashMap<>();
         private final List<GroupEffect> effects = new ArrayList<>();
         private final List<String> notes = new ArrayList<>();
 
-        void row(GroupRow row) {
+        void row(Row row) {
             rows.add(row);
         }
 

@@ -5,12 +5,12 @@ import static io.thalweg.broker.group.ClassicState.EMPTY;
 import static io.thalweg.broker.group.ClassicState.PREPARING_REBALANCE;
 import static io.thalweg.broker.group.ClassicState.STABLE;
 
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.ClassicDescription;
 import io.thalweg.broker.group.ClassicState;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.OpaqueBytes;
-import io.thalweg.broker.group.TopicShape;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

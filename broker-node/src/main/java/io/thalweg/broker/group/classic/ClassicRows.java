@@ -1,8 +1,9 @@
 package io.thalweg.broker.group.classic;
 
+import io.thalweg.broker.coordinator.Row;
+import io.thalweg.broker.coordinator.RowKind;
 import io.thalweg.broker.group.ClassicState;
 import io.thalweg.broker.group.GroupId;
-import io.thalweg.broker.group.GroupRow;
 import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.OpaqueBytes;
 import java.io.ByteArrayInputStream;
@@ -21,10 +22,6 @@ import org.jspecify.annotations.Nullable;
  * a stored version is read for ever. Brokers of feature level 1 cannot read these kinds.
  */
 final class ClassicRows {
-    private static final int GROUP = 3;
-    private static final int MEMBER = 4;
-    private static final int ASSIGNMENT = 5;
-    private static final int FLOOR = 6;
     private static final int VERSION = 1;
     /** By their stored numbers. */
     private static final List<ClassicState> STATES = List.of(
@@ -54,16 +51,16 @@ final class ClassicRows {
     }
 
     static boolean isClassic(byte[] key) {
-        return key.length > 0 && key[0] >= GROUP && key[0] <= FLOOR;
+        return key.length > 0 && key[0] >= RowKind.CLASSIC_GROUP.code && key[0] <= RowKind.CLASSIC_FLOOR.code;
     }
 
     /** @param head null removes the row */
-    static GroupRow group(GroupId group, @Nullable Head head) {
-        byte[] key = bytes(GROUP, out -> out.writeUTF(group.value()));
+    static Row group(GroupId group, @Nullable Head head) {
+        byte[] key = bytes(RowKind.CLASSIC_GROUP.code, out -> out.writeUTF(group.value()));
         if (head == null) {
-            return new GroupRow(key, null);
+            return new Row(key, null);
         }
-        return new GroupRow(key, bytes(VERSION, out -> {
+        return new Row(key, bytes(VERSION, out -> {
             out.writeByte(STATES.indexOf(head.state()));
             out.writeInt(head.generation());
             out.writeUTF(head.protocolType());
@@ -73,12 +70,12 @@ final class ClassicRows {
     }
 
     /** @param profile null removes the row */
-    static GroupRow member(GroupId group, String member, @Nullable MemberProfile profile) {
-        byte[] key = key(MEMBER, group, member);
+    static Row member(GroupId group, String member, @Nullable MemberProfile profile) {
+        byte[] key = key(RowKind.CLASSIC_MEMBER.code, group, member);
         if (profile == null) {
-            return new GroupRow(key, null);
+            return new Row(key, null);
         }
-        return new GroupRow(key, bytes(VERSION, out -> {
+        return new Row(key, bytes(VERSION, out -> {
             out.writeUTF(profile.instanceId());
             out.writeUTF(profile.clientId());
             out.writeUTF(profile.host());
@@ -93,15 +90,15 @@ final class ClassicRows {
     }
 
     /** An empty assignment has no row. */
-    static GroupRow assignment(GroupId group, String member, OpaqueBytes assignment) {
-        return new GroupRow(
-                key(ASSIGNMENT, group, member),
+    static Row assignment(GroupId group, String member, OpaqueBytes assignment) {
+        return new Row(
+                key(RowKind.CLASSIC_ASSIGNMENT.code, group, member),
                 assignment.size() == 0 ? null : bytes(VERSION, out -> write(out, assignment)));
     }
 
     /** The highest generation of the groups that were forgotten. */
-    static GroupRow floor(int generation) {
-        return new GroupRow(new byte[] {FLOOR}, bytes(VERSION, out -> out.writeInt(generation)));
+    static Row floor(int generation) {
+        return new Row(new byte[] {RowKind.CLASSIC_FLOOR.code}, bytes(VERSION, out -> out.writeInt(generation)));
     }
 
     /** @throws IllegalArgumentException if the bytes are not a row of a known kind and version */
@@ -113,11 +110,11 @@ final class ClassicRows {
             if (version != VERSION) {
                 throw new IllegalArgumentException("unknown classic group row version " + version);
             }
-            switch (kind) {
-                case GROUP -> reader.group(readGroup(keyIn), readHead(in));
-                case MEMBER -> reader.member(readGroup(keyIn), readMember(keyIn), readProfile(in));
-                case ASSIGNMENT -> reader.assignment(readGroup(keyIn), readMember(keyIn), readBytes(in));
-                case FLOOR -> reader.floor(in.readInt());
+            switch (RowKind.of(kind)) {
+                case CLASSIC_GROUP -> reader.group(readGroup(keyIn), readHead(in));
+                case CLASSIC_MEMBER -> reader.member(readGroup(keyIn), readMember(keyIn), readProfile(in));
+                case CLASSIC_ASSIGNMENT -> reader.assignment(readGroup(keyIn), readMember(keyIn), readBytes(in));
+                case CLASSIC_FLOOR -> reader.floor(in.readInt());
                 default -> throw new IllegalArgumentException("unknown classic group row kind " + kind);
             }
         } catch (IOException e) {

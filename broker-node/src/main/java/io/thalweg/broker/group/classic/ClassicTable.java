@@ -1,11 +1,11 @@
 package io.thalweg.broker.group.classic;
 
+import io.thalweg.broker.coordinator.Row;
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.ClassicDescription;
 import io.thalweg.broker.group.ClassicGroups;
 import io.thalweg.broker.group.GroupId;
-import io.thalweg.broker.group.GroupRow;
 import io.thalweg.broker.group.OpaqueBytes;
-import io.thalweg.broker.group.TopicShape;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -80,7 +80,7 @@ final class ClassicTable implements ClassicGroups, ClassicRows.Reader {
     }
 
     @Override
-    public List<GroupRow> forget(GroupId id) {
+    public List<Row> forget(GroupId id) {
         ClassicGroup group = groups.remove(id);
         if (group == null) {
             return List.of();

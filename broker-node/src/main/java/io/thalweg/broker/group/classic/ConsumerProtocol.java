@@ -1,7 +1,7 @@
 package io.thalweg.broker.group.classic;
 
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.OpaqueBytes;
-import io.thalweg.broker.group.TopicShape;
 import io.thalweg.metadata.model.PartitionId;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;

@@ -1,5 +1,7 @@
 package io.thalweg.broker.group.transactional;
 
+import io.thalweg.broker.coordinator.Decision;
+import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.group.GroupDecision;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.GroupRejection;
@@ -16,10 +18,8 @@ import io.thalweg.broker.transaction.coordinator.CoordinatorHost;
 import io.thalweg.broker.transaction.coordinator.CoordinatorRules;
 import io.thalweg.broker.transaction.coordinator.CoordinatorRules.Rule;
 import io.thalweg.broker.transaction.coordinator.Reply;
-import io.thalweg.broker.transaction.coordinator.TransactionDecision;
 import io.thalweg.broker.transaction.coordinator.TransactionLimits;
 import io.thalweg.broker.transaction.coordinator.TransactionRef;
-import io.thalweg.broker.transaction.coordinator.TransactionRow;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.HashMap;
 import java.util.List;
@@ -72,13 +72,6 @@ public final class OffsetParticipant {
         this.fetches = new StableFetches(groups.shard(), host);
     }
 
-    /** The rows of a group's decision, for a write that a transaction decides. */
-    public static List<TransactionRow> rows(GroupDecision decision) {
-        return decision.rows().stream()
-                .map(row -> new TransactionRow(row.key(), row.value()))
-                .toList();
-    }
-
     public void commit(OffsetsRequest request, Reply<OffsetsResult> reply) {
         var commit = new Commit(request, reply);
         if (commit.isAdmitted()) {
@@ -99,7 +92,7 @@ public final class OffsetParticipant {
     /** Applies a marker. It is always written, since only a write proves that the current leader has taken it. */
     public void onMarker(TransactionMarker marker, Runnable replicated) {
         askAtMillis.remove(new Owner(marker.producerId(), marker.number()));
-        host.submit(new TransactionDecision(rows(groups.shard().onMarker(marker)), true, replicated));
+        host.submit(new Decision(groups.shard().onMarker(marker).rows(), true, replicated));
         fetches.respondToStable();
     }
 
@@ -176,8 +169,7 @@ public final class OffsetParticipant {
                 OffsetsResult stale = checkMember();
                 if (stale != null) {
                     responded = true;
-                    host.submit(
-                            new TransactionDecision(List.of(TransactionRow.proof()), true, () -> reply.done(stale)));
+                    host.submit(new Decision(List.of(Row.proof()), true, () -> reply.done(stale)));
                 }
             }
             return !responded;
@@ -233,7 +225,7 @@ public final class OffsetParticipant {
             owner = transaction;
             askAfter(transaction, ASK_MILLIS);
             GroupDecision decision = pending.add(transaction, request.group(), request.offsets());
-            host.submit(new TransactionDecision(rows(decision), false, () -> {
+            host.submit(new Decision(decision.rows(), false, () -> {
                 replicated = true;
                 respondIfComplete();
             }));

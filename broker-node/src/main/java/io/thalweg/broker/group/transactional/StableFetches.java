@@ -1,9 +1,9 @@
 package io.thalweg.broker.group.transactional;
 
+import io.thalweg.broker.coordinator.Decision;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.GroupShard;
 import io.thalweg.broker.transaction.coordinator.CoordinatorHost;
-import io.thalweg.broker.transaction.coordinator.TransactionDecision;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,8 +47,7 @@ final class StableFetches {
         Set<PartitionId> unstable = shard.pendingOffsets().among(fetch.group(), fetch.partitions());
         if (unstable.isEmpty() || fetch.deadlineMillis() <= host.steadyMillis()) {
             var offsets = new StableOffsets(shard.offsets(fetch.group(), fetch.partitions()), unstable);
-            host.submit(new TransactionDecision(
-                    List.of(), false, () -> fetch.response().accept(offsets)));
+            host.submit(new Decision(List.of(), false, () -> fetch.response().accept(offsets)));
         } else {
             waiting.add(fetch);
         }

@@ -1,5 +1,6 @@
 package io.thalweg.broker.runtime.group;
 
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.CommittedOffset;
 import io.thalweg.broker.group.GroupDescription;
 import io.thalweg.broker.group.GroupId;
@@ -9,7 +10,6 @@ import io.thalweg.broker.group.JoinRequest;
 import io.thalweg.broker.group.MemberConnection;
 import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.ReadRights;
-import io.thalweg.broker.group.TopicShape;
 import io.thalweg.broker.group.classic.ClassicShard;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.runtime.access.Outcome;

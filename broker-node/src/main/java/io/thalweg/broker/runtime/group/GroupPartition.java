@@ -1,14 +1,14 @@
 package io.thalweg.broker.runtime.group;
 
+import io.thalweg.broker.coordinator.Row;
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.GroupDecision;
 import io.thalweg.broker.group.GroupDescription;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.GroupRejection;
-import io.thalweg.broker.group.GroupRow;
 import io.thalweg.broker.group.GroupShard;
 import io.thalweg.broker.group.MemberConnection;
 import io.thalweg.broker.group.ReadRights;
-import io.thalweg.broker.group.TopicShape;
 import io.thalweg.broker.group.classic.ClassicAnswer;
 import io.thalweg.broker.group.classic.ClassicDecision;
 import io.thalweg.broker.group.classic.ClassicShard;
@@ -450,7 +450,7 @@ final class GroupPartition implements CommittedApplier {
     }
 
     /** Appends the rows of a decision, and runs its effects when they and all earlier ones are committed. */
-    void append(List<GroupRow> changes, boolean mayUseReserve, Runnable effects, Consumer<GroupRefusal> failed) {
+    void append(List<Row> changes, boolean mayUseReserve, Runnable effects, Consumer<GroupRefusal> failed) {
         PendingDecisions.Entry entry = pending.add(effects, failed);
         if (changes.isEmpty()) {
             pending.committed(entry);

@@ -1,8 +1,8 @@
 package io.thalweg.broker.runtime.group;
 
-import io.thalweg.broker.group.GroupRow;
+import io.thalweg.broker.coordinator.Row;
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.GroupShard;
-import io.thalweg.broker.group.TopicShape;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.group.memory.StateKind;
 import io.thalweg.broker.share.ShareError;
@@ -102,7 +102,7 @@ final class PartitionShares {
     }
 
     /** Responds when these rows and all earlier ones are committed. Without rows, the lease must prove leadership. */
-    private void respond(List<GroupRow> rows, CompletableFuture<?> result, Runnable response) {
+    private void respond(List<Row> rows, CompletableFuture<?> result, Runnable response) {
         if (rows.isEmpty() && !partition.leased()) {
             result.completeExceptionally(
                     new ShareException(ShareError.NOT_COORDINATOR, "The group's coordinator has lost its lease."));

@@ -1,6 +1,6 @@
 package io.thalweg.broker.runtime.group;
 
-import io.thalweg.broker.group.GroupRow;
+import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.replication.action.Appended;
 import io.thalweg.broker.runtime.access.AppendListener;
 import io.thalweg.broker.runtime.access.Refusal;
@@ -59,7 +59,7 @@ final class ResolutionMarkers implements AppendListener {
                 .putLong(++count)
                 .array();
         awaited = ByteBuffer.wrap(marker);
-        appender.append(List.of(new GroupRow(CommittedRows.MARKER, marker)), nowMillis, mayUseReserve, this);
+        appender.append(List.of(new Row(CommittedRows.MARKER, marker)), nowMillis, mayUseReserve, this);
     }
 
     boolean isAwaited(@Nullable ByteBuffer marker) {

@@ -1,6 +1,6 @@
 package io.thalweg.broker.runtime.group;
 
-import io.thalweg.broker.group.GroupRow;
+import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.PlainRecord;
@@ -36,7 +36,7 @@ final class RowAppender {
 
     private static final int TIMEOUT_MILLIS = 30_000;
 
-    private record Append(List<GroupRow> rows, long nowMillis, boolean mayUseReserve, AppendListener listener) {}
+    private record Append(List<Row> rows, long nowMillis, boolean mayUseReserve, AppendListener listener) {}
 
     private final Deque<Append> held = new ArrayDeque<>();
     /** The batches without a response, including those sent before the last {@link #drop}. */
@@ -59,12 +59,12 @@ final class RowAppender {
     }
 
     /** The listener hears of the last piece, or of the first that fails. Then the caller must call {@link #drop}. */
-    void append(List<GroupRow> rows, long nowMillis, AppendListener listener) {
+    void append(List<Row> rows, long nowMillis, AppendListener listener) {
         append(rows, nowMillis, false, listener);
     }
 
     /** @param mayUseReserve see {@link AppendRequest#mayUseReserve} */
-    void append(List<GroupRow> rows, long nowMillis, boolean mayUseReserve, AppendListener listener) {
+    void append(List<Row> rows, long nowMillis, boolean mayUseReserve, AppendListener listener) {
         held.add(new Append(rows, nowMillis, mayUseReserve, listener));
         sendHeld();
     }
@@ -92,7 +92,7 @@ final class RowAppender {
     private void sendHeld() {
         while (awaited == null && !held.isEmpty()) {
             Append next = held.remove();
-            List<GroupRow> rows = next.rows();
+            List<Row> rows = next.rows();
             int fitting = fitting(rows);
             AppendListener listener = next.listener();
             if (fitting < rows.size()) {
@@ -106,7 +106,7 @@ final class RowAppender {
     }
 
     /** How many of the rows go into the next batch; at least one. */
-    private static int fitting(List<GroupRow> rows) {
+    private static int fitting(List<Row> rows) {
         long bytes = 0;
         for (int count = 0; count < rows.size(); count++) {
             bytes += recordBytes(rows.get(count).key(), rows.get(count).value());
@@ -142,10 +142,10 @@ final class RowAppender {
     /** Lets go of a batch that has its answer. */
     private final class Sent implements AppendListener {
         private final RecordBatch batch;
-        private final List<GroupRow> rows;
+        private final List<Row> rows;
         private final AppendListener listener;
 
-        Sent(RecordBatch batch, List<GroupRow> rows, AppendListener listener) {
+        Sent(RecordBatch batch, List<Row> rows, AppendListener listener) {
             this.batch = batch;
             this.rows = rows;
             this.listener = listener;

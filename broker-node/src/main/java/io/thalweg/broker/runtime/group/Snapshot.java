@@ -1,6 +1,6 @@
 package io.thalweg.broker.runtime.group;
 
-import io.thalweg.broker.group.GroupRow;
+import io.thalweg.broker.coordinator.Row;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,15 +34,15 @@ final class Snapshot {
     }
 
     /** The first remaining rows that are not excluded, up to the one that reaches the size. */
-    List<GroupRow> nextRows(Set<ByteBuffer> excludedKeys, int bytes) {
-        List<GroupRow> next = new ArrayList<>();
+    List<Row> nextRows(Set<ByteBuffer> excludedKeys, int bytes) {
+        List<Row> next = new ArrayList<>();
         long size = 0;
         for (Map.Entry<byte[], byte[]> row : remaining.entrySet()) {
             if (size >= bytes) {
                 break;
             }
             if (!excludedKeys.contains(ByteBuffer.wrap(row.getKey()))) {
-                next.add(new GroupRow(row.getKey(), row.getValue()));
+                next.add(new Row(row.getKey(), row.getValue()));
                 size += RowAppender.recordBytes(row.getKey(), row.getValue());
             }
         }

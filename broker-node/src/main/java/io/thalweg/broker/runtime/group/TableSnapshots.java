@@ -1,6 +1,6 @@
 package io.thalweg.broker.runtime.group;
 
-import io.thalweg.broker.group.GroupRow;
+import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.replication.action.Appended;
 import io.thalweg.broker.runtime.access.AppendListener;
 import io.thalweg.broker.runtime.access.Outcome;
@@ -99,7 +99,7 @@ final class TableSnapshots {
         if (snapshot == null || snapshot.isComplete() || inFlight != null || paused()) {
             return;
         }
-        List<GroupRow> chunk = snapshot.nextRows(appender.unansweredKeys(), CHUNK_BYTES);
+        List<Row> chunk = snapshot.nextRows(appender.unansweredKeys(), CHUNK_BYTES);
         if (!chunk.isEmpty()) {
             inFlight = new Chunk();
             appender.append(chunk, clockMillis.getAsLong(), mayUseReserve(), inFlight);

@@ -1,5 +1,6 @@
 package io.thalweg.broker.runtime.group;
 
+import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.group.CommittedOffset;
 import io.thalweg.broker.group.GroupDecision;
 import io.thalweg.broker.group.GroupId;
@@ -7,7 +8,6 @@ import io.thalweg.broker.group.GroupRejection;
 import io.thalweg.broker.group.GroupText;
 import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.transactional.Committer;
-import io.thalweg.broker.group.transactional.OffsetParticipant;
 import io.thalweg.broker.group.transactional.OffsetsRequest;
 import io.thalweg.broker.group.transactional.OffsetsResult;
 import io.thalweg.broker.group.transactional.StableOffsets;
@@ -23,7 +23,6 @@ import io.thalweg.broker.transaction.coordinator.InitRequest;
 import io.thalweg.broker.transaction.coordinator.ShardFigures;
 import io.thalweg.broker.transaction.coordinator.TransactionDescription;
 import io.thalweg.broker.transaction.coordinator.TransactionRef;
-import io.thalweg.broker.transaction.coordinator.TransactionRow;
 import io.thalweg.broker.transaction.coordinator.TransactionalId;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
@@ -159,7 +158,7 @@ final class TransactionRequests implements TransactionAccess {
         }
     }
 
-    private static Optional<List<TransactionRow>> offsetRows(
+    private static Optional<List<Row>> offsetRows(
             TransactionTerm term,
             EndRequest request,
             long memberEpoch,
@@ -176,7 +175,7 @@ final class TransactionRequests implements TransactionAccess {
             call.reject(rejection);
             return Optional.empty();
         }
-        return Optional.of(OffsetParticipant.rows(decision));
+        return Optional.of(decision.rows());
     }
 
     @Override

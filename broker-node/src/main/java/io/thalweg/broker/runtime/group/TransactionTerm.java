@@ -1,9 +1,10 @@
 package io.thalweg.broker.runtime.group;
 
+import io.thalweg.broker.coordinator.Decision;
+import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.group.GroupDecision;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.GroupRejection;
-import io.thalweg.broker.group.GroupRow;
 import io.thalweg.broker.group.GroupShard;
 import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.RemovedMember;
@@ -16,9 +17,7 @@ import io.thalweg.broker.transaction.TransactionError;
 import io.thalweg.broker.transaction.coordinator.CoordinatorHost;
 import io.thalweg.broker.transaction.coordinator.CoordinatorRules;
 import io.thalweg.broker.transaction.coordinator.Reply;
-import io.thalweg.broker.transaction.coordinator.TransactionDecision;
 import io.thalweg.broker.transaction.coordinator.TransactionLimits;
-import io.thalweg.broker.transaction.coordinator.TransactionRow;
 import io.thalweg.broker.transaction.coordinator.TransactionShard;
 import io.thalweg.broker.transaction.coordinator.TransactionalId;
 import io.thalweg.metadata.model.PartitionId;
@@ -185,10 +184,10 @@ final class TransactionTerm implements CoordinatorHost {
     }
 
     @Override
-    public void submit(TransactionDecision decision) {
+    public void submit(Decision decision) {
         if (!ended) {
-            List<GroupRow> rows = decision.rows().stream()
-                    .map(row -> new GroupRow(row.key(), row.value()))
+            List<Row> rows = decision.rows().stream()
+                    .map(row -> new Row(row.key(), row.value()))
                     .toList();
             partition.append(rows, decision.mayUseReserve(), () -> run(decision.effects()), refusal -> {});
         }
@@ -275,13 +274,12 @@ final class TransactionTerm implements CoordinatorHost {
 
         /** Responds with what was read from the shard, when the decisions that it reflects are committed. */
         void doneWhenCommitted(T result) {
-            submit(new TransactionDecision(List.of(), false, () -> done(result)));
+            submit(new Decision(List.of(), false, () -> done(result)));
         }
 
         /** Refuses for the group, after a write has proved that no other coordinator could have taken the request. */
         void reject(GroupRejection rejection) {
-            submit(new TransactionDecision(
-                    List.of(TransactionRow.proof()), true, () -> fail(new GroupRefusal.ByGroup(rejection))));
+            submit(new Decision(List.of(Row.proof()), true, () -> fail(new GroupRefusal.ByGroup(rejection))));
         }
 
         void fail(GroupRefusal refusal) {

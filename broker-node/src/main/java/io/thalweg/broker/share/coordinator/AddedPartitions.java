@@ -1,7 +1,7 @@
 package io.thalweg.broker.share.coordinator;
 
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.GroupId;
-import io.thalweg.broker.group.TopicShape;
 import io.thalweg.broker.share.ShareKey;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;

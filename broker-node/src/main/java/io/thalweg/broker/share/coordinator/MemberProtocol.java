@@ -1,8 +1,8 @@
 package io.thalweg.broker.share.coordinator;
 
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.GroupText;
 import io.thalweg.broker.group.StateBudget;
-import io.thalweg.broker.group.TopicShape;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareGroupDescription.Member;

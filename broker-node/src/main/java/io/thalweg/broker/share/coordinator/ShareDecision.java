@@ -1,6 +1,6 @@
 package io.thalweg.broker.share.coordinator;
 
-import io.thalweg.broker.group.GroupRow;
+import io.thalweg.broker.coordinator.Row;
 import java.util.List;
 
 /**
@@ -10,4 +10,4 @@ import java.util.List;
  * @param notes lines for the log
  * @param result may be passed on when these rows and all earlier ones are committed
  */
-public record ShareDecision<T>(List<GroupRow> rows, List<String> notes, T result) {}
+public record ShareDecision<T>(List<Row> rows, List<String> notes, T result) {}

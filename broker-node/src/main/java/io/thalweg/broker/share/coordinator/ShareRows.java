@@ -1,7 +1,8 @@
 package io.thalweg.broker.share.coordinator;
 
+import io.thalweg.broker.coordinator.Row;
+import io.thalweg.broker.coordinator.RowKind;
 import io.thalweg.broker.group.GroupId;
-import io.thalweg.broker.group.GroupRow;
 import io.thalweg.broker.share.ShareGroupDescription.Member;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
@@ -27,11 +28,6 @@ final class ShareRows {
     /** In place of a head's page count, while a write that needs several batches is incomplete. */
     static final int INCOMPLETE = -1;
 
-    private static final byte EPOCH = 13;
-    private static final byte GROUP = 14;
-    private static final byte MEMBER = 15;
-    private static final byte HEAD = 16;
-    private static final byte PAGE = 17;
     private static final byte VERSION = 1;
     private static final int HEAD_BYTES = 1 + 7 * Long.BYTES + 2 * Integer.BYTES;
 
@@ -58,19 +54,19 @@ final class ShareRows {
     }
 
     static boolean owns(byte[] key) {
-        return key.length > 0 && key[0] >= EPOCH && key[0] <= PAGE;
+        return key.length > 0 && key[0] >= RowKind.SHARE_EPOCH.code && key[0] <= RowKind.SHARE_PAGE.code;
     }
 
-    static GroupRow epoch(long lastIssued) {
-        return new GroupRow(new byte[] {EPOCH}, bytes(VERSION, out -> out.writeLong(lastIssued)));
+    static Row epoch(long lastIssued) {
+        return new Row(new byte[] {RowKind.SHARE_EPOCH.code}, bytes(VERSION, out -> out.writeLong(lastIssued)));
     }
 
     static byte[] groupKey(GroupId group) {
-        return bytes(GROUP, out -> out.writeUTF(group.value()));
+        return bytes(RowKind.SHARE_GROUP.code, out -> out.writeUTF(group.value()));
     }
 
-    static GroupRow group(ShareGroup group) {
-        return new GroupRow(groupKey(group.id), bytes(VERSION, out -> {
+    static Row group(ShareGroup group) {
+        return new Row(groupKey(group.id), bytes(VERSION, out -> {
             out.writeInt(group.epoch);
             out.writeInt(group.storedSettings().size());
             for (Map.Entry<String, String> setting : group.storedSettings().entrySet()) {
@@ -81,14 +77,14 @@ final class ShareRows {
     }
 
     static byte[] memberKey(GroupId group, String member) {
-        return bytes(MEMBER, out -> {
+        return bytes(RowKind.SHARE_MEMBER.code, out -> {
             out.writeUTF(group.value());
             out.writeUTF(member);
         });
     }
 
-    static GroupRow member(GroupId group, ShareMember member) {
-        return new GroupRow(memberKey(group, member.id()), bytes(VERSION, out -> {
+    static Row member(GroupId group, ShareMember member) {
+        return new Row(memberKey(group, member.id()), bytes(VERSION, out -> {
             out.writeInt(member.epoch());
             out.writeInt(member.previousEpoch());
             out.writeUTF(member.description().clientId());
@@ -107,14 +103,14 @@ final class ShareRows {
     }
 
     static byte[] headKey(GroupId group, PartitionId partition) {
-        return bytes(HEAD, out -> {
+        return bytes(RowKind.SHARE_HEAD.code, out -> {
             out.writeUTF(group.value());
             write(out, partition.topic());
             out.writeInt(partition.index());
         });
     }
 
-    static GroupRow head(StoredState state, int pageCount) {
+    static Row head(StoredState state, int pageCount) {
         StateHead head = state.head;
         ByteBuffer value = ByteBuffer.allocate(HEAD_BYTES)
                 .put(VERSION)
@@ -127,21 +123,21 @@ final class ShareRows {
                 .putLong(head.unfinished())
                 .putInt(pageCount)
                 .putInt(state.topicPartitions);
-        return new GroupRow(state.key, value.array());
+        return new Row(state.key, value.array());
     }
 
     /** @param content empty to remove the page */
-    static GroupRow page(byte[] headKey, long number, byte[] content) {
+    static Row page(byte[] headKey, long number, byte[] content) {
         byte[] key = ByteBuffer.allocate(headKey.length + Long.BYTES)
                 .put(headKey)
                 .putLong(number)
-                .put(0, PAGE)
+                .put(0, RowKind.SHARE_PAGE.code)
                 .array();
         if (content.length == 0) {
-            return new GroupRow(key, null);
+            return new Row(key, null);
         }
         ByteBuffer value = ByteBuffer.allocate(1 + content.length).put(VERSION).put(content);
-        return new GroupRow(key, value.array());
+        return new Row(key, value.array());
     }
 
     /** An upper bound of the bytes that a page takes in a batch. */
@@ -163,13 +159,14 @@ final class ShareRows {
             if (version != VERSION) {
                 throw new IllegalArgumentException("unknown share row version " + version);
             }
-            switch (kind) {
-                case EPOCH -> reader.epoch(value.readLong());
-                case GROUP -> reader.group(readGroup(key), value.readInt(), readSettings(value));
-                case MEMBER -> reader.member(readGroup(key), readMember(key.readUTF(), value));
-                case HEAD ->
+            switch (RowKind.of(kind)) {
+                case SHARE_EPOCH -> reader.epoch(value.readLong());
+                case SHARE_GROUP -> reader.group(readGroup(key), value.readInt(), readSettings(value));
+                case SHARE_MEMBER -> reader.member(readGroup(key), readMember(key.readUTF(), value));
+                case SHARE_HEAD ->
                     reader.head(readGroup(key), readPartition(key), readHead(value), value.readInt(), value.readInt());
-                case PAGE -> reader.page(readGroup(key), readPartition(key), key.readLong(), value.readAllBytes());
+                case SHARE_PAGE ->
+                    reader.page(readGroup(key), readPartition(key), key.readLong(), value.readAllBytes());
                 default -> throw new IllegalArgumentException("unknown share row kind " + kind);
             }
         } catch (IOException e) {

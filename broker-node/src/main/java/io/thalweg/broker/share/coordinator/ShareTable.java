@@ -1,7 +1,7 @@
 package io.thalweg.broker.share.coordinator;
 
+import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.group.GroupId;
-import io.thalweg.broker.group.GroupRow;
 import io.thalweg.broker.group.StateBudget;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
@@ -32,7 +32,7 @@ final class ShareTable {
 
     private final Predicate<GroupId> isConsumerGroup;
     private final Map<GroupId, ShareGroup> groups = new LinkedHashMap<>();
-    private final List<GroupRow> rows = new ArrayList<>();
+    private final List<Row> rows = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private Map<TopicId, Integer> partitionCounts = Map.of();
     private long lastEpoch;
@@ -58,7 +58,7 @@ final class ShareTable {
     }
 
     void removeRow(byte[] key) {
-        rows.add(new GroupRow(key, null));
+        rows.add(new Row(key, null));
     }
 
     // ---- epochs

@@ -1,5 +1,6 @@
 package io.thalweg.broker.transaction.coordinator;
 
+import io.thalweg.broker.coordinator.Decision;
 import io.thalweg.broker.record.TransactionMarker;
 import io.thalweg.broker.transaction.EnlistResponse;
 import io.thalweg.broker.transaction.Enlistment;
@@ -24,7 +25,7 @@ public interface CoordinatorHost {
      * and earlier uncommitted decisions, the effects may run during this call. No lease is needed: a response that a
      * deposed coordinator could get wrong comes with a row.
      */
-    void submit(TransactionDecision decision);
+    void submit(Decision decision);
 
     /**
      * Makes one attempt to have a participant store a marker.

@@ -1,15 +1,17 @@
 package io.thalweg.broker.transaction.coordinator;
 
+import io.thalweg.broker.coordinator.Decision;
+import io.thalweg.broker.coordinator.Row;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Collects the rows and effects of one call. */
 final class DecisionDraft {
-    private final List<TransactionRow> rows = new ArrayList<>();
+    private final List<Row> rows = new ArrayList<>();
     private final List<Runnable> effects = new ArrayList<>();
     private boolean mayUseReserve;
 
-    void row(TransactionRow row) {
+    void row(Row row) {
         rows.add(row);
     }
 
@@ -23,7 +25,7 @@ final class DecisionDraft {
     /** Makes sure that the decision has a row, so that a deposed coordinator cannot run its effects. */
     void prove() {
         if (rows.isEmpty()) {
-            rows.add(TransactionRow.proof());
+            rows.add(Row.proof());
             mayUseReserve = true;
         }
     }
@@ -42,8 +44,8 @@ final class DecisionDraft {
     }
 
     /** @param first rows that go before those of the call */
-    TransactionDecision build(List<TransactionRow> first) {
+    Decision build(List<Row> first) {
         rows.addAll(0, first);
-        return new TransactionDecision(rows, mayUseReserve, () -> effects.forEach(Runnable::run));
+        return new Decision(rows, mayUseReserve, () -> effects.forEach(Runnable::run));
     }
 }

@@ -1,5 +1,6 @@
 package io.thalweg.broker.transaction.coordinator;
 
+import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.transaction.TransactionError;
 import io.thalweg.broker.transaction.coordinator.CoordinatorRules.Rule;
 import io.thalweg.broker.transaction.coordinator.EndRequest.Protocol;
@@ -16,7 +17,7 @@ final class EndProtocol {
         this.ledger = ledger;
     }
 
-    void end(EndRequest request, Supplier<Optional<List<TransactionRow>>> offsets, Reply<TransactionRef> reply) {
+    void end(EndRequest request, Supplier<Optional<List<Row>>> offsets, Reply<TransactionRef> reply) {
         IdState state = ledger.ids.get(request.id());
         if (state == null) {
             ledger.refuse(Objection.unknownId(request.id()), reply);
@@ -71,10 +72,7 @@ final class EndProtocol {
     }
 
     private void decide(
-            IdState state,
-            EndRequest request,
-            Supplier<Optional<List<TransactionRow>>> offsets,
-            Reply<TransactionRef> reply) {
+            IdState state, EndRequest request, Supplier<Optional<List<Row>>> offsets, Reply<TransactionRef> reply) {
         if (state.open == null && !ledger.host.acceptsNewTransactions()) {
             ledger.refuse(Objection.diskFull(), reply);
             return;
@@ -84,7 +82,7 @@ final class EndProtocol {
             ledger.refuse(Objection.noProducerId(), reply);
             return;
         }
-        Optional<List<TransactionRow>> offsetRows = request.commit() ? offsets.get() : Optional.of(List.of());
+        Optional<List<Row>> offsetRows = request.commit() ? offsets.get() : Optional.of(List.of());
         if (offsetRows.isEmpty()) {
             return;
         }

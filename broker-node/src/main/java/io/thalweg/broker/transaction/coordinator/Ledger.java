@@ -1,5 +1,6 @@
 package io.thalweg.broker.transaction.coordinator;
 
+import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.transaction.TransactionNumbers;
 import io.thalweg.broker.transaction.coordinator.CoordinatorRules.Rule;
 import io.thalweg.metadata.model.PartitionId;
@@ -29,7 +30,7 @@ final class Ledger {
 
     private final MarkerDelivery markers;
     /** The removals of finished transactions. They go with the next write, since losing them only repeats markers. */
-    private List<TransactionRow> obsolete = new ArrayList<>();
+    private List<Row> obsolete = new ArrayList<>();
 
     Ledger(int shard, TransactionLimits limits, CoordinatorRules rules, CoordinatorHost host) {
         this.shard = shard;
@@ -268,8 +269,8 @@ final class Ledger {
         obsolete.add(TransactionRows.removal(transaction));
     }
 
-    private List<TransactionRow> takeObsolete() {
-        List<TransactionRow> taken = obsolete;
+    private List<Row> takeObsolete() {
+        List<Row> taken = obsolete;
         obsolete = new ArrayList<>();
         return taken;
     }

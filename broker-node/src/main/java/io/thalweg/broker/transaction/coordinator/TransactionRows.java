@@ -1,5 +1,7 @@
 package io.thalweg.broker.transaction.coordinator;
 
+import io.thalweg.broker.coordinator.Row;
+import io.thalweg.broker.coordinator.RowKind;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import java.io.ByteArrayInputStream;
@@ -17,9 +19,6 @@ import java.util.UUID;
  * layout. The kinds sort so that a row comes after the row that it refers to.
  */
 final class TransactionRows {
-    static final byte ID = 8;
-    private static final byte TRANSACTION = 9;
-    private static final byte PARTICIPANT = 10;
     private static final byte VERSION = 1;
 
     /** By their stored numbers. */
@@ -38,11 +37,11 @@ final class TransactionRows {
     }
 
     static boolean owns(byte[] key) {
-        return key.length > 0 && key[0] >= ID && key[0] <= PARTICIPANT;
+        return key.length > 0 && key[0] >= RowKind.TRANSACTIONAL_ID.code && key[0] <= RowKind.PARTICIPANT.code;
     }
 
-    static TransactionRow of(IdState state) {
-        return new TransactionRow(key(state.id), bytes(out -> {
+    static Row of(IdState state) {
+        return new Row(key(state.id), bytes(out -> {
             out.writeByte(VERSION);
             write(out, state.current);
             out.writeInt(state.timeoutMillis);
@@ -68,12 +67,12 @@ final class TransactionRows {
         }));
     }
 
-    static TransactionRow removal(IdState state) {
-        return new TransactionRow(key(state.id), null);
+    static Row removal(IdState state) {
+        return new Row(key(state.id), null);
     }
 
-    static TransactionRow of(Transaction transaction) {
-        return new TransactionRow(key(transaction), bytes(out -> {
+    static Row of(Transaction transaction) {
+        return new Row(key(transaction), bytes(out -> {
             out.writeByte(VERSION);
             out.writeUTF(transaction.owner.id.value());
             out.writeInt(transaction.ref.producerEpoch());
@@ -83,16 +82,16 @@ final class TransactionRows {
         }));
     }
 
-    static TransactionRow removal(Transaction transaction) {
-        return new TransactionRow(key(transaction), null);
+    static Row removal(Transaction transaction) {
+        return new Row(key(transaction), null);
     }
 
-    static TransactionRow of(Transaction transaction, PartitionId participant) {
-        return new TransactionRow(key(transaction, participant), new byte[] {VERSION});
+    static Row of(Transaction transaction, PartitionId participant) {
+        return new Row(key(transaction, participant), new byte[] {VERSION});
     }
 
-    static TransactionRow removal(Transaction transaction, PartitionId participant) {
-        return new TransactionRow(key(transaction, participant), null);
+    static Row removal(Transaction transaction, PartitionId participant) {
+        return new Row(key(transaction, participant), null);
     }
 
     /**
@@ -108,8 +107,8 @@ final class TransactionRows {
             if (version != VERSION) {
                 throw new IllegalArgumentException("unknown transaction row version " + version);
             }
-            return switch (kind) {
-                case ID -> {
+            return switch (RowKind.of(kind)) {
+                case TRANSACTIONAL_ID -> {
                     ids.restore(readId(new TransactionalId(keyIn.readUTF()), in));
                     yield true;
                 }
@@ -185,14 +184,14 @@ final class TransactionRows {
 
     private static byte[] key(TransactionalId id) {
         return bytes(out -> {
-            out.writeByte(ID);
+            out.writeByte(RowKind.TRANSACTIONAL_ID.code);
             out.writeUTF(id.value());
         });
     }
 
     private static byte[] key(Transaction transaction) {
         return ByteBuffer.allocate(1 + 2 * Long.BYTES)
-                .put(TRANSACTION)
+                .put(RowKind.TRANSACTION.code)
                 .putLong(transaction.ref.producerId())
                 .putLong(transaction.ref.number())
                 .array();
@@ -201,7 +200,7 @@ final class TransactionRows {
     private static byte[] key(Transaction transaction, PartitionId participant) {
         UUID topic = participant.topic().value();
         return ByteBuffer.allocate(1 + 4 * Long.BYTES + Integer.BYTES)
-                .put(PARTICIPANT)
+                .put(RowKind.PARTICIPANT.code)
                 .putLong(transaction.ref.producerId())
                 .putLong(transaction.ref.number())
                 .putLong(topic.getMostSignificantBits())

@@ -1,5 +1,6 @@
 package io.thalweg.broker.transaction.coordinator;
 
+import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.transaction.EnlistResponse;
 import io.thalweg.broker.transaction.Enlistment;
 import io.thalweg.broker.transaction.TransactionNumbers;
@@ -125,7 +126,7 @@ public final class TransactionShard {
      * @param offsets called at most once, when nothing else can prevent the commit. If it returns no list, nothing
      *     changes, and the caller responds instead of the shard
      */
-    public void end(EndRequest request, Supplier<Optional<List<TransactionRow>>> offsets, Reply<TransactionRef> reply) {
+    public void end(EndRequest request, Supplier<Optional<List<Row>>> offsets, Reply<TransactionRef> reply) {
         ends.end(request, offsets, reply);
     }
 
@@ -240,7 +241,7 @@ public final class TransactionShard {
     private void removeOrphans() {
         var draft = new DecisionDraft();
         draft.useReserve();
-        orphans.forEach(key -> draft.row(new TransactionRow(key, null)));
+        orphans.forEach(key -> draft.row(new Row(key, null)));
         orphans.clear();
         submitIfChanged(draft);
     }

@@ -14,6 +14,7 @@ import static io.thalweg.broker.group.classic.Coordinator.assignment;
 import static io.thalweg.broker.group.classic.Coordinator.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.ClassicDescription;
 import io.thalweg.broker.group.CommittedOffset;
 import io.thalweg.broker.group.GroupDecision;
@@ -22,7 +23,6 @@ import io.thalweg.broker.group.GroupState;
 import io.thalweg.broker.group.MemberConnection;
 import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.OpaqueBytes;
-import io.thalweg.broker.group.TopicShape;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.HashMap;
 import java.util.List;

@@ -6,9 +6,9 @@ import static io.thalweg.broker.group.classic.Coordinator.bytes;
 import static io.thalweg.broker.group.classic.Coordinator.subscription;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.group.ClassicState;
 import io.thalweg.broker.group.GroupId;
-import io.thalweg.broker.group.GroupRow;
 import io.thalweg.broker.group.OpaqueBytes;
 import io.thalweg.fuzzing.Allocation;
 import io.thalweg.fuzzing.FuzzRules;
@@ -31,7 +31,7 @@ final class ClassicRowsFuzzTest implements FuzzRules {
     /** Reading a string makes room for the at most 65 535 bytes that its length announces before it has seen them. */
     private static final long MOST_ALLOCATED = 1 << 20;
 
-    private static final List<GroupRow> ROWS = List.of(
+    private static final List<Row> ROWS = List.of(
             ClassicRows.group(new GroupId("g"), new ClassicRows.Head(ClassicState.STABLE, 7, "t", "p", "m")),
             ClassicRows.member(
                     new GroupId("g"),
@@ -54,14 +54,14 @@ final class ClassicRowsFuzzTest implements FuzzRules {
 
     @Override
     public List<byte[]> seeds() {
-        Stream<GroupRow> told = Stream.of(subscription("orders", "bills"), assignment(new TopicPartition("orders", 1)))
-                .map(said -> new GroupRow(new byte[0], said.toArray()));
+        Stream<Row> told = Stream.of(subscription("orders", "bills"), assignment(new TopicPartition("orders", 1)))
+                .map(said -> new Row(new byte[0], said.toArray()));
         return Stream.concat(ROWS.stream(), told)
                 .map(ClassicRowsFuzzTest::input)
                 .toList();
     }
 
-    private static byte[] input(GroupRow row) {
+    private static byte[] input(Row row) {
         byte[] value = Objects.requireNonNull(row.value());
         return ByteBuffer.allocate(1 + row.key().length + value.length)
                 .put((byte) row.key().length)

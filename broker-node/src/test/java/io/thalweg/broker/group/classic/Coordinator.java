@@ -2,6 +2,7 @@ package io.thalweg.broker.group.classic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.ClassicDescription;
 import io.thalweg.broker.group.GroupDecision;
 import io.thalweg.broker.group.GroupDescription;
@@ -10,7 +11,6 @@ import io.thalweg.broker.group.JoinRequest;
 import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.MemberOrigin;
 import io.thalweg.broker.group.OpaqueBytes;
-import io.thalweg.broker.group.TopicShape;
 import io.thalweg.broker.group.TopicSubscription;
 import io.thalweg.broker.group.classic.ClassicAnswer.Left;
 import io.thalweg.metadata.model.PartitionId;

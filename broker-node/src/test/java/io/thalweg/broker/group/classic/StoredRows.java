@@ -3,7 +3,7 @@ package io.thalweg.broker.group.classic;
 import static io.thalweg.broker.group.classic.Coordinator.BILLS;
 import static io.thalweg.broker.group.classic.Coordinator.ORDERS;
 
-import io.thalweg.broker.group.GroupRow;
+import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.group.ReadRights;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -14,8 +14,8 @@ import java.util.Map;
 final class StoredRows {
     private final Map<String, byte[]> rows = new HashMap<>();
 
-    void apply(List<GroupRow> changes) {
-        for (GroupRow row : changes) {
+    void apply(List<Row> changes) {
+        for (Row row : changes) {
             rows.compute(HexFormat.of().formatHex(row.key()), (key, before) -> row.value());
         }
     }

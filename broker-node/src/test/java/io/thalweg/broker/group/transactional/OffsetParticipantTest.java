@@ -2,6 +2,7 @@ package io.thalweg.broker.group.transactional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.ClassicDescription;
 import io.thalweg.broker.group.ClassicState;
 import io.thalweg.broker.group.CommittedOffset;
@@ -16,7 +17,6 @@ import io.thalweg.broker.group.MemberOrigin;
 import io.thalweg.broker.group.OpaqueBytes;
 import io.thalweg.broker.group.PendingOffsets.Owner;
 import io.thalweg.broker.group.ReadRights;
-import io.thalweg.broker.group.TopicShape;
 import io.thalweg.broker.group.TopicSubscription;
 import io.thalweg.broker.group.classic.ClassicError;
 import io.thalweg.broker.group.classic.ClassicIdentity;

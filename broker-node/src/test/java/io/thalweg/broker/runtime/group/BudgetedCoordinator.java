@@ -2,10 +2,10 @@ package io.thalweg.broker.runtime.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.GroupShard;
 import io.thalweg.broker.group.MemberId;
-import io.thalweg.broker.group.TopicShape;
 import io.thalweg.broker.runtime.group.memory.StateKind;
 import io.thalweg.broker.security.quota.ClientEvent;
 import io.thalweg.broker.transaction.coordinator.TransactionLimits;

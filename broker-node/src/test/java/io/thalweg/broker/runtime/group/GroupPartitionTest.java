@@ -2,6 +2,7 @@ package io.thalweg.broker.runtime.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.CommittedOffset;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.GroupRejection;
@@ -10,7 +11,6 @@ import io.thalweg.broker.group.MemberConnection;
 import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.MemberOrigin;
 import io.thalweg.broker.group.ReadRights;
-import io.thalweg.broker.group.TopicShape;
 import io.thalweg.broker.group.TopicSubscription;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.runtime.group.memory.CoordinatorMemory;

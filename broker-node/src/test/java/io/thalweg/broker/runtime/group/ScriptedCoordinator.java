@@ -2,12 +2,12 @@ package io.thalweg.broker.runtime.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.CommittedOffset;
 import io.thalweg.broker.group.GroupDecision;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.GroupShard;
 import io.thalweg.broker.group.ReadRights;
-import io.thalweg.broker.group.TopicShape;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.runtime.group.memory.CoordinatorMemory;
 import io.thalweg.metadata.model.LeaderEpoch;

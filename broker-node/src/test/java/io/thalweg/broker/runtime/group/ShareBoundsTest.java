@@ -2,8 +2,8 @@ package io.thalweg.broker.runtime.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.GroupId;
-import io.thalweg.broker.group.TopicShape;
 import io.thalweg.broker.share.Acknowledgement;
 import io.thalweg.broker.share.LockClaim;
 import io.thalweg.broker.share.OffsetRange;

@@ -5,7 +5,7 @@ import static io.thalweg.broker.share.coordinator.StoredShard.MAIL;
 import static io.thalweg.broker.share.coordinator.StoredShard.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.thalweg.broker.group.TopicShape;
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareGroupDescription;
 import io.thalweg.broker.share.ShareHeartbeat;

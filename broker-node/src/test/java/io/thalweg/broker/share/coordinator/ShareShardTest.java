@@ -8,8 +8,8 @@ import static io.thalweg.broker.share.coordinator.StoredShard.page;
 import static io.thalweg.broker.share.coordinator.StoredShard.writeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.GroupId;
-import io.thalweg.broker.group.TopicShape;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareGroupDescription;
 import io.thalweg.broker.share.ShareKey;

@@ -3,9 +3,9 @@ package io.thalweg.broker.share.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.thalweg.broker.coordinator.Row;
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.GroupId;
-import io.thalweg.broker.group.GroupRow;
-import io.thalweg.broker.group.TopicShape;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareHeartbeat;
@@ -57,8 +57,8 @@ final class StoredShard {
         return decision.result();
     }
 
-    void store(List<GroupRow> changes) {
-        for (GroupRow row : changes) {
+    void store(List<Row> changes) {
+        for (Row row : changes) {
             byte[] value = row.value();
             if (value == null) {
                 rows.remove(row.key());

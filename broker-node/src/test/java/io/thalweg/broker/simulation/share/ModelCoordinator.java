@@ -10,7 +10,7 @@ import static io.thalweg.broker.share.ShareSettingCatalogue.MAX_LOCKS;
 import static io.thalweg.broker.share.ShareSettingCatalogue.ORDER;
 import static io.thalweg.broker.share.ShareSettingCatalogue.SCHEDULE;
 
-import io.thalweg.broker.group.GroupRow;
+import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareState;
 import io.thalweg.broker.share.ShareWrite;
@@ -35,7 +35,7 @@ import java.util.function.Function;
  * uncommitted ones survives, and the next term restores its shard from the rows.
  */
 final class ModelCoordinator {
-    private record Uncommitted(List<GroupRow> rows, Runnable respond) {}
+    private record Uncommitted(List<Row> rows, Runnable respond) {}
 
     private final World world;
     private final SimClock clock;
@@ -132,7 +132,7 @@ final class ModelCoordinator {
         });
     }
 
-    private void commit(List<GroupRow> decided) {
+    private void commit(List<Row> decided) {
         decided.forEach(row -> rows.compute(row.key(), (key, old) -> row.value()));
     }
 

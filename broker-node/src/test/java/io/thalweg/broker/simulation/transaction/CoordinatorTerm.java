@@ -1,5 +1,8 @@
 package io.thalweg.broker.simulation.transaction;
 
+import io.thalweg.broker.coordinator.Decision;
+import io.thalweg.broker.coordinator.Row;
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.CommittedOffset;
 import io.thalweg.broker.group.GroupDecision;
 import io.thalweg.broker.group.GroupDescription;
@@ -14,7 +17,6 @@ import io.thalweg.broker.group.MemberOrigin;
 import io.thalweg.broker.group.PendingOffsets;
 import io.thalweg.broker.group.ReadRights;
 import io.thalweg.broker.group.RemovedMember;
-import io.thalweg.broker.group.TopicShape;
 import io.thalweg.broker.group.TopicSubscription;
 import io.thalweg.broker.group.classic.ClassicShard;
 import io.thalweg.broker.group.transactional.Committer;
@@ -28,9 +30,7 @@ import io.thalweg.broker.transaction.TransactionError;
 import io.thalweg.broker.transaction.coordinator.CoordinatorHost;
 import io.thalweg.broker.transaction.coordinator.EndRequest;
 import io.thalweg.broker.transaction.coordinator.InitRequest;
-import io.thalweg.broker.transaction.coordinator.TransactionDecision;
 import io.thalweg.broker.transaction.coordinator.TransactionRef;
-import io.thalweg.broker.transaction.coordinator.TransactionRow;
 import io.thalweg.broker.transaction.coordinator.TransactionShard;
 import io.thalweg.broker.transaction.coordinator.TransactionalId;
 import io.thalweg.metadata.model.PartitionId;
@@ -60,7 +60,7 @@ final class CoordinatorTerm implements CoordinatorHost {
     private final ModelCoordinator coordinator;
     private final GroupShard groups;
     private final long firstConnection;
-    private final Queue<TransactionDecision> uncommitted = new ArrayDeque<>();
+    private final Queue<Decision> uncommitted = new ArrayDeque<>();
     /** The transactions whose marker a coordinator has sent here in this term. */
     private final Set<PendingOffsets.Owner> marked = new HashSet<>();
 
@@ -130,7 +130,7 @@ final class CoordinatorTerm implements CoordinatorHost {
     }
 
     private void submit(GroupDecision decision, Runnable effects) {
-        submit(new TransactionDecision(OffsetParticipant.rows(decision), false, effects));
+        submit(new Decision(decision.rows(), false, effects));
         for (RemovedMember removed : decision.removedMembers()) {
             transactions.onMemberRemoved(TransactionalId.ofMember(
                     removed.group().value(), removed.member().value()));
@@ -152,15 +152,13 @@ final class CoordinatorTerm implements CoordinatorHost {
             Committer.Native member,
             Map<PartitionId, CommittedOffset> positions,
             Consumer<Response<TransactionRef>> respond) {
-        Supplier<Optional<List<TransactionRow>>> rows = () -> {
+        Supplier<Optional<List<Row>>> rows = () -> {
             GroupDecision decision = groups.onCommit(group, member.member(), member.memberEpoch(), positions);
             if (decision.rejection() == null) {
-                return Optional.of(OffsetParticipant.rows(decision));
+                return Optional.of(decision.rows());
             }
-            submit(new TransactionDecision(
-                    List.of(TransactionRow.proof()),
-                    true,
-                    () -> respond.accept(Response.refused(TransactionError.FENCED))));
+            submit(new Decision(
+                    List.of(Row.proof()), true, () -> respond.accept(Response.refused(TransactionError.FENCED))));
             return Optional.empty();
         };
         transactions.end(request, rows, Response.reply(respond));
@@ -177,7 +175,7 @@ final class CoordinatorTerm implements CoordinatorHost {
             }
         } else {
             var found = new StableOffsets(groups.offsets(group, Set.of()), Set.of());
-            submit(new TransactionDecision(List.of(), false, () -> respond.accept(Response.of(found))));
+            submit(new Decision(List.of(), false, () -> respond.accept(Response.of(found))));
         }
     }
 
@@ -210,15 +208,15 @@ final class CoordinatorTerm implements CoordinatorHost {
                 && groups.pendingOffsets().size() == 0;
     }
 
-    List<List<TransactionRow>> uncommittedRows() {
+    List<List<Row>> uncommittedRows() {
         return uncommitted.stream()
-                .map(TransactionDecision::rows)
+                .map(Decision::rows)
                 .filter(rows -> !rows.isEmpty())
                 .toList();
     }
 
     @Override
-    public void submit(TransactionDecision decision) {
+    public void submit(Decision decision) {
         if (uncommitted.isEmpty() && decision.rows().isEmpty()) {
             decision.effects().run();
         } else {
@@ -236,7 +234,7 @@ final class CoordinatorTerm implements CoordinatorHost {
         world.clock.in(world.messages.delay() + world.messages.delay(), () -> {
             if (coordinator.isCurrent(this)) {
                 for (int done = 0; done < count; done++) {
-                    TransactionDecision decision = uncommitted.remove();
+                    Decision decision = uncommitted.remove();
                     coordinator.commit(decision.rows());
                     decision.effects().run();
                 }

@@ -1,9 +1,9 @@
 package io.thalweg.broker.simulation.transaction;
 
+import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.transaction.TransactionNumbers;
 import io.thalweg.broker.transaction.coordinator.TransactionDescription;
-import io.thalweg.broker.transaction.coordinator.TransactionRow;
 import io.thalweg.broker.transaction.coordinator.TransactionState;
 import io.thalweg.broker.transaction.coordinator.TransactionalId;
 import java.util.Arrays;
@@ -93,7 +93,7 @@ final class ModelCoordinator {
         return Objects.requireNonNull(current);
     }
 
-    void commit(List<TransactionRow> decided) {
+    void commit(List<Row> decided) {
         decided.forEach(row -> rows.compute(row.key(), (key, old) -> row.value()));
     }
 
@@ -103,7 +103,7 @@ final class ModelCoordinator {
             return;
         }
         current = null;
-        List<List<TransactionRow>> uncommitted = former.uncommittedRows();
+        List<List<Row>> uncommitted = former.uncommittedRows();
         int kept = world.clock.pick(uncommitted.size() + 1);
         uncommitted.subList(0, kept).forEach(this::commit);
         world.clock.note("shard %d: term ends, %d of %d writes survive", index, kept, uncommitted.size());

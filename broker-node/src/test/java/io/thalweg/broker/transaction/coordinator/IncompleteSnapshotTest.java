@@ -3,6 +3,7 @@ package io.thalweg.broker.transaction.coordinator;
 import static io.thalweg.broker.transaction.coordinator.ScriptedShard.A;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.coordinator.RowKind;
 import io.thalweg.broker.transaction.EnlistResponse;
 import io.thalweg.broker.transaction.Enlistment;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,7 +14,7 @@ final class IncompleteSnapshotTest {
     private final ScriptedShard coordinator = new ScriptedShard();
 
     @ParameterizedTest
-    @ValueSource(bytes = {TransactionRows.ID, TransactionRows.ID + 1})
+    @ValueSource(bytes = {8, 9})
     void shouldAbortATransactionWhoseRowsAreIncomplete(byte missingKind) {
         TransactionRef open = coordinator.init();
         coordinator.write(open, A);
@@ -22,7 +23,7 @@ final class IncompleteSnapshotTest {
         coordinator.failOver(77, 1);
 
         assertThat(coordinator.enlist(Enlistment.Kind.OPEN, open, A)).isEqualTo(new EnlistResponse.Ended(false));
-        assertThat(coordinator.host.table.keySet()).noneMatch(key -> key[0] > TransactionRows.ID);
+        assertThat(coordinator.host.table.keySet()).noneMatch(key -> key[0] > RowKind.TRANSACTIONAL_ID.code);
         TransactionRef next = coordinator.init();
         assertThat(coordinator.write(next, A)).isEqualTo(new EnlistResponse.Added(next.number()));
     }

@@ -1,5 +1,6 @@
 package io.thalweg.broker.transaction.coordinator;
 
+import io.thalweg.broker.coordinator.Decision;
 import io.thalweg.broker.record.TransactionMarker;
 import io.thalweg.broker.transaction.EnlistResponse;
 import io.thalweg.broker.transaction.Enlistment;
@@ -32,12 +33,12 @@ public final class ScriptedHost implements CoordinatorHost {
     public int writes;
     public boolean hasProducerIds = true;
 
-    private final Deque<TransactionDecision> uncommitted = new ArrayDeque<>();
+    private final Deque<Decision> uncommitted = new ArrayDeque<>();
     private long nextProducerId = 100;
 
     public void commitAll() {
         while (!uncommitted.isEmpty()) {
-            TransactionDecision decision = uncommitted.remove();
+            Decision decision = uncommitted.remove();
             decision.rows().forEach(row -> store(row.key(), row.value()));
             decision.effects().run();
         }
@@ -86,7 +87,7 @@ public final class ScriptedHost implements CoordinatorHost {
     }
 
     @Override
-    public void submit(TransactionDecision decision) {
+    public void submit(Decision decision) {
         writes += decision.rows().isEmpty() ? 0 : 1;
         if (decision.rows().isEmpty() && uncommitted.isEmpty()) {
             decision.effects().run();

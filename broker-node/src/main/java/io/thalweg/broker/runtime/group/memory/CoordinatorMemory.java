@@ -1,5 +1,6 @@
 package io.thalweg.broker.runtime.group.memory;
 
+import io.thalweg.broker.coordinator.RowKind;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -23,7 +24,6 @@ public final class CoordinatorMemory {
     /** The cost of a member without its subscription and assignment. */
     public static final int MEMBER_BYTES = 1_500;
 
-    private static final int OFFSET_ROW = 2;
     /** A key begins with the kind of row (1 byte) and the length of the group's name (2). */
     private static final int NAME_START = 3;
     /** Long names cost more than their heap, so that the list of all groups fits into a response. */
@@ -36,21 +36,21 @@ public final class CoordinatorMemory {
         }
     }
 
-    /** By the kinds of row in docs/design/groups.md. The other kinds have fixed limits. */
-    private static final Map<Integer, Cost> COSTS = Map.ofEntries(
-            Map.entry(1, new Cost(StateKind.MEMBERS, true, MEMBER_BYTES, 2, 6)),
-            Map.entry(OFFSET_ROW, new Cost(StateKind.GROUPS, true, 280, 1, 2)),
-            Map.entry(3, new Cost(StateKind.GROUPS, true, 700, 2, 2)),
-            Map.entry(4, new Cost(StateKind.MEMBERS, true, MEMBER_BYTES, 2, 2)),
-            Map.entry(5, new Cost(StateKind.MEMBERS, true, 250, 2, 2)),
-            Map.entry(7, new Cost(StateKind.GROUPS, true, 600, 2, 1)),
-            Map.entry(8, new Cost(StateKind.TRANSACTIONAL_IDS, false, 500, 2, 2)),
-            Map.entry(9, new Cost(StateKind.TRANSACTIONAL_IDS, false, 700, 1, 1)),
-            Map.entry(11, new Cost(StateKind.GROUPS, false, 700, 2, 2)),
-            Map.entry(14, new Cost(StateKind.QUEUES, true, 1_000, 2, 6)),
-            Map.entry(15, new Cost(StateKind.MEMBERS, true, MEMBER_BYTES, 2, 4)),
-            Map.entry(16, new Cost(StateKind.QUEUES, true, 400, 2, 2)),
-            Map.entry(17, new Cost(StateKind.QUEUES, true, 200, 1, 2)));
+    /** The other kinds of row have fixed limits. */
+    private static final Map<Byte, Cost> COSTS = Map.ofEntries(
+            Map.entry(RowKind.MEMBER.code, new Cost(StateKind.MEMBERS, true, MEMBER_BYTES, 2, 6)),
+            Map.entry(RowKind.OFFSET.code, new Cost(StateKind.GROUPS, true, 280, 1, 2)),
+            Map.entry(RowKind.CLASSIC_GROUP.code, new Cost(StateKind.GROUPS, true, 700, 2, 2)),
+            Map.entry(RowKind.CLASSIC_MEMBER.code, new Cost(StateKind.MEMBERS, true, MEMBER_BYTES, 2, 2)),
+            Map.entry(RowKind.CLASSIC_ASSIGNMENT.code, new Cost(StateKind.MEMBERS, true, 250, 2, 2)),
+            Map.entry(RowKind.CONSUMER_TYPE.code, new Cost(StateKind.GROUPS, true, 600, 2, 1)),
+            Map.entry(RowKind.TRANSACTIONAL_ID.code, new Cost(StateKind.TRANSACTIONAL_IDS, false, 500, 2, 2)),
+            Map.entry(RowKind.TRANSACTION.code, new Cost(StateKind.TRANSACTIONAL_IDS, false, 700, 1, 1)),
+            Map.entry(RowKind.PENDING_OFFSET.code, new Cost(StateKind.GROUPS, false, 700, 2, 2)),
+            Map.entry(RowKind.SHARE_GROUP.code, new Cost(StateKind.QUEUES, true, 1_000, 2, 6)),
+            Map.entry(RowKind.SHARE_MEMBER.code, new Cost(StateKind.MEMBERS, true, MEMBER_BYTES, 2, 4)),
+            Map.entry(RowKind.SHARE_HEAD.code, new Cost(StateKind.QUEUES, true, 400, 2, 2)),
+            Map.entry(RowKind.SHARE_PAGE.code, new Cost(StateKind.QUEUES, true, 200, 1, 2)));
 
     private final Map<StateKind, StatePool> pools = new EnumMap<>(StateKind.class);
 
@@ -75,14 +75,14 @@ public final class CoordinatorMemory {
     /** Accounts for a row of the table that was added (no former value), changed, or removed (no value). */
     public void onRow(
             NavigableMap<byte[], byte[]> table, byte[] key, byte @Nullable [] former, byte @Nullable [] value) {
-        Cost cost = key.length < NAME_START ? null : COSTS.get((int) key[0]);
+        Cost cost = key.length < NAME_START ? null : COSTS.get(key[0]);
         long bytes = cost == null ? 0 : cost.of(key, value) - cost.of(key, former);
         if (cost == null || bytes == 0) {
             return;
         }
         int nameBytes = cost.named() ? Math.min(ByteBuffer.wrap(key).getChar(1), key.length - NAME_START) : 0;
         // A group that has only offsets has no row of its own, so its first and last offset account for it.
-        if (key[0] == OFFSET_ROW
+        if (key[0] == RowKind.OFFSET.code
                 && (former == null || value == null)
                 && !sharesPrefix(table.lowerKey(key), key, NAME_START + nameBytes)
                 && !sharesPrefix(table.higherKey(key), key, NAME_START + nameBytes)) {

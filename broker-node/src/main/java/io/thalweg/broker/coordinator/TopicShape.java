@@ -1,4 +1,4 @@
-package io.thalweg.broker.group;
+package io.thalweg.broker.coordinator;
 
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;

@@ -1,4 +1,4 @@
-package io.thalweg.broker.transaction.coordinator;
+package io.thalweg.broker.coordinator;
 
 import java.util.List;
 
@@ -9,4 +9,7 @@ import java.util.List;
  * @param mayUseReserve whether the rows help to end a transaction, so that a nearly full disk must take them
  * @param effects to run when these rows and those of all earlier decisions are committed, and never otherwise
  */
-public record TransactionDecision(List<TransactionRow> rows, boolean mayUseReserve, Runnable effects) {}
+public record Decision(List<Row> rows, boolean mayUseReserve, Runnable effects) {
+    /** Changes nothing. */
+    public static final Decision NONE = new Decision(List.of(), false, () -> {});
+}
