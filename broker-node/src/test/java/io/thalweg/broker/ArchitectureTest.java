@@ -2,9 +2,15 @@ package io.thalweg.broker;
 
 import static io.thalweg.architecture.ImportTable.ABOVE;
 import static io.thalweg.architecture.ImportTable.ALL;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.architecture.ArchitectureRules;
 import io.thalweg.architecture.ImportTable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 final class ArchitectureTest implements ArchitectureRules {
 
@@ -19,6 +25,17 @@ final class ArchitectureTest implements ArchitectureRules {
     private static final String PLANNING = "io.thalweg.metadata.planning..";
     private static final String CODEC = "io.thalweg.metadata.codec..";
     private static final String METADATA_NODE = "io.thalweg.metadata.app..";
+
+    @Test
+    void shouldKeepFeaturesOutOfTheCoordinatorRuntime() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("src/main/java/io/thalweg/broker/runtime/coordinator"))) {
+            assertThat(files)
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(file)
+                            .content()
+                            .doesNotContainPattern("thalweg\\.broker\\.(runtime\\.)?(group|share|transaction)"));
+        }
+    }
 
     @Override
     public ImportTable imports() {

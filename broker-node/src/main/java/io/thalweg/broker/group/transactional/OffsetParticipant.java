@@ -1,5 +1,7 @@
 package io.thalweg.broker.group.transactional;
 
+import io.thalweg.broker.coordinator.CoordinatorRules;
+import io.thalweg.broker.coordinator.CoordinatorRules.Rule;
 import io.thalweg.broker.coordinator.Decision;
 import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.group.GroupDecision;
@@ -15,8 +17,6 @@ import io.thalweg.broker.transaction.Enlistment;
 import io.thalweg.broker.transaction.TransactionError;
 import io.thalweg.broker.transaction.TransactionNumbers;
 import io.thalweg.broker.transaction.coordinator.CoordinatorHost;
-import io.thalweg.broker.transaction.coordinator.CoordinatorRules;
-import io.thalweg.broker.transaction.coordinator.CoordinatorRules.Rule;
 import io.thalweg.broker.transaction.coordinator.Reply;
 import io.thalweg.broker.transaction.coordinator.TransactionLimits;
 import io.thalweg.broker.transaction.coordinator.TransactionRef;

@@ -10,35 +10,19 @@ import io.thalweg.broker.group.classic.ClassicJoin;
 import io.thalweg.broker.group.classic.ClassicShard;
 import io.thalweg.broker.group.classic.ClassicSync;
 import io.thalweg.broker.group.classic.Ticket;
+import io.thalweg.broker.runtime.coordinator.DiskUse;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Takes the requests of classic members to the loops of their groups. Thread-safe. */
-final class ClassicRequests implements ClassicAccess {
-    /** Runs a task for a group on its partition's loop, or says why not. */
-    interface Route {
-        void run(GroupId group, Consumer<GroupPartition> task, Consumer<GroupRefusal> refused);
-    }
-
+record ClassicRequests(CoordinatorRoute route, Supplier<ClusterImage> image) implements ClassicAccess {
     /** One request, as the shard takes it. */
     interface Call {
         ClassicDecision on(ClassicShard shard, Ticket ticket, long nowMillis);
-    }
-
-    private final Route route;
-    private final Route commits;
-    private final Supplier<ClusterImage> image;
-
-    /** @param commits the route of offset commits */
-    ClassicRequests(Route route, Route commits, Supplier<ClusterImage> image) {
-        this.commits = commits;
-        this.route = route;
-        this.image = image;
     }
 
     /** All rows of classic groups follow from a join. A broker that cannot read them could not coordinate any more. */
@@ -48,11 +32,12 @@ final class ClassicRequests implements ClassicAccess {
             listener.done(new ClassicAnswer.Plain(ClassicError.COORDINATOR_NOT_AVAILABLE));
         } else {
             Call call = (shard, ticket, now) -> shard.onJoin(join, ticket, now);
-            route.run(
+            route.toGroup(
                     join.group(),
-                    partition -> new GroupAdmission(partition, join.group(), listener)
-                            .join(shard -> shard.isFirstJoin(join), () -> partition.classic(call, listener)),
-                    listener::refused);
+                    DiskUse.UNCHECKED,
+                    listener,
+                    (driver, reply) -> driver.admission(join.group(), reply)
+                            .join(shard -> shard.isFirstJoin(join), () -> driver.classic(reply, call)));
         }
     }
 
@@ -80,17 +65,16 @@ final class ClassicRequests implements ClassicAccess {
             Map<PartitionId, CommittedOffset> offsets,
             GroupListener<ClassicError> listener) {
         Call call = (shard, ticket, now) -> shard.onCommit(group, identity, generation, offsets, ticket, now);
-        commits.run(
+        GroupListener<ClassicAnswer> answers = listener.mapping(ClassicAnswer::error);
+        route.toGroup(
                 group,
-                partition -> new GroupAdmission(partition, group, listener)
-                        .commit(
-                                generation >= 0,
-                                offsets,
-                                () -> partition.classic(call, listener.mapping(ClassicAnswer::error))),
-                listener::refused);
+                DiskUse.NEEDS_SPACE,
+                answers,
+                (driver, reply) -> driver.admission(group, reply)
+                        .commit(generation >= 0, offsets, () -> driver.classic(reply, call)));
     }
 
     private void run(GroupId group, Call call, GroupListener<ClassicAnswer> listener) {
-        route.run(group, partition -> partition.classic(call, listener), listener::refused);
+        route.toGroup(group, DiskUse.UNCHECKED, listener, (driver, reply) -> driver.classic(reply, call));
     }
 }

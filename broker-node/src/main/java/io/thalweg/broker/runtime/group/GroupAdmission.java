@@ -6,6 +6,7 @@ import io.thalweg.broker.group.GroupRejection;
 import io.thalweg.broker.group.GroupShard;
 import io.thalweg.broker.group.StateBudget.Addition;
 import io.thalweg.broker.group.classic.ClassicShard;
+import io.thalweg.broker.runtime.coordinator.Term;
 import io.thalweg.broker.runtime.group.memory.CoordinatorMemory;
 import io.thalweg.broker.runtime.group.memory.StateKind;
 import io.thalweg.broker.runtime.group.memory.StatePool;
@@ -13,7 +14,6 @@ import io.thalweg.broker.security.quota.ClientEvent;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,33 +24,16 @@ import org.slf4j.LoggerFactory;
  * request that adds no state is always admitted. The bytes of an admitted request stay reserved until its rows are
  * committed, so that a slow follower does not let requests overrun the budget.
  */
-final class GroupAdmission {
+record GroupAdmission(
+        Term term, ClassicShard serving, CoordinatorMemory memory, GroupId group, ListenerReply<?> reply) {
     private static final Logger LOG = LoggerFactory.getLogger(GroupAdmission.class);
 
     /** Commit metadata may vary by this much without counting as growth. */
     private static final int FREE_METADATA_CHARS = 256;
 
-    private final GroupPartition partition;
-    private final GroupId group;
-    private final AdmissionListener listener;
-    private final Consumer<GroupRefusal> refused;
-
-    GroupAdmission(GroupPartition partition, GroupId group, GroupListener<?> listener) {
-        this(partition, group, listener, listener::refused);
-    }
-
-    GroupAdmission(
-            GroupPartition partition, GroupId group, AdmissionListener listener, Consumer<GroupRefusal> refused) {
-        this.partition = partition;
-        this.group = group;
-        this.listener = listener;
-        this.refused = refused;
-    }
-
     /** @param addsMember false if the request resumes or replaces a member */
     void join(Predicate<ClassicShard> addsMember, Runnable request) {
-        ClassicShard serving = partition.serving();
-        if (serving == null || !addsMember.test(serving) || serving.shard().isShareGroup(group)) {
+        if (!addsMember.test(serving) || serving.shard().isShareGroup(group)) {
             request.run();
             return;
         }
@@ -59,9 +42,9 @@ final class GroupAdmission {
         if ((exists || admits(StateKind.GROUPS, addition, CoordinatorMemory.GROUP_BYTES))
                 && admits(StateKind.MEMBERS, addition, CoordinatorMemory.MEMBER_BYTES)) {
             if (!exists) {
-                listener.admitted(ClientEvent.GROUPS);
+                reply.listener().admitted(ClientEvent.GROUPS);
             }
-            listener.admitted(ClientEvent.MEMBERS);
+            reply.listener().admitted(ClientEvent.MEMBERS);
             runReserved(StateKind.MEMBERS, CoordinatorMemory.MEMBER_BYTES, request);
         }
     }
@@ -76,8 +59,7 @@ final class GroupAdmission {
     }
 
     private void store(@Nullable Addition creation, Map<PartitionId, CommittedOffset> offsets, Runnable request) {
-        ClassicShard serving = partition.serving();
-        if (serving == null || serving.shard().isShareGroup(group)) {
+        if (serving.shard().isShareGroup(group)) {
             request.run();
             return;
         }
@@ -88,7 +70,7 @@ final class GroupAdmission {
             request.run();
         } else if (admits(StateKind.GROUPS, addition, bytes)) {
             if (!exists) {
-                listener.admitted(ClientEvent.GROUPS);
+                reply.listener().admitted(ClientEvent.GROUPS);
             }
             runReserved(StateKind.GROUPS, bytes + (exists ? 0 : CoordinatorMemory.GROUP_BYTES), request);
         }
@@ -107,14 +89,14 @@ final class GroupAdmission {
     }
 
     private boolean admits(StateKind kind, Addition addition, long bytes) {
-        Optional<String> refusal = partition.budget(kind).refusal(group, addition, bytes);
+        Optional<String> refusal = memory.pool(kind).refusal(group, addition, bytes);
         refusal.ifPresent(message -> {
-            listener.rejected(kind == StateKind.GROUPS ? ClientEvent.GROUPS : ClientEvent.MEMBERS);
+            reply.listener().rejected(kind == StateKind.GROUPS ? ClientEvent.GROUPS : ClientEvent.MEMBERS);
             // Most of Kafka's responses have only an error code.
-            if (partition.budget(kind).claimWarning(partition.now())) {
+            if (memory.pool(kind).claimWarning(term.nowMillis())) {
                 LOG.warn("{}", message);
             }
-            refused.accept(new GroupRefusal.ByGroup(
+            reply.fail(new GroupRefusal.ByGroup(
                     new GroupRejection(GroupRejection.Reason.OVERLOADED, message, Map.of("group", group.value()))));
         });
         return refusal.isEmpty();
@@ -122,8 +104,8 @@ final class GroupAdmission {
 
     private void runReserved(StateKind kind, long bytes, Runnable request) {
         request.run();
-        StatePool pool = partition.budget(kind);
+        StatePool pool = memory.pool(kind);
         pool.add(group.value(), bytes);
-        partition.afterPending(() -> pool.add(group.value(), -bytes));
+        term.afterPending(() -> pool.add(group.value(), -bytes));
     }
 }

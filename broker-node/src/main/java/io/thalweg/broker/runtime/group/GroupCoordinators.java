@@ -1,33 +1,33 @@
 package io.thalweg.broker.runtime.group;
 
-import io.thalweg.broker.coordinator.TopicShape;
+import io.thalweg.broker.coordinator.CoordinatorRules;
+import io.thalweg.broker.coordinator.Decision;
 import io.thalweg.broker.group.CommittedOffset;
+import io.thalweg.broker.group.GroupDecision;
 import io.thalweg.broker.group.GroupDescription;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.GroupRejection;
-import io.thalweg.broker.group.GroupShard;
 import io.thalweg.broker.group.JoinRequest;
 import io.thalweg.broker.group.MemberConnection;
 import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.ReadRights;
 import io.thalweg.broker.group.classic.ClassicShard;
-import io.thalweg.broker.replication.action.Rejection;
-import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionAccess;
-import io.thalweg.broker.runtime.access.PartitionPositions;
-import io.thalweg.broker.runtime.access.Refusal;
+import io.thalweg.broker.runtime.coordinator.CoordinatorPartition;
+import io.thalweg.broker.runtime.coordinator.DiskUse;
+import io.thalweg.broker.runtime.coordinator.HostedCoordinators;
 import io.thalweg.broker.runtime.group.memory.CoordinatorMemory;
 import io.thalweg.broker.runtime.link.CommittedApplier;
 import io.thalweg.broker.runtime.link.PartitionMailbox;
 import io.thalweg.broker.runtime.link.TableReader;
 import io.thalweg.broker.security.authorization.NewestPolicy;
 import io.thalweg.broker.security.authorization.Right;
+import io.thalweg.broker.share.coordinator.ShardLimits;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageChanges;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
-import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.metadata.model.access.Operation;
 import java.util.HashMap;
@@ -37,36 +37,29 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.IntUnaryOperator;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The coordinator partitions hosted here, and the way from a group's name to its partition's loop. Thread-safe; holds
- * no group state of its own.
- */
+/** Plugs groups, transactions and queues into the coordinator partitions of this broker. Thread-safe. */
 public final class GroupCoordinators implements GroupAccess {
     /** Name of the internal topic whose partitions coordinate groups. */
-    public static final String TOPIC = "__coordinator";
+    public static final String TOPIC = CoordinatorPartition.TOPIC;
 
-    private final Map<PartitionId, GroupPartition> hosted = new ConcurrentHashMap<>();
-    private final DeletedTopics deleted = new DeletedTopics();
+    private static final GroupListener<Boolean> IGNORED = GroupListener.of(done -> {}, refusal -> {});
+
+    final HostedCoordinators<Drivers> hosted;
+    private final CoordinatorRoute route;
     private final AtomicLong connections = new AtomicLong();
-    private final Supplier<ClusterImage> image;
-    private final LongSupplier clockMillis;
-    private final ReadRights rights;
     private final ClassicAccess classic;
     private final HeartbeatAccess heartbeats;
     private final TransactionContext context;
     private final TransactionAccess transactions;
     private final ShareCoordinators shares;
     private final CoordinatorMemory memory;
-    private volatile @Nullable PartitionAccess replicas;
 
     /** Coordinators without memory limits. */
     public GroupCoordinators(Supplier<ClusterImage> image, LongSupplier clockMillis) {
@@ -79,24 +72,45 @@ public final class GroupCoordinators implements GroupAccess {
      * @param heapBytes the size of the heap, from which the memory limits follow
      */
     public GroupCoordinators(Supplier<ClusterImage> image, LongSupplier clockMillis, long heapBytes) {
+        this(image, clockMillis, heapBytes, CoordinatorRules.ALL, ShardLimits.DEFAULT);
+    }
+
+    /** For simulations, which turn rules off and lower the limits. */
+    public GroupCoordinators(
+            Supplier<ClusterImage> image,
+            LongSupplier clockMillis,
+            long heapBytes,
+            CoordinatorRules rules,
+            ShardLimits limits) {
         this.memory = new CoordinatorMemory(
-                heapBytes, hosted::size, () -> image.get().counters().featureLevel() >= FeatureLevel.CLIENT_LIMITS);
-        this.image = image;
-        this.clockMillis = clockMillis;
+                heapBytes,
+                this::hostedCount,
+                () -> image.get().counters().featureLevel() >= FeatureLevel.CLIENT_LIMITS);
         NewestPolicy policy = new NewestPolicy(image);
-        this.rights = (user, topic) -> policy.get().permits(user, Right.topic(Operation.READ, topic));
-        this.classic = new ClassicRequests(this::run, this::runCommit, image);
-        this.heartbeats = new HeartbeatRequests(this::run, this::runCommit, image);
-        this.shares = new ShareRequests((shard, task, refused) -> runAt(count -> shard, task, refused));
+        ReadRights rights = (user, topic) -> policy.get().permits(user, Right.topic(Operation.READ, topic));
         this.context = new TransactionContext(id -> {
             Partition partition = image.get().partition(id);
             return partition == null ? 0 : partition.recoveryEpoch();
         });
+        this.hosted = new HostedCoordinators<>(
+                image,
+                term -> new Drivers(term, rights, memory, context, rules, limits),
+                memory::onRow,
+                clockMillis,
+                rules);
+        this.route = hosted::request;
+        this.classic = new ClassicRequests(route, image);
+        this.heartbeats = new HeartbeatRequests(route, image);
+        this.shares = new ShareRequests(route);
         this.transactions = new TransactionRequests(
-                this::runAt,
-                hosted.values(),
+                route,
+                hosted.partitions(),
                 context,
                 () -> image.get().counters().featureLevel());
+    }
+
+    private int hostedCount() {
+        return hosted.partitions().size();
     }
 
     public CoordinatorMemory memory() {
@@ -111,54 +125,11 @@ public final class GroupCoordinators implements GroupAccess {
     /** Makes the applier of a coordinator partition that appears here; on its loop. */
     public CommittedApplier host(
             PartitionId partition, TableReader tables, PartitionMailbox mailbox, PartitionAccess partitions) {
-        replicas = partitions;
-        var created = new GroupPartition(
-                partition,
-                new CommittedRows(tables, memory),
-                mailbox,
-                partitions,
-                clockMillis,
-                rights,
-                this::maySnapshot,
-                context,
-                () -> hosted.remove(partition));
-        hosted.put(partition, created);
-        // Read only now: a newer image either is seen here or finds the partition among the hosted.
-        ClusterImage now = image.get();
-        created.catalog(catalog(now), deleted.with(now));
-        return created;
+        return hosted.host(partition, tables, mailbox, partitions);
     }
 
-    /**
-     * Older brokers replicate a trimmed log correctly, except after a forced recovery. A downgrade therefore remains
-     * possible, and the level need not be finalised.
-     */
-    private boolean maySnapshot() {
-        return image.get().brokers().stream()
-                .allMatch(broker -> broker.registration().featureLevel() >= FeatureLevel.COORDINATOR_SNAPSHOTS);
-    }
-
-    /** Tells all coordinators here of topics that appeared, grew or were deleted, and of changed rights. */
     public void onImage(ClusterImage next, ImageChanges changes) {
-        if (!changes.everything()
-                && !changes.access()
-                && changes.created().isEmpty()
-                && changes.altered().isEmpty()
-                && changes.deleted().isEmpty()) {
-            return;
-        }
-        List<TopicShape> topics = catalog(next);
-        deleted.onImage(next, changes);
-        Set<TopicId> gone = deleted.with(next);
-        hosted.values().forEach(partition -> partition.postCatalog(topics, gone));
-    }
-
-    private static List<TopicShape> catalog(ClusterImage image) {
-        return image.topics().stream()
-                .filter(topic -> !topic.internal())
-                .map(topic -> new TopicShape(
-                        topic.id(), topic.name(), topic.partitions().size()))
-                .toList();
+        hosted.onImage(next, changes);
     }
 
     @Override
@@ -170,48 +141,46 @@ public final class GroupCoordinators implements GroupAccess {
     public void join(JoinRequest request, MemberConnection connection, MemberStream stream) {
         Predicate<ClassicShard> addsMember = serving -> request.memberId().isEmpty()
                 && !serving.shard().hasMember(request.group(), request.newMemberId(), request.staticId());
-        run(
+        GroupListener<Boolean> listener =
+                GroupListener.<Boolean>of(done -> {}, stream::ended).attributed(stream::admitted, stream::rejected);
+        route.toGroup(
                 request.group(),
-                partition -> new GroupAdmission(partition, request.group(), stream, stream::ended)
-                        .join(
-                                addsMember,
-                                () -> partition.join(
-                                        shard -> shard.onJoin(request, connection, partition.now()),
-                                        connection,
-                                        stream)),
-                stream::ended);
+                DiskUse.UNCHECKED,
+                listener,
+                (driver, reply) -> driver.admission(request.group(), reply)
+                        .join(addsMember, () -> driver.join(reply, request, connection, stream)));
     }
 
     @Override
     public void heartbeat(GroupId group, MemberId member, MemberConnection connection) {
-        tell(group, (partition, shard) -> shard.onHeartbeat(group, member, connection, partition.now()));
+        tell(group, driver -> driver.shard().onHeartbeat(group, member, connection, driver.now()));
     }
 
     @Override
     public void disconnected(GroupId group, MemberId member, MemberConnection connection) {
-        tell(group, (partition, shard) -> {
-            shard.onDisconnected(group, member, connection, partition.now());
-            partition.forget(connection);
+        tell(group, driver -> {
+            driver.shard().onDisconnected(group, member, connection, driver.now());
+            driver.forget(connection);
         });
     }
 
     @Override
     public void confirmed(GroupId group, MemberId member, long memberEpoch, MemberStream stream) {
-        run(
+        GroupListener<Boolean> listener = GroupListener.of(done -> {}, stream::ended);
+        route.toGroup(
                 group,
-                partition -> partition.change(shard -> shard.onConfirmed(group, member, memberEpoch), IGNORED),
-                stream::ended);
+                DiskUse.UNCHECKED,
+                listener,
+                (driver, reply) -> driver.respondOnStream(
+                        reply, driver.shard().onConfirmed(group, member, memberEpoch), refusal -> {}));
     }
 
     @Override
     public void leave(GroupId group, MemberId member, MemberConnection connection, GroupListener<Boolean> listener) {
-        run(
-                group,
-                partition -> {
-                    partition.forget(connection);
-                    partition.change(shard -> shard.onLeave(group, member, connection), listener);
-                },
-                listener::refused);
+        route.toGroup(group, DiskUse.UNCHECKED, listener, (driver, reply) -> {
+            driver.forget(connection);
+            driver.respond(reply, driver.shard().onLeave(group, member, connection), true);
+        });
     }
 
     @Override
@@ -221,15 +190,11 @@ public final class GroupCoordinators implements GroupAccess {
             long memberEpoch,
             Map<PartitionId, CommittedOffset> offsets,
             GroupListener<Boolean> listener) {
-        runCommit(
-                group,
-                partition -> new GroupAdmission(partition, group, listener)
-                        .commit(
-                                member != null,
-                                offsets,
-                                () -> partition.change(
-                                        shard -> shard.onCommit(group, member, memberEpoch, offsets), listener)),
-                listener::refused);
+        route.toGroup(group, DiskUse.NEEDS_SPACE, listener, (driver, reply) -> {
+            Runnable commit =
+                    () -> driver.respond(reply, driver.shard().onCommit(group, member, memberEpoch, offsets), true);
+            driver.admission(group, reply).commit(member != null, offsets, commit);
+        });
     }
 
     @Override
@@ -237,57 +202,48 @@ public final class GroupCoordinators implements GroupAccess {
             GroupId group,
             Set<PartitionId> partitions,
             GroupListener<SortedMap<PartitionId, CommittedOffset>> listener) {
-        run(group, partition -> partition.ask(shard -> shard.offsets(group, partitions), listener), listener::refused);
+        route.toGroup(
+                group,
+                DiskUse.UNCHECKED,
+                listener,
+                (driver, reply) -> reply.respond(Decision.NONE, driver.shard().offsets(group, partitions)));
     }
 
     @Override
     public void describe(GroupId group, GroupListener<GroupDescription> listener) {
-        run(
-                group,
-                partition -> partition.ask(shard -> new Found(shard.describe(group)), new GroupListener<Found>() {
-                    @Override
-                    public void done(Found answer) {
-                        GroupDescription description = answer.description();
-                        if (description != null) {
-                            listener.done(description);
-                        } else {
-                            refused(new GroupRefusal.ByGroup(GroupRejection.notFound(group)));
-                        }
-                    }
-
-                    @Override
-                    public void refused(GroupRefusal refusal) {
-                        listener.refused(refusal);
-                    }
-                }),
-                listener::refused);
+        route.toGroup(group, DiskUse.UNCHECKED, listener, (driver, reply) -> {
+            GroupDescription description = driver.shard().describe(group);
+            if (description == null) {
+                reply.reject(Decision.NONE, new GroupRefusal.ByGroup(GroupRejection.notFound(group)));
+            } else {
+                reply.respond(Decision.NONE, description);
+            }
+        });
     }
-
-    private record Found(@Nullable GroupDescription description) {}
 
     @Override
     public void reset(GroupId group, Map<PartitionId, CommittedOffset> offsets, GroupListener<Boolean> listener) {
-        runCommit(
-                group,
-                partition -> new GroupAdmission(partition, group, listener)
-                        .reset(offsets, () -> partition.change(shard -> shard.onReset(group, offsets), listener)),
-                listener::refused);
+        route.toGroup(group, DiskUse.NEEDS_SPACE, listener, (driver, reply) -> {
+            Runnable reset = () -> driver.respond(reply, driver.shard().onReset(group, offsets), true);
+            driver.admission(group, reply).reset(offsets, reset);
+        });
     }
 
     @Override
     public void delete(GroupId group, GroupListener<Boolean> listener) {
-        run(group, partition -> partition.change(shard -> shard.onDelete(group), listener), listener::refused);
+        route.toGroup(
+                group,
+                DiskUse.UNCHECKED,
+                listener,
+                (driver, reply) -> driver.respond(reply, driver.shard().onDelete(group), true));
     }
 
     @Override
     public void deleteOffsets(GroupId group, Set<PartitionId> partitions, GroupListener<Set<TopicId>> listener) {
-        run(
-                group,
-                partition -> partition.change(
-                        shard -> shard.onDeleteOffsets(group, partitions),
-                        shard -> shard.subscribedAmong(group, partitions),
-                        listener),
-                listener::refused);
+        route.toGroup(group, DiskUse.UNCHECKED, listener, (driver, reply) -> {
+            GroupDecision decision = driver.shard().onDeleteOffsets(group, partitions);
+            driver.respond(reply, decision, driver.shard().subscribedAmong(group, partitions));
+        });
     }
 
     @Override
@@ -325,87 +281,22 @@ public final class GroupCoordinators implements GroupAccess {
     public Map<Integer, CompletableFuture<Optional<List<GroupDescription>>>> describeShards(
             Predicate<GroupId> wanted, int limit) {
         Map<Integer, CompletableFuture<Optional<List<GroupDescription>>>> shards = new HashMap<>();
-        hosted.forEach((id, partition) -> shards.put(id.index(), describeShard(partition, wanted, limit)));
+        hosted.partitions().forEach((id, partition) -> {
+            var found = new CompletableFuture<Optional<List<GroupDescription>>>();
+            shards.put(id.index(), found);
+            partition.request(
+                    DiskUse.UNCHECKED,
+                    failure -> found.complete(Optional.empty()),
+                    (drivers, request) -> drivers.groups.describeAll(request, wanted, limit, found::complete));
+        });
         return shards;
     }
 
-    private static CompletableFuture<Optional<List<GroupDescription>>> describeShard(
-            GroupPartition partition, Predicate<GroupId> wanted, int limit) {
-        var found = new CompletableFuture<Optional<List<GroupDescription>>>();
-        if (!partition.mailbox().offer(() -> partition.describeAll(wanted, limit, found::complete))) {
-            found.complete(Optional.empty());
-        }
-        return found;
-    }
-
-    /** Runs a task for a group on its partition's loop, or says why not. */
-    private void run(GroupId group, Consumer<GroupPartition> task, Consumer<GroupRefusal> refused) {
-        runAt(group::coordinatorPartition, task, refused);
-    }
-
-    private void runCommit(GroupId group, Consumer<GroupPartition> task, Consumer<GroupRefusal> refused) {
-        run(
-                group,
-                partition -> partition.transactions().unlessDraining(() -> task.accept(partition), refused),
-                refused);
-    }
-
-    private void runAt(IntUnaryOperator index, Consumer<GroupPartition> task, Consumer<GroupRefusal> refused) {
-        PartitionId id = partitionAt(index);
-        GroupPartition partition = id == null ? null : hosted.get(id);
-        if (id == null || partition == null) {
-            refused.accept(new GroupRefusal.NotCoordinator(id == null ? NOWHERE : id));
-            return;
-        }
-        boolean taken = partition.mailbox().offer(() -> {
-            partition.updateCatalog();
-            if (partition.overloaded()) {
-                refused.accept(overloaded(id));
-            } else {
-                task.accept(partition);
-            }
+    /** Runs a step that only renews or ends a session, and has no response. */
+    private void tell(GroupId group, Consumer<GroupDriver> step) {
+        route.toGroup(group, DiskUse.UNCHECKED, IGNORED, (driver, reply) -> {
+            reply.request().close();
+            step.accept(driver);
         });
-        if (!taken) {
-            refused.accept(leads(id) ? overloaded(id) : new GroupRefusal.NotCoordinator(id));
-        }
     }
-
-    private boolean leads(PartitionId id) {
-        PartitionAccess access = replicas;
-        return access != null
-                && access.positions(id) instanceof Outcome.Found<PartitionPositions> found
-                && found.value().leading();
-    }
-
-    /** Something that only touches sessions. */
-    private interface SessionTask {
-        void run(GroupPartition partition, GroupShard shard);
-    }
-
-    private void tell(GroupId group, SessionTask task) {
-        run(group, partition -> partition.tell(shard -> task.run(partition, shard)), refusal -> {});
-    }
-
-    private static GroupRefusal overloaded(PartitionId partition) {
-        return new GroupRefusal.ByPartition(partition, new Refusal.ByReplica(new Rejection.Overloaded()));
-    }
-
-    private @Nullable PartitionId partitionAt(IntUnaryOperator index) {
-        Topic topic = image.get().topic(TOPIC);
-        if (topic == null) {
-            return null;
-        }
-        int found = index.applyAsInt(topic.partitions().size());
-        return found < 0 ? null : new PartitionId(topic.id(), found);
-    }
-
-    private static final PartitionId NOWHERE = new PartitionId(new TopicId(new java.util.UUID(0, 0)), 0);
-
-    private static final GroupListener<Boolean> IGNORED = new GroupListener<>() {
-        @Override
-        public void done(Boolean answer) {}
-
-        @Override
-        public void refused(GroupRefusal refusal) {}
-    };
 }

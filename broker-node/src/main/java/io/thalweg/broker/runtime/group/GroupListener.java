@@ -10,6 +10,20 @@ public interface GroupListener<T> extends AdmissionListener {
 
     void refused(GroupRefusal refusal);
 
+    static <T> GroupListener<T> of(Consumer<T> done, Consumer<GroupRefusal> refused) {
+        return new GroupListener<>() {
+            @Override
+            public void done(T result) {
+                done.accept(result);
+            }
+
+            @Override
+            public void refused(GroupRefusal refusal) {
+                refused.accept(refusal);
+            }
+        };
+    }
+
     /** This listener, which also reports the state that its request adds, or is not allowed to add. */
     default GroupListener<T> attributed(Consumer<ClientEvent> admitted, Consumer<ClientEvent> rejected) {
         return forwarding(Function.identity(), admitted, rejected);

@@ -2,12 +2,19 @@ package io.thalweg.broker.runtime.group;
 
 import io.thalweg.broker.group.GroupRejection;
 import io.thalweg.broker.runtime.access.Refusal;
+import io.thalweg.broker.runtime.coordinator.CoordinatorFailure;
 import io.thalweg.broker.transaction.TransactionError;
 import io.thalweg.metadata.model.PartitionId;
 
 /** Why a group request was not done. */
 public sealed interface GroupRefusal {
     <R> R dispatch(Handler<R> handler);
+
+    /** A failure of the partition, as consumer groups report it. */
+    static GroupRefusal of(CoordinatorFailure failure) {
+        Refusal cause = failure.cause();
+        return cause == null ? new NotCoordinator(failure.partition()) : new ByPartition(failure.partition(), cause);
+    }
 
     /** One method per case. */
     interface Handler<R> {

@@ -9,30 +9,18 @@ import io.thalweg.broker.group.HeartbeatError;
 import io.thalweg.broker.group.HeartbeatRequest;
 import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.classic.ClassicShard;
+import io.thalweg.broker.runtime.coordinator.DiskUse;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Takes the requests of heartbeat members to the loops of their groups. Thread-safe. */
-final class HeartbeatRequests implements HeartbeatAccess {
-    private final ClassicRequests.Route route;
-    private final ClassicRequests.Route commits;
-    private final Supplier<ClusterImage> image;
-
-    /** @param commits the route of offset commits */
-    HeartbeatRequests(ClassicRequests.Route route, ClassicRequests.Route commits, Supplier<ClusterImage> image) {
-        this.commits = commits;
-        this.route = route;
-        this.image = image;
-    }
-
+record HeartbeatRequests(CoordinatorRoute route, Supplier<ClusterImage> image) implements HeartbeatAccess {
     /** A broker of the first feature level cannot restore a member that subscribes by names and by pattern at once. */
     @Override
     public void heartbeat(HeartbeatRequest request, GroupListener<HeartbeatAnswer> listener) {
@@ -45,7 +33,7 @@ final class HeartbeatRequests implements HeartbeatAccess {
             Predicate<ClassicShard> addsMember = serving -> request.epoch() == HeartbeatRequest.JOIN
                     && !serving.shard().hasMember(request.group(), request.member(), request.staticId());
             run(
-                    route,
+                    DiskUse.UNCHECKED,
                     request.group(),
                     (admission, task) -> admission.join(addsMember, task),
                     (shard, now) -> shard.onMemberHeartbeat(request, level >= FeatureLevel.KAFKA_GROUP_ROWS, now),
@@ -61,32 +49,26 @@ final class HeartbeatRequests implements HeartbeatAccess {
             Map<PartitionId, CommittedOffset> offsets,
             GroupListener<HeartbeatError> listener) {
         run(
-                commits,
+                DiskUse.NEEDS_SPACE,
                 group,
                 (admission, task) -> admission.commit(true, offsets, task),
                 (shard, now) -> shard.onHeartbeatCommit(group, member, memberEpoch, offsets),
                 listener);
     }
 
-    private static <T> void run(
-            ClassicRequests.Route via,
+    private <T> void run(
+            DiskUse use,
             GroupId group,
             BiConsumer<GroupAdmission, Runnable> check,
             BiFunction<GroupShard, Long, Answered<T>> call,
             GroupListener<T> listener) {
-        var answer = new AtomicReference<T>();
-        via.run(
+        route.toGroup(
                 group,
-                partition -> check.accept(
-                        new GroupAdmission(partition, group, listener),
-                        () -> partition.change(
-                                shard -> {
-                                    Answered<T> answered = call.apply(shard, partition.now());
-                                    answer.set(answered.answer());
-                                    return answered.decision();
-                                },
-                                shard -> Objects.requireNonNull(answer.get()),
-                                listener)),
-                listener::refused);
+                use,
+                listener,
+                (driver, reply) -> check.accept(driver.admission(group, reply), () -> {
+                    Answered<T> answered = call.apply(driver.shard(), driver.now());
+                    driver.respond(reply, answered.decision(), answered.answer());
+                }));
     }
 }

@@ -1,42 +1,60 @@
 package io.thalweg.broker.runtime.group;
 
+import io.thalweg.broker.replication.action.Rejection;
+import io.thalweg.broker.runtime.access.Refusal;
+import io.thalweg.broker.runtime.coordinator.CoordinatorFailure;
+import io.thalweg.broker.runtime.coordinator.DiskUse;
+import io.thalweg.broker.share.ShareError;
+import io.thalweg.broker.share.ShareException;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 
 /** Takes requests about share groups to the loops of their coordinator partitions. Thread-safe. */
-final class ShareRequests implements ShareCoordinators {
-    /** Runs a task on the loop of a coordinator partition, or says why not. */
-    interface Route {
-        void run(int shard, Consumer<GroupPartition> task, Consumer<GroupRefusal> refused);
-    }
-
-    private final Route route;
-
-    ShareRequests(Route route) {
-        this.route = route;
-    }
-
+record ShareRequests(CoordinatorRoute route) implements ShareCoordinators {
     @Override
     public <T> CompletableFuture<T> run(int shard, Operation<T> operation) {
-        var result = new CompletableFuture<T>();
-        route.run(shard, partition -> partition.shares().run(operation, result), refuse(result));
-        return result;
+        return request(shard, DiskUse.UNCHECKED, operation);
     }
 
     @Override
     public <T> CompletableFuture<T> commit(int shard, Operation<T> operation) {
+        return request(shard, DiskUse.NEEDS_SPACE, operation);
+    }
+
+    private <T> CompletableFuture<T> request(int shard, DiskUse use, Operation<T> operation) {
         var result = new CompletableFuture<T>();
-        Consumer<GroupRefusal> refused = refuse(result);
-        route.run(
-                shard,
-                partition -> partition
-                        .transactions()
-                        .unlessDiskFull(() -> partition.shares().run(operation, result), refused),
-                refused);
+        route.request(
+                count -> shard,
+                use,
+                failure -> result.completeExceptionally(exceptionOf(failure)),
+                (drivers, request) -> drivers.shares.run(request, operation, result));
         return result;
     }
 
-    private static Consumer<GroupRefusal> refuse(CompletableFuture<?> result) {
-        return refusal -> result.completeExceptionally(PartitionShares.notStarted(refusal));
+    private static ShareException exceptionOf(CoordinatorFailure failure) {
+        if (failure.cause() instanceof Refusal.DiskFull) {
+            return new ShareException(
+                    ShareError.DISK_FULL,
+                    "The disk of the group's coordinator is nearly full. Free some space, and retry.");
+        }
+        Rejection rejection = failure.cause() instanceof Refusal.ByReplica replica ? replica.rejection() : null;
+        if (failure.inDoubtEpoch() != null) {
+            return unavailable(
+                    rejection instanceof Rejection.Faulted
+                            ? "failed and is restarting"
+                            : "could not replicate the change, or was replaced");
+        }
+        if (rejection instanceof Rejection.Overloaded) {
+            return unavailable("is overloaded");
+        }
+        return new ShareException(
+                ShareError.NOT_COORDINATOR,
+                rejection == null
+                        ? "The broker does not coordinate the group, or is still loading it."
+                        : "The group's coordinator has lost its lease.");
+    }
+
+    private static ShareException unavailable(String cause) {
+        return new ShareException(
+                ShareError.COORDINATOR_UNAVAILABLE, "The group's coordinator " + cause + ". Retry the request.");
     }
 }

@@ -1,5 +1,6 @@
 package io.thalweg.broker.runtime.group;
 
+import io.thalweg.broker.coordinator.Decision;
 import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.group.CommittedOffset;
 import io.thalweg.broker.group.GroupDecision;
@@ -12,7 +13,11 @@ import io.thalweg.broker.group.transactional.OffsetsRequest;
 import io.thalweg.broker.group.transactional.OffsetsResult;
 import io.thalweg.broker.group.transactional.StableOffsets;
 import io.thalweg.broker.record.TransactionMarker;
-import io.thalweg.broker.runtime.group.TransactionTerm.Call;
+import io.thalweg.broker.replication.action.Rejection;
+import io.thalweg.broker.runtime.access.Refusal;
+import io.thalweg.broker.runtime.coordinator.CoordinatorFailure;
+import io.thalweg.broker.runtime.coordinator.CoordinatorPartition;
+import io.thalweg.broker.runtime.coordinator.DiskUse;
 import io.thalweg.broker.security.quota.ClientEvent;
 import io.thalweg.broker.transaction.EnlistResponse;
 import io.thalweg.broker.transaction.Enlistment;
@@ -25,8 +30,8 @@ import io.thalweg.broker.transaction.coordinator.TransactionDescription;
 import io.thalweg.broker.transaction.coordinator.TransactionRef;
 import io.thalweg.broker.transaction.coordinator.TransactionalId;
 import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.LeaderEpoch;
 import io.thalweg.metadata.model.PartitionId;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,20 +54,17 @@ final class TransactionRequests implements TransactionAccess {
 
     private static final int MAX_BYTES_PER_CHAR = 3;
 
-    /** Runs a task on the loop of a coordinator partition, or says why not. */
-    interface Route {
-        /** @param index maps the number of coordinator partitions to the wanted one */
-        void run(IntUnaryOperator index, Consumer<GroupPartition> task, Consumer<GroupRefusal> refused);
-    }
-
-    private final Route route;
-    private final Collection<GroupPartition> hosted;
+    private final CoordinatorRoute route;
+    private final Map<PartitionId, CoordinatorPartition<Drivers>> hosted;
     private final TransactionContext context;
     private final IntSupplier featureLevel;
 
     /** @param hosted a live view of the partitions on this broker */
     TransactionRequests(
-            Route route, Collection<GroupPartition> hosted, TransactionContext context, IntSupplier featureLevel) {
+            CoordinatorRoute route,
+            Map<PartitionId, CoordinatorPartition<Drivers>> hosted,
+            TransactionContext context,
+            IntSupplier featureLevel) {
         this.route = route;
         this.hosted = hosted;
         this.context = context;
@@ -87,15 +89,15 @@ final class TransactionRequests implements TransactionAccess {
         write(
                 request.id()::coordinatorPartition,
                 listener,
-                (term, call) -> term.withProducerId(request.id(), call, () -> {
-                    GroupRejection absent = term.checkOwner(request.id());
+                (driver, call) -> driver.withProducerId(request.id(), call, () -> {
+                    GroupRejection absent = driver.checkOwner(request.id());
                     if (absent == null) {
-                        if (term.shard().describe(request.id()) == null) {
+                        if (driver.shard().describe(request.id()) == null) {
                             listener.admitted(ClientEvent.TRANSACTIONAL_IDS);
                         }
-                        term.shard().init(request, call);
+                        driver.shard().init(request, call);
                     } else {
-                        call.reject(absent);
+                        rejectAfterWrite(call, absent);
                     }
                 }));
     }
@@ -119,7 +121,7 @@ final class TransactionRequests implements TransactionAccess {
         write(
                 request.id()::coordinatorPartition,
                 listener,
-                (term, call) -> term.shard().addPartitions(request, call));
+                (driver, call) -> driver.shard().addPartitions(request, call));
     }
 
     @Override
@@ -145,10 +147,11 @@ final class TransactionRequests implements TransactionAccess {
                     "The " + offsets.size() + " offsets of the commit take up to " + bytes + " bytes; the limit is "
                             + MAX_OFFSET_BYTES + ". Give the group more members."));
         } else {
-            BiConsumer<TransactionTerm, Call<TransactionRef>> end = (term, call) -> term.withProducerId(
+            BiConsumer<TransactionDriver, ListenerReply<TransactionRef>> end = (driver, call) -> driver.withProducerId(
                     request.id(),
                     call,
-                    () -> term.shard().end(request, () -> offsetRows(term, request, memberEpoch, offsets, call), call));
+                    () -> driver.shard()
+                            .end(request, () -> offsetRows(driver, request, memberEpoch, offsets, call), call));
             TransactionalId.Member owner = request.id().member();
             if (owner == null || offsets.isEmpty()) {
                 write(request.id()::coordinatorPartition, listener, end);
@@ -159,20 +162,20 @@ final class TransactionRequests implements TransactionAccess {
     }
 
     private static Optional<List<Row>> offsetRows(
-            TransactionTerm term,
+            TransactionDriver driver,
             EndRequest request,
             long memberEpoch,
             Map<PartitionId, CommittedOffset> offsets,
-            Call<?> call) {
+            ListenerReply<?> call) {
         TransactionalId.Member owner = request.id().member();
         if (owner == null) {
             return Optional.of(List.of());
         }
-        GroupDecision decision = term.groups()
+        GroupDecision decision = driver.groups()
                 .onCommit(new GroupId(owner.group()), new MemberId(owner.memberId()), memberEpoch, offsets);
         GroupRejection rejection = decision.rejection();
         if (rejection != null) {
-            call.reject(rejection);
+            rejectAfterWrite(call, rejection);
             return Optional.empty();
         }
         return Optional.of(decision.rows());
@@ -187,7 +190,7 @@ final class TransactionRequests implements TransactionAccess {
                 byMember,
                 request.offsets(),
                 listener,
-                (term, call) -> term.offsets().commit(request, call));
+                (driver, call) -> driver.offsets().commit(request, call));
     }
 
     @Override
@@ -195,12 +198,12 @@ final class TransactionRequests implements TransactionAccess {
         read(
                 group::coordinatorPartition,
                 listener,
-                (term, call) -> term.offsets().fetch(group, partitions, call::done));
+                (driver, call) -> driver.offsets().fetch(group, partitions, call::done));
     }
 
     @Override
     public void enlist(Enlistment enlistment, Consumer<EnlistResponse> responses) {
-        GroupListener<EnlistResponse> listener = listener(
+        GroupListener<EnlistResponse> listener = GroupListener.of(
                 responses,
                 refusal -> responses.accept(new EnlistResponse.Refused(
                         TransactionError.COORDINATOR_UNAVAILABLE,
@@ -209,10 +212,10 @@ final class TransactionRequests implements TransactionAccess {
         write(
                 count -> enlistment.shard(),
                 listener,
-                (term, call) -> term.shard().enlist(enlistment, response -> {
+                (driver, call) -> driver.shard().enlist(enlistment, response -> {
                     if (!(response instanceof EnlistResponse.Accepted)) {
                         call.done(response);
-                    } else if (call.isOpen()) {
+                    } else if (call.request().isOpen()) {
                         responses.accept(response);
                     }
                 }));
@@ -221,17 +224,13 @@ final class TransactionRequests implements TransactionAccess {
     @Override
     public CompletableFuture<Boolean> writeMarker(int shard, TransactionMarker marker) {
         var stored = new CompletableFuture<Boolean>();
-        GroupListener<Boolean> listener = listener(stored::complete, refusal -> stored.complete(false));
+        GroupListener<Boolean> listener = GroupListener.of(stored::complete, refusal -> stored.complete(false));
         if (isEnabled(listener)) {
-            route.run(
+            run(
                     count -> shard,
-                    partition -> {
-                        partition.transactions().expectMarker();
-                        partition
-                                .transactions()
-                                .run(listener, (term, call) -> term.offsets().onMarker(marker, () -> call.done(true)));
-                    },
-                    listener::refused);
+                    DiskUse.USES_RESERVE,
+                    listener,
+                    (drivers, call) -> drivers.transactions.offsets().onMarker(marker, () -> call.done(true)));
         }
         return stored;
     }
@@ -240,37 +239,42 @@ final class TransactionRequests implements TransactionAccess {
     public Map<Integer, CompletableFuture<Optional<List<TransactionDescription>>>> list(
             String after, Predicate<TransactionDescription> wanted, int limit) {
         Map<Integer, CompletableFuture<Optional<List<TransactionDescription>>>> shards = new HashMap<>();
-        for (GroupPartition partition : hosted) {
-            int index = partition.id().index();
+        for (PartitionId partition : hosted.keySet()) {
+            int index = partition.index();
             var found = new CompletableFuture<Optional<List<TransactionDescription>>>();
             shards.put(index, found);
-            GroupListener<List<TransactionDescription>> listener =
-                    listener(ids -> found.complete(Optional.of(ids)), refusal -> found.complete(Optional.empty()));
+            GroupListener<List<TransactionDescription>> listener = GroupListener.of(
+                    ids -> found.complete(Optional.of(ids)), refusal -> found.complete(Optional.empty()));
             read(
                     count -> index,
                     listener,
-                    (term, call) -> call.doneWhenCommitted(term.shard().list(after, wanted, limit)));
+                    (driver, call) -> call.respond(Decision.NONE, driver.shard().list(after, wanted, limit)));
         }
         return shards;
     }
 
     @Override
     public void describe(TransactionalId id, GroupListener<TransactionDescription> listener) {
-        read(id::coordinatorPartition, listener, (term, call) -> {
-            TransactionDescription description = term.shard().describe(id);
+        read(id::coordinatorPartition, listener, (driver, call) -> {
+            TransactionDescription description = driver.shard().describe(id);
             if (description != null) {
-                call.doneWhenCommitted(description);
+                call.respond(Decision.NONE, description);
             } else {
-                call.refused(
-                        TransactionError.UNKNOWN_PRODUCER,
-                        "Transactional id " + id + " was not initialized, or has expired.");
+                call.reject(
+                        Decision.NONE,
+                        new GroupRefusal.ByTransaction(
+                                TransactionError.UNKNOWN_PRODUCER,
+                                "Transactional id " + id + " was not initialized, or has expired."));
             }
         });
     }
 
     @Override
     public void abort(TransactionalId id, long number, GroupListener<Boolean> listener) {
-        write(id::coordinatorPartition, listener, (term, call) -> term.shard().abort(id, number, call));
+        write(
+                id::coordinatorPartition,
+                listener,
+                (driver, call) -> driver.shard().abort(id, number, call));
     }
 
     @Override
@@ -280,12 +284,16 @@ final class TransactionRequests implements TransactionAccess {
         long ending = 0;
         long pendingOffsets = 0;
         long oldestStartMillis = Long.MAX_VALUE;
-        for (GroupPartition partition : hosted) {
-            ShardFigures shard = partition.transactions().figures();
+        for (CoordinatorPartition<Drivers> partition : hosted.values()) {
+            Drivers drivers = partition.shards();
+            if (drivers == null) {
+                continue;
+            }
+            ShardFigures shard = drivers.transactions.figures;
             ids += shard.ids();
             open += shard.open();
             ending += shard.ending();
-            pendingOffsets += partition.transactions().pendingOffsets();
+            pendingOffsets += drivers.transactions.pendingOffsets;
             oldestStartMillis = Math.min(oldestStartMillis, shard.oldestStartMillis());
         }
         long nowMillis = context.ports().wallMillis().getAsLong();
@@ -302,9 +310,15 @@ final class TransactionRequests implements TransactionAccess {
 
     /** A request that may write rows, which brokers of an earlier feature level cannot read. */
     private <T> void write(
-            IntUnaryOperator index, GroupListener<T> listener, BiConsumer<TransactionTerm, Call<T>> request) {
+            IntUnaryOperator index,
+            GroupListener<T> listener,
+            BiConsumer<TransactionDriver, ListenerReply<T>> request) {
         if (isEnabled(listener)) {
-            route.run(index, partition -> partition.transactions().run(listener, request), listener::refused);
+            run(
+                    index,
+                    DiskUse.CHECKED_BY_SHARD,
+                    listener,
+                    (drivers, call) -> request.accept(drivers.transactions, call));
         }
     }
 
@@ -313,23 +327,54 @@ final class TransactionRequests implements TransactionAccess {
             boolean byMember,
             Map<PartitionId, CommittedOffset> offsets,
             GroupListener<T> listener,
-            BiConsumer<TransactionTerm, Call<T>> request) {
+            BiConsumer<TransactionDriver, ListenerReply<T>> request) {
         if (isEnabled(listener)) {
-            route.run(
+            run(
                     group::coordinatorPartition,
-                    partition -> new GroupAdmission(partition, group, listener)
-                            .commit(
-                                    byMember,
-                                    offsets,
-                                    () -> partition.transactions().run(listener, request)),
-                    listener::refused);
+                    DiskUse.CHECKED_BY_SHARD,
+                    listener,
+                    (drivers, call) -> drivers.groups
+                            .admission(group, call)
+                            .commit(byMember, offsets, () -> request.accept(drivers.transactions, call)));
         }
     }
 
     /** A request that writes nothing, so that only the lease shows that this broker is the coordinator. */
     private <T> void read(
-            IntUnaryOperator index, GroupListener<T> listener, BiConsumer<TransactionTerm, Call<T>> request) {
-        route.run(index, partition -> partition.transactions().runLeased(listener, request), listener::refused);
+            IntUnaryOperator index,
+            GroupListener<T> listener,
+            BiConsumer<TransactionDriver, ListenerReply<T>> request) {
+        run(index, DiskUse.CHECKED_BY_SHARD, listener, (drivers, call) -> {
+            if (call.request().requireLease()) {
+                request.accept(drivers.transactions, call);
+            }
+        });
+    }
+
+    private <T> void run(
+            IntUnaryOperator index,
+            DiskUse use,
+            GroupListener<T> listener,
+            BiConsumer<Drivers, ListenerReply<T>> handler) {
+        route.request(
+                index,
+                use,
+                failure -> listener.refused(refusalOf(failure)),
+                (drivers, request) -> handler.accept(drivers, new ListenerReply<>(request, listener)));
+    }
+
+    /** Whichever append failed, a producer must not take a request in doubt for one that had no effect. */
+    private static GroupRefusal refusalOf(CoordinatorFailure failure) {
+        LeaderEpoch epoch = failure.inDoubtEpoch();
+        return epoch == null
+                ? GroupRefusal.of(failure)
+                : new GroupRefusal.ByPartition(
+                        failure.partition(), new Refusal.ByReplica(new Rejection.LeadershipLost(null, epoch)));
+    }
+
+    /** A producer acts on a rejection, so a write must prove that no other coordinator has taken the request. */
+    private static void rejectAfterWrite(ListenerReply<?> call, GroupRejection rejection) {
+        call.reject(new Decision(List.of(Row.proof()), true, () -> {}), new GroupRefusal.ByGroup(rejection));
     }
 
     private boolean isEnabled(GroupListener<?> listener) {
@@ -344,19 +389,5 @@ final class TransactionRequests implements TransactionAccess {
 
     private static GroupRefusal invalid(String message) {
         return new GroupRefusal.ByGroup(new GroupRejection(GroupRejection.Reason.INVALID_REQUEST, message));
-    }
-
-    private static <T> GroupListener<T> listener(Consumer<T> done, Consumer<GroupRefusal> refused) {
-        return new GroupListener<>() {
-            @Override
-            public void done(T result) {
-                done.accept(result);
-            }
-
-            @Override
-            public void refused(GroupRefusal refusal) {
-                refused.accept(refusal);
-            }
-        };
     }
 }

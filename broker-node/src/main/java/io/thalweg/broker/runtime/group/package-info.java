@@ -1,7 +1,6 @@
 /**
- * Runs the groups of the coordinator partitions hosted here: drives a {@code GroupShard} on the partition's loop,
- * appends what it decides, and answers when that is committed. Services use {@link
- * io.thalweg.broker.runtime.group.GroupAccess}; {@code app} plugs the factory into the runtime.
+ * Connects groups, transactions and queues to the coordinator runtime: a driver for each pure shard, and the requests
+ * that services make through {@link io.thalweg.broker.runtime.group.GroupAccess}.
  */
 @NullMarked
 package io.thalweg.broker.runtime.group;

@@ -1,8 +1,8 @@
 package io.thalweg.broker.transaction.coordinator;
 
+import io.thalweg.broker.coordinator.CoordinatorRules.Rule;
 import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.transaction.TransactionError;
-import io.thalweg.broker.transaction.coordinator.CoordinatorRules.Rule;
 import io.thalweg.broker.transaction.coordinator.EndRequest.Protocol;
 import java.util.List;
 import java.util.Optional;

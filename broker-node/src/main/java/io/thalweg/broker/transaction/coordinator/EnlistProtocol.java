@@ -1,8 +1,8 @@
 package io.thalweg.broker.transaction.coordinator;
 
+import io.thalweg.broker.coordinator.CoordinatorRules.Rule;
 import io.thalweg.broker.transaction.EnlistResponse;
 import io.thalweg.broker.transaction.Enlistment;
-import io.thalweg.broker.transaction.coordinator.CoordinatorRules.Rule;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.Collection;
 import java.util.LinkedHashSet;

@@ -1,8 +1,9 @@
 package io.thalweg.broker.transaction.coordinator;
 
+import io.thalweg.broker.coordinator.CoordinatorRules;
+import io.thalweg.broker.coordinator.CoordinatorRules.Rule;
 import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.transaction.TransactionNumbers;
-import io.thalweg.broker.transaction.coordinator.CoordinatorRules.Rule;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,5 +1,6 @@
 package io.thalweg.broker.transaction.coordinator;
 
+import io.thalweg.broker.coordinator.CoordinatorRules;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

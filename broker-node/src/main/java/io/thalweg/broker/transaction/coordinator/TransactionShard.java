@@ -1,5 +1,6 @@
 package io.thalweg.broker.transaction.coordinator;
 
+import io.thalweg.broker.coordinator.CoordinatorRules;
 import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.transaction.EnlistResponse;
 import io.thalweg.broker.transaction.Enlistment;

@@ -2,6 +2,7 @@ package io.thalweg.broker.group.transactional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.coordinator.CoordinatorRules;
 import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.ClassicDescription;
 import io.thalweg.broker.group.ClassicState;
@@ -32,7 +33,6 @@ import io.thalweg.broker.transaction.TransactionError;
 import io.thalweg.broker.transaction.TransactionNumbers;
 import io.thalweg.broker.transaction.TransactionalWrite;
 import io.thalweg.broker.transaction.coordinator.Connections;
-import io.thalweg.broker.transaction.coordinator.CoordinatorRules;
 import io.thalweg.broker.transaction.coordinator.Response;
 import io.thalweg.broker.transaction.coordinator.ScriptedHost;
 import io.thalweg.broker.transaction.coordinator.ScriptedHost.SentEnlistment;

@@ -6,6 +6,7 @@ import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.GroupShard;
 import io.thalweg.broker.group.MemberId;
+import io.thalweg.broker.runtime.coordinator.CoordinatorPartition;
 import io.thalweg.broker.runtime.group.memory.StateKind;
 import io.thalweg.broker.security.quota.ClientEvent;
 import io.thalweg.broker.transaction.coordinator.TransactionLimits;
@@ -40,7 +41,7 @@ final class BudgetedCoordinator {
     private static final int SHARDS = 64;
 
     final GroupCoordinators groups;
-    final List<GroupPartition> hosted = new ArrayList<>();
+    final List<CoordinatorPartition<Drivers>> hosted = new ArrayList<>();
     private final List<ScriptedPartition> logs = new ArrayList<>();
     private ClusterImage image = ClusterImage.empty(new UUID(1, 1));
 
@@ -106,7 +107,7 @@ final class BudgetedCoordinator {
     }
 
     void stop() {
-        hosted.forEach(GroupPartition::onRemoved);
+        hosted.forEach(CoordinatorPartition::onRemoved);
         hosted.clear();
     }
 
@@ -114,7 +115,7 @@ final class BudgetedCoordinator {
     void restart() {
         stop();
         for (ScriptedPartition log : logs) {
-            var partition = (GroupPartition) groups.host(
+            var partition = groups.hosted.host(
                     new PartitionId(COORDINATOR, hosted.size()),
                     log.reader(),
                     task -> {
@@ -148,12 +149,13 @@ final class BudgetedCoordinator {
 
     GroupShard shardOf(GroupId group) {
         return Objects.requireNonNull(
-                        hosted.get(group.coordinatorPartition(SHARDS)).serving())
+                        hosted.get(group.coordinatorPartition(SHARDS)).shards())
+                .groups
                 .shard();
     }
 
     void expandOrders(int partitions) {
-        hosted.forEach(shard -> shard.catalog(List.of(new TopicShape(ORDERS, "orders", partitions)), Set.of()));
+        hosted.forEach(shard -> shard.onTopics(List.of(new TopicShape(ORDERS, "orders", partitions)), Set.of()));
         commitAll();
     }
 

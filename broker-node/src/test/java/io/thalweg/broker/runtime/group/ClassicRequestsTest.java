@@ -15,6 +15,7 @@ import io.thalweg.broker.group.classic.ClassicSync;
 import io.thalweg.broker.group.classic.MemberProfile;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.runtime.access.Refusal;
+import io.thalweg.broker.runtime.coordinator.CoordinatorPartition;
 import io.thalweg.metadata.apply.Applied;
 import io.thalweg.metadata.apply.CommandApply;
 import io.thalweg.metadata.command.Command;
@@ -59,7 +60,7 @@ final class ClassicRequestsTest {
     private ClusterImage image = ClusterImage.empty(new UUID(1, 1));
     private long nowMillis = 1_000;
     private final GroupCoordinators groups = new GroupCoordinators(() -> image, () -> nowMillis);
-    private final GroupPartition hosted = host();
+    private final CoordinatorPartition<Drivers> hosted = host();
 
     @Test
     void shouldWriteNothingBeforeTheFeatureLevelIsFinalised() {
@@ -158,7 +159,7 @@ final class ClassicRequestsTest {
         apply(new Command.FinaliseFeatures(FeatureLevel.KAFKA_RECORDS));
     }
 
-    private GroupPartition host() {
+    private CoordinatorPartition<Drivers> host() {
         register(1);
         apply(new Command.ActivateBroker(
                 Objects.requireNonNull(image.broker(ONE)).identity()));
@@ -168,7 +169,7 @@ final class ClassicRequestsTest {
                 true,
                 Map.of("min.insync.replicas", "1"),
                 List.of(List.of(ONE))));
-        var created = (GroupPartition) groups.host(
+        var created = groups.hosted.host(
                 PARTITION,
                 log.reader(),
                 task -> {

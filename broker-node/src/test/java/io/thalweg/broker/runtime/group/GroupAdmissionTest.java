@@ -22,6 +22,7 @@ import io.thalweg.broker.group.classic.MemberProfile;
 import io.thalweg.broker.group.transactional.Committer;
 import io.thalweg.broker.group.transactional.OffsetsRequest;
 import io.thalweg.broker.group.transactional.OffsetsResult;
+import io.thalweg.broker.runtime.coordinator.CoordinatorPartition;
 import io.thalweg.broker.runtime.group.BudgetedCoordinator.Response;
 import io.thalweg.broker.runtime.group.memory.StateKind;
 import io.thalweg.broker.share.ShareKey;
@@ -114,7 +115,7 @@ final class GroupAdmissionTest {
         flood(n -> broker.groups.commit(generated(n), null, 0, offsets(6), new Response<>()));
         assertThat(broker.percent(StateKind.GROUPS)).isBetween(74L, 75L);
 
-        broker.hosted.forEach(GroupPartition::onLeadingEnded);
+        broker.hosted.forEach(CoordinatorPartition::onLeadingEnded);
 
         assertThat(broker.usedBytes(StateKind.GROUPS)).isZero();
     }

@@ -8,8 +8,8 @@ import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.HeartbeatRequest;
 import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.MemberOrigin;
-import io.thalweg.broker.group.ReadRights;
-import io.thalweg.broker.runtime.group.memory.CoordinatorMemory;
+import io.thalweg.broker.runtime.access.Refusal;
+import io.thalweg.broker.runtime.coordinator.CoordinatorPartition;
 import io.thalweg.metadata.apply.Applied;
 import io.thalweg.metadata.apply.CommandApply;
 import io.thalweg.metadata.command.Command;
@@ -49,17 +49,7 @@ final class GroupCoordinatorsTest {
     private ClusterImage seen = image;
     private ImageChanges unseen = ImageChanges.none(0);
     private final GroupCoordinators groups = new GroupCoordinators(() -> seen, () -> 1_000);
-    private GroupPartition hosted = new GroupPartition(
-            partition,
-            new CommittedRows(log.reader(), CoordinatorMemory.unlimited()),
-            task -> true,
-            log,
-            () -> 1_000,
-            ReadRights.ALL,
-            () -> true,
-            new TransactionContext(id -> 0),
-            () -> {});
-
+    private CoordinatorPartition<Drivers> hosted = DirectRequests.open(log, () -> 1_000, () -> 0, () -> true, () -> {});
     private boolean mailboxFull;
 
     @BeforeEach
@@ -70,7 +60,7 @@ final class GroupCoordinatorsTest {
         create(COORDINATOR, GroupCoordinators.TOPIC, true);
         create(ORDERS, "orders", false);
         see(false);
-        hosted = (GroupPartition) groups.host(
+        hosted = groups.hosted.host(
                 partition,
                 log.reader(),
                 task -> {
@@ -83,7 +73,7 @@ final class GroupCoordinatorsTest {
         log.appliedBy(hosted);
         hosted.onLeading(5);
         var position = Map.of(new PartitionId(ORDERS, 0), new CommittedOffset(7, 3, ""));
-        hosted.change(shard -> shard.onCommit(GROUP, null, 0, position), new Heard<>());
+        DirectRequests.change(hosted, shard -> shard.onCommit(GROUP, null, 0, position), new Heard<>());
         log.commitAll();
         assertThat(positions()).hasSize(1);
     }
@@ -127,8 +117,9 @@ final class GroupCoordinatorsTest {
         see(false);
 
         hosted.onTick(1_000);
+        log.commitAll();
 
-        assertThat(positions()).isEmpty();
+        assertThat(log.table).isEmpty();
     }
 
     @Test
@@ -168,6 +159,19 @@ final class GroupCoordinatorsTest {
     }
 
     @Test
+    void shouldKeepServingAfterItRefusedACommitOnAFullDisk() {
+        List<GroupRefusal> refusals = new ArrayList<>();
+        log.nearlyFull(true);
+
+        var position = Map.of(new PartitionId(ORDERS, 0), new CommittedOffset(8, 3, ""));
+        groups.commit(GROUP, null, 0, position, GroupListener.of(done -> {}, refusals::add));
+
+        assertThat(refusals).containsExactly(new GroupRefusal.ByPartition(partition, new Refusal.DiskFull(0)));
+        assertThat(log.handOffRequests()).isOne();
+        assertThat(positions()).hasSize(1);
+    }
+
+    @Test
     void shouldStoreTheTypeOfAGroupOnlyAtItsFeatureLevel() {
         register(FeatureLevel.KAFKA_GROUP_ROWS);
         List<Boolean> stored = new ArrayList<>();
@@ -199,7 +203,7 @@ final class GroupCoordinatorsTest {
         see(false);
         for (int offset = 0; offset < 1_000; offset++) {
             var position = Map.of(new PartitionId(ORDERS, 0), new CommittedOffset(offset, 3, ""));
-            hosted.change(shard -> shard.onCommit(GROUP, null, 0, position), new Heard<>());
+            DirectRequests.change(hosted, shard -> shard.onCommit(GROUP, null, 0, position), new Heard<>());
             log.commitAll();
         }
 
@@ -262,7 +266,7 @@ final class GroupCoordinatorsTest {
     private Set<PartitionId> positions() {
         log.commitAll();
         var answer = new Heard<SortedMap<PartitionId, CommittedOffset>>();
-        hosted.ask(shard -> shard.offsets(GROUP, Set.of()), answer);
+        DirectRequests.ask(hosted, shard -> shard.offsets(GROUP, Set.of()), answer);
         assertThat(answer.answers).hasSize(1);
         return answer.answers.get(0).keySet();
     }

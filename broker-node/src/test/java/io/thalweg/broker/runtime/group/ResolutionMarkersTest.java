@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.thalweg.broker.replication.action.Rejection;
+import io.thalweg.broker.runtime.coordinator.CoordinatorPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ import org.slf4j.LoggerFactory;
 final class ResolutionMarkersTest {
     private final ScriptedCoordinator coordinator = new ScriptedCoordinator();
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
-    private final Logger logger = (Logger) LoggerFactory.getLogger(ResolutionMarkers.class);
+    private final Logger logger = (Logger) LoggerFactory.getLogger(CoordinatorPartition.class.getPackageName());
 
     @BeforeEach
     void captureLog() {

@@ -7,9 +7,8 @@ import io.thalweg.broker.group.CommittedOffset;
 import io.thalweg.broker.group.GroupDecision;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.GroupShard;
-import io.thalweg.broker.group.ReadRights;
 import io.thalweg.broker.replication.action.Rejection;
-import io.thalweg.broker.runtime.group.memory.CoordinatorMemory;
+import io.thalweg.broker.runtime.coordinator.CoordinatorPartition;
 import io.thalweg.metadata.model.LeaderEpoch;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
@@ -33,7 +32,7 @@ final class ScriptedCoordinator {
     private long epoch;
     private long recoveryEpoch;
     private boolean maySnapshot = true;
-    private GroupPartition partition = open();
+    private CoordinatorPartition<Drivers> partition = open();
 
     void maySnapshot(boolean allowed) {
         maySnapshot = allowed;
@@ -62,12 +61,12 @@ final class ScriptedCoordinator {
         restart();
     }
 
-    GroupPartition partition() {
+    CoordinatorPartition<Drivers> partition() {
         return partition;
     }
 
     ShareCoordinators shares() {
-        return new ShareRequests((shard, task, refused) -> task.accept(partition));
+        return new ShareRequests(DirectRequests.route(partition));
     }
 
     void tick(long millis) {
@@ -101,7 +100,7 @@ final class ScriptedCoordinator {
     }
 
     void submit(Function<GroupShard, GroupDecision> call) {
-        partition.change(call, listener(done -> {}));
+        DirectRequests.change(partition, call, listener(done -> {}));
     }
 
     /** The offset of a group in the first partition, or -1 if the coordinator does not tell one at once. */
@@ -109,7 +108,7 @@ final class ScriptedCoordinator {
         long[] found = {-1};
         GroupListener<SortedMap<PartitionId, CommittedOffset>> listener = listener(
                 offsets -> offsets.values().stream().findFirst().ifPresent(first -> found[0] = first.offset()));
-        partition.ask(shard -> shard.offsets(group(group), Set.of()), listener);
+        DirectRequests.ask(partition, shard -> shard.offsets(group(group), Set.of()), listener);
         return found[0];
     }
 
@@ -132,19 +131,10 @@ final class ScriptedCoordinator {
                 && one.entrySet().stream().allMatch(row -> Arrays.equals(row.getValue(), other.get(row.getKey())));
     }
 
-    private GroupPartition open() {
-        var opened = new GroupPartition(
-                ID,
-                new CommittedRows(log.reader(), CoordinatorMemory.unlimited()),
-                task -> true,
-                log,
-                () -> nowMillis,
-                ReadRights.ALL,
-                () -> maySnapshot,
-                new TransactionContext(id -> recoveryEpoch),
-                () -> {});
+    private CoordinatorPartition<Drivers> open() {
+        var opened = DirectRequests.open(log, () -> nowMillis, () -> recoveryEpoch, () -> maySnapshot, () -> {});
         log.appliedBy(opened);
-        opened.catalog(List.of(ORDERS), Set.of());
+        opened.onTopics(List.of(ORDERS), Set.of());
         log.commitEpochStart();
         opened.onLeading(++epoch);
         return opened;

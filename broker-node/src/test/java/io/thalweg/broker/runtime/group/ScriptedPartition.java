@@ -16,7 +16,7 @@ import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.access.ReplicaReport;
 import io.thalweg.broker.runtime.access.Subscription;
-import io.thalweg.broker.runtime.group.memory.CoordinatorMemory;
+import io.thalweg.broker.runtime.link.CommittedApplier;
 import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.broker.runtime.link.TableReader;
 import io.thalweg.broker.runtime.link.TableWriter;
@@ -44,7 +44,7 @@ final class ScriptedPartition implements PartitionAccess {
     /** The committed batches from the log start on. */
     private final Deque<RecordBatch> kept = new ArrayDeque<>();
 
-    private final PartitionId id;
+    final PartitionId id;
     private boolean leased = true;
     private long logEnd;
     private long logStart;
@@ -54,7 +54,7 @@ final class ScriptedPartition implements PartitionAccess {
     private int handOffRequests;
     private Consumer<RecordBatch> onAppended = batch -> {};
     private Consumer<RecordBatch> onCommitted = batch -> {};
-    private @Nullable GroupPartition applier;
+    private @Nullable CommittedApplier applier;
 
     /** An append without outcome, and whether its listener was told of a failure meanwhile. */
     private record Waiting(RecordBatch batch, @Nullable RecordBatch predecessor, AppendListener listener) {}
@@ -63,7 +63,7 @@ final class ScriptedPartition implements PartitionAccess {
         this.id = id;
     }
 
-    void appliedBy(GroupPartition partition) {
+    void appliedBy(CommittedApplier partition) {
         applier = partition;
     }
 
@@ -97,7 +97,7 @@ final class ScriptedPartition implements PartitionAccess {
     /** The table of a replica that has nothing but the committed batches from the log start on. */
     NavigableMap<byte[], byte[]> tableOfNewReplica() {
         var replica = new ScriptedPartition(id);
-        var rows = new CommittedRows(replica.reader(), CoordinatorMemory.unlimited());
+        var rows = DirectRequests.open(replica, () -> 0, () -> 0, () -> false, () -> {});
         kept.forEach(batch -> rows.apply(batch, replica.writer()));
         return replica.table;
     }
@@ -165,7 +165,7 @@ final class ScriptedPartition implements PartitionAccess {
         kept.add(append.batch);
         keptBytes += append.batch.length();
         committedBytes += append.batch.length();
-        GroupPartition partition = applier;
+        CommittedApplier partition = applier;
         if (partition != null) {
             partition.apply(append.batch, writer());
         }

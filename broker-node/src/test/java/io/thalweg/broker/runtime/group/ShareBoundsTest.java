@@ -87,7 +87,7 @@ final class ShareBoundsTest {
 
         for (int day = 0; day < 30; day++) {
             var daily = new TopicShape(new TopicId(new UUID(3, day)), "daily", 1);
-            coordinator.partition().catalog(List.of(daily), Set.copyOf(deleted));
+            coordinator.partition().onTopics(List.of(daily), Set.copyOf(deleted));
             storePage(new ShareKey(MAIL, new PartitionId(daily.id(), 0)));
             for (int number = 0; number < 100; number++) {
                 var group = new GroupId(day + "-" + number);
@@ -96,7 +96,7 @@ final class ShareBoundsTest {
             }
             deleted.add(daily.id());
             if (day % 2 == 0) {
-                coordinator.partition().catalog(List.of(), Set.copyOf(deleted));
+                coordinator.partition().onTopics(List.of(), Set.copyOf(deleted));
             } else {
                 coordinator.restart();
                 run((shard, now) -> shard.forgetTopics(Set.of(daily.id())));

@@ -80,7 +80,7 @@ final class TableSnapshotsTest {
         // then
         assertThat(log.logStart()).isGreaterThan(3L * groups);
         assertThat(log.committedBytes()).isLessThan(2 * decisionBytes);
-        assertThat(largestBatch[0]).isLessThanOrEqualTo(TableSnapshots.CHUNK_BYTES);
+        assertThat(largestBatch[0]).isLessThanOrEqualTo(256 << 10);
         coordinator.assertThatANewReplicaGetsTheTable();
     }
 
@@ -139,7 +139,7 @@ final class TableSnapshotsTest {
 
         // when
         log.refuse(new Rejection.NotEnoughReplicas(2, 1));
-        coordinator.tick(TableSnapshots.PAUSE_MILLIS - 1);
+        coordinator.tick(9_999);
 
         // then
         assertThat(log.waiting()).isZero();

@@ -210,17 +210,17 @@ final class TransactionRequestsTest {
         runMailbox();
         log.nearlyFull(true);
 
-        groups.commit(GROUP, null, 0, offsets(3), new Heard<>());
+        groups.shares().run(0, (shard, now) -> shard.create(GROUP, Map.of(), now));
         runMailbox();
 
         assertThat(appended.refusal).asString().contains("LeadershipLost");
     }
 
     @Test
-    void shouldTakeAMarkerOnANearlyFullDiskAfterARefusedCommit() {
+    void shouldTakeAMarkerOnANearlyFullDiskAfterARefusedAppend() {
         enable();
         log.nearlyFull(true);
-        groups.commit(GROUP, null, 0, offsets(3), new Heard<>());
+        init(NAMED);
         var marker = new TransactionMarker(100, 1, true);
 
         CompletableFuture<Boolean> first = transactions.writeMarker(0, marker);
@@ -334,7 +334,7 @@ final class TransactionRequestsTest {
                 () -> producerIds.get(),
                 () -> nowMillis,
                 TransactionLimits.DEFAULT));
-        var partition = (GroupPartition) groups.host(COORDINATOR, log.reader(), mailbox::add, log);
+        var partition = groups.hosted.host(COORDINATOR, log.reader(), mailbox::add, log);
         log.appliedBy(partition);
         partition.onLeading(5);
         return partition;

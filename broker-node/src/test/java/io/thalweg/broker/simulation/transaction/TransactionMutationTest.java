@@ -2,9 +2,9 @@ package io.thalweg.broker.simulation.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.coordinator.CoordinatorRules;
+import io.thalweg.broker.coordinator.CoordinatorRules.Rule;
 import io.thalweg.broker.simulation.Violation;
-import io.thalweg.broker.transaction.coordinator.CoordinatorRules;
-import io.thalweg.broker.transaction.coordinator.CoordinatorRules.Rule;
 import io.thalweg.harness.Slow;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;

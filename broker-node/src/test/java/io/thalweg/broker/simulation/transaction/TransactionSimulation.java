@@ -1,10 +1,10 @@
 package io.thalweg.broker.simulation.transaction;
 
+import io.thalweg.broker.coordinator.CoordinatorRules;
 import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.PlainRecord;
 import io.thalweg.broker.simulation.SimClock;
 import io.thalweg.broker.simulation.Violation;
-import io.thalweg.broker.transaction.coordinator.CoordinatorRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -2,7 +2,7 @@ package io.thalweg.broker.simulation.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.thalweg.broker.transaction.coordinator.CoordinatorRules;
+import io.thalweg.broker.coordinator.CoordinatorRules;
 import java.util.EnumMap;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

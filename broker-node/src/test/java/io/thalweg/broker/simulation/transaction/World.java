@@ -1,10 +1,10 @@
 package io.thalweg.broker.simulation.transaction;
 
+import io.thalweg.broker.coordinator.CoordinatorRules;
 import io.thalweg.broker.record.TransactionMarker;
 import io.thalweg.broker.simulation.SimClock;
 import io.thalweg.broker.transaction.EnlistResponse;
 import io.thalweg.broker.transaction.Enlistment;
-import io.thalweg.broker.transaction.coordinator.CoordinatorRules;
 import io.thalweg.broker.transaction.coordinator.TransactionLimits;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;

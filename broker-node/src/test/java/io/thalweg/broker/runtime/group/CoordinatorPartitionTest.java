@@ -10,10 +10,9 @@ import io.thalweg.broker.group.JoinRequest;
 import io.thalweg.broker.group.MemberConnection;
 import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.MemberOrigin;
-import io.thalweg.broker.group.ReadRights;
 import io.thalweg.broker.group.TopicSubscription;
 import io.thalweg.broker.replication.action.Rejection;
-import io.thalweg.broker.runtime.group.memory.CoordinatorMemory;
+import io.thalweg.broker.runtime.coordinator.CoordinatorPartition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import java.util.ArrayList;
@@ -27,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A coordinator partition on a log that does what the test says. */
-final class GroupPartitionTest {
+final class CoordinatorPartitionTest {
     private static final PartitionId COORDINATOR = new PartitionId(new TopicId(new UUID(1, 1)), 0);
     private static final TopicShape ORDERS = new TopicShape(new TopicId(new UUID(2, 2)), "orders", 2);
     private static final PartitionId ORDERS_0 = new PartitionId(ORDERS.id(), 0);
@@ -38,11 +37,11 @@ final class GroupPartitionTest {
     private final List<String> heard = new ArrayList<>();
     private final List<GroupRefusal> refusals = new ArrayList<>();
     private long nowMillis = 1_000;
-    private GroupPartition partition = open();
+    private CoordinatorPartition<Drivers> partition = open();
 
     @BeforeEach
     void lead() {
-        partition.catalog(List.of(ORDERS), Set.of());
+        partition.onTopics(List.of(ORDERS), Set.of());
         partition.onLeading(5);
     }
 
@@ -248,7 +247,7 @@ final class GroupPartitionTest {
         partition.onLeadingEnded();
 
         // when
-        partition.catalog(List.of(), Set.of(ORDERS.id()));
+        partition.onTopics(List.of(), Set.of(ORDERS.id()));
         partition.onLeading(6);
         ask("offsets");
         log.commitAll();
@@ -264,7 +263,8 @@ final class GroupPartitionTest {
         log.commitAll();
 
         // when
-        partition.change(
+        DirectRequests.change(
+                partition,
                 shard -> {
                     throw new IllegalStateException("half done");
                 },
@@ -289,6 +289,17 @@ final class GroupPartitionTest {
                         GroupRefusal.ByGroup.class,
                         refusal -> assertThat(refusal.rejection().reason())
                                 .isEqualTo(GroupRejection.Reason.UNKNOWN_MEMBER));
+    }
+
+    @Test
+    void shouldNotRejectARequestBecauseOfAMemberThatIsNeverCommitted() {
+        join("m1");
+        commit(7, "from outside");
+        assertThat(refusals).isEmpty();
+
+        partition.onLeadingEnded();
+
+        assertThat(refusals).containsExactly(NOT_COORDINATOR);
     }
 
     @Test
@@ -346,20 +357,12 @@ final class GroupPartitionTest {
         var offsets = new TopicShape(ORDERS.id(), ORDERS.name(), partitions)
                 .partitionIds()
                 .collect(Collectors.toMap(id -> id, id -> position));
-        partition.change(shard -> shard.onReset(GROUP, offsets), listener("large"));
+        DirectRequests.change(partition, shard -> shard.onReset(GROUP, offsets), listener("large"));
     }
 
-    private GroupPartition open() {
-        GroupPartition opened = new GroupPartition(
-                COORDINATOR,
-                new CommittedRows(log.reader(), CoordinatorMemory.unlimited()),
-                task -> true,
-                log,
-                () -> nowMillis,
-                ReadRights.ALL,
-                () -> true,
-                new TransactionContext(id -> 0),
-                () -> heard.add("removed"));
+    private CoordinatorPartition<Drivers> open() {
+        CoordinatorPartition<Drivers> opened =
+                DirectRequests.open(log, () -> nowMillis, () -> 0, () -> true, () -> heard.add("removed"));
         log.appliedBy(opened);
         return opened;
     }
@@ -379,7 +382,7 @@ final class GroupPartitionTest {
                 new MemberOrigin("client", "127.0.0.1", 10_000, "alice"),
                 TopicSubscription.toTopics(List.of("orders")),
                 new MemberId(member));
-        partition.join(shard -> shard.onJoin(request, connection, nowMillis), connection, new MemberStream() {
+        MemberStream stream = new MemberStream() {
             @Override
             public void joined(MemberId id, int heartbeatIntervalMillis) {
                 heard.add(id + " joined");
@@ -394,22 +397,25 @@ final class GroupPartitionTest {
             public void ended(GroupRefusal reason) {
                 heard.add(member + " ended");
             }
-        });
+        };
+        DirectRequests.run(
+                partition, listener(member), (driver, reply) -> driver.join(reply, request, connection, stream));
     }
 
     /** A commit from outside the group. */
     private void commit(long offset, String name) {
         Map<PartitionId, CommittedOffset> offsets = Map.of(ORDERS_0, new CommittedOffset(offset, 3, ""));
-        partition.change(shard -> shard.onCommit(GROUP, null, 0, offsets), listener(name));
+        DirectRequests.change(partition, shard -> shard.onCommit(GROUP, null, 0, offsets), listener(name));
     }
 
     private void commitAs(String member, long offset, String name) {
         Map<PartitionId, CommittedOffset> offsets = Map.of(ORDERS_0, new CommittedOffset(offset, 3, ""));
-        partition.change(shard -> shard.onCommit(GROUP, new MemberId(member), 1, offsets), listener(name));
+        DirectRequests.change(
+                partition, shard -> shard.onCommit(GROUP, new MemberId(member), 1, offsets), listener(name));
     }
 
     private void ask(String name) {
-        partition.ask(shard -> shard.offsets(GROUP, Set.of()), new GroupListener<>() {
+        DirectRequests.ask(partition, shard -> shard.offsets(GROUP, Set.of()), new GroupListener<>() {
             @Override
             public void done(SortedMap<PartitionId, CommittedOffset> answer) {
                 CommittedOffset found = answer.get(ORDERS_0);

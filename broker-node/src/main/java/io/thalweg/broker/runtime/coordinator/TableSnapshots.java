@@ -1,4 +1,4 @@
-package io.thalweg.broker.runtime.group;
+package io.thalweg.broker.runtime.coordinator;
 
 import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.replication.action.Appended;

@@ -1,4 +1,4 @@
-package io.thalweg.broker.runtime.group;
+package io.thalweg.broker.runtime.coordinator;
 
 import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.replication.action.Appended;
@@ -49,7 +49,7 @@ final class ResolutionMarkers implements AppendListener {
             LOG.warn(
                     "Cannot write to {}-{}. Its groups, queues and transactions are unavailable until a retry"
                             + " succeeds: {}",
-                    GroupCoordinators.TOPIC,
+                    CoordinatorPartition.TOPIC,
                     partitionIndex,
                     lastRefusal instanceof Refusal.ByReplica replica ? replica.rejection() : lastRefusal);
         }

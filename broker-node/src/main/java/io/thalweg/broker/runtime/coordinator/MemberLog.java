@@ -1,4 +1,4 @@
-package io.thalweg.broker.runtime.group;
+package io.thalweg.broker.runtime.coordinator;
 
 import java.util.function.Consumer;
 

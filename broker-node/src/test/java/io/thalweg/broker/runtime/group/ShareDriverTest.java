@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.replication.action.Rejection;
+import io.thalweg.broker.runtime.coordinator.DiskUse;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareKey;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Share groups in a coordinator partition whose log fails. */
-final class PartitionSharesTest {
+final class ShareDriverTest {
     private static final GroupId MAIL = new GroupId("group-0");
     private static final ShareKey KEY = new ShareKey(MAIL, new PartitionId(ScriptedCoordinator.ORDERS.id(), 0));
 
@@ -144,7 +145,7 @@ final class PartitionSharesTest {
         ShareState owner = own();
 
         log.nearlyFull(true);
-        coordinator.partition().transactions().expectMarker();
+        coordinator.partition().request(DiskUse.USES_RESERVE, failure -> {}, (drivers, request) -> request.close());
 
         assertFailed(write(owner, 1, page(1)), ShareError.DISK_FULL);
         assertThat(log.waiting()).isZero();
@@ -170,7 +171,7 @@ final class PartitionSharesTest {
     void shouldRemoveTheStateOfADeletedTopic() {
         committed(write(own(), 1, page(1)));
 
-        coordinator.partition().catalog(List.of(), Set.of(KEY.partition().topic()));
+        coordinator.partition().onTopics(List.of(), Set.of(KEY.partition().topic()));
         log.commitAll();
 
         assertThat(log.table).as("only the epoch counter").hasSize(1);

@@ -1,4 +1,4 @@
-package io.thalweg.broker.runtime.group;
+package io.thalweg.broker.runtime.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

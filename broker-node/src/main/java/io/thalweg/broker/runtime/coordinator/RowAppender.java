@@ -1,4 +1,4 @@
-package io.thalweg.broker.runtime.group;
+package io.thalweg.broker.runtime.coordinator;
 
 import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.record.BatchBuilder;
@@ -58,12 +58,11 @@ final class RowAppender {
         this.seed = new BatchSeed(topic.getMostSignificantBits(), topic.getLeastSignificantBits(), partition.index());
     }
 
-    /** The listener hears of the last piece, or of the first that fails. Then the caller must call {@link #drop}. */
-    void append(List<Row> rows, long nowMillis, AppendListener listener) {
-        append(rows, nowMillis, false, listener);
-    }
-
-    /** @param mayUseReserve see {@link AppendRequest#mayUseReserve} */
+    /**
+     * The listener hears of the last piece, or of the first that fails. Then the caller must call {@link #drop}.
+     *
+     * @param mayUseReserve see {@link AppendRequest#mayUseReserve}
+     */
     void append(List<Row> rows, long nowMillis, boolean mayUseReserve, AppendListener listener) {
         held.add(new Append(rows, nowMillis, mayUseReserve, listener));
         sendHeld();

@@ -1,9 +1,8 @@
-package io.thalweg.broker.runtime.group;
+package io.thalweg.broker.runtime.coordinator;
 
 import io.thalweg.broker.record.BatchRecords;
 import io.thalweg.broker.record.PlainRecord;
 import io.thalweg.broker.record.RecordBatch;
-import io.thalweg.broker.runtime.group.memory.CoordinatorMemory;
 import io.thalweg.broker.runtime.link.TableReader;
 import io.thalweg.broker.runtime.link.TableWriter;
 import java.nio.ByteBuffer;
@@ -24,15 +23,15 @@ final class CommittedRows {
     static final byte[] MARKER = {0};
 
     private final TreeMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
-    private final CoordinatorMemory memory;
+    private final CoordinatorContext.RowObserver observer;
     private long sizeBytes;
     /** End of the last batch that this process has applied. A leader has applied at least its EpochStart. */
     private long appliedOffset;
 
     private @Nullable Snapshot snapshot;
 
-    CommittedRows(TableReader tables, CoordinatorMemory memory) {
-        this.memory = memory;
+    CommittedRows(TableReader tables, CoordinatorContext.RowObserver observer) {
+        this.observer = observer;
         tables.scan(TABLE, new byte[0], (key, row) -> {
             set(key, row);
             return true;
@@ -68,17 +67,13 @@ final class CommittedRows {
     /** Sets or removes a row, and returns its former value. */
     private byte @Nullable [] set(byte[] key, byte @Nullable [] row) {
         byte[] former = row == null ? rows.remove(key) : rows.put(key, row);
-        memory.onRow(rows, key, former, row);
+        observer.onRow(rows, key, former, row);
         sizeBytes += row == null ? 0 : RowAppender.recordBytes(key, row);
         sizeBytes -= former == null ? 0 : RowAppender.recordBytes(key, former);
         if (snapshot != null) {
             snapshot.onCommitted(key);
         }
         return former;
-    }
-
-    CoordinatorMemory memory() {
-        return memory;
     }
 
     /** Removes all rows from the heap and from its budgets. */

@@ -1,4 +1,4 @@
-package io.thalweg.broker.runtime.group;
+package io.thalweg.broker.runtime.coordinator;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.thalweg.metadata.image.ClusterImage;

@@ -1,10 +1,9 @@
-package io.thalweg.broker.runtime.group;
+package io.thalweg.broker.runtime.coordinator;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Decisions on their way to commitment, in order. What follows from one is done when it and all before it are
@@ -14,13 +13,11 @@ final class PendingDecisions {
     /** What follows from a decision. */
     static final class Entry {
         private final Runnable onCommitted;
-        private final Consumer<GroupRefusal> onFailed;
         private final List<Runnable> cleanups = new ArrayList<>();
         private boolean committed;
 
-        private Entry(Runnable committed, Consumer<GroupRefusal> failed) {
+        private Entry(Runnable committed) {
             this.onCommitted = committed;
-            this.onFailed = failed;
         }
     }
 
@@ -30,8 +27,8 @@ final class PendingDecisions {
         return entries.size();
     }
 
-    Entry add(Runnable committed, Consumer<GroupRefusal> failed) {
-        Entry entry = new Entry(committed, failed);
+    Entry add(Runnable committed) {
+        Entry entry = new Entry(committed);
         entries.add(entry);
         return entry;
     }
@@ -48,11 +45,6 @@ final class PendingDecisions {
         }
     }
 
-    /** Whether the entry still waits here: it was neither done nor failed. */
-    boolean waits(Entry entry) {
-        return entries.contains(entry);
-    }
-
     /** Whether all decisions before this one are committed. */
     boolean isOldest(Entry entry) {
         return entry.equals(entries.peek());
@@ -67,10 +59,9 @@ final class PendingDecisions {
         }
     }
 
-    void failAll(GroupRefusal refusal) {
-        List<Entry> failing = new ArrayList<>(entries);
+    /** Forgets the decisions without running their effects. */
+    void dropAll() {
+        entries.forEach(entry -> entry.cleanups.forEach(Runnable::run));
         entries.clear();
-        failing.forEach(entry -> entry.cleanups.forEach(Runnable::run));
-        failing.forEach(entry -> entry.onFailed.accept(refusal));
     }
 }

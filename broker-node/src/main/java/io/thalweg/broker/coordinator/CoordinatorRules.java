@@ -1,4 +1,4 @@
-package io.thalweg.broker.transaction.coordinator;
+package io.thalweg.broker.coordinator;
 
 import java.util.EnumSet;
 import java.util.Set;
@@ -29,6 +29,12 @@ public final class CoordinatorRules {
 
     /** One rule each. */
     public enum Rule {
+        /** A response without rows needs the lease. */
+        LEASE_WITHOUT_ROWS,
+        /** A decision without rows waits for all earlier rows. */
+        AWAIT_EARLIER_ROWS,
+        /** After a failed append, the partition serves again only when the outcome of its appends is known. */
+        RESOLVE_BEFORE_SERVING,
         /** A request with an earlier epoch neither adds to the current transaction nor ends it. */
         FENCE_OLD_EPOCH,
         /** A participant is told {@code Added} when its row is committed, not before. */

@@ -1,0 +1,486 @@
+package io.thalweg.broker.runtime.coordinator;
+
+import io.thalweg.broker.coordinator.CoordinatorRules.Rule;
+import io.thalweg.broker.coordinator.Decision;
+import io.thalweg.broker.coordinator.TopicShape;
+import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.replication.action.Appended;
+import io.thalweg.broker.replication.action.Rejection;
+import io.thalweg.broker.runtime.access.AppendListener;
+import io.thalweg.broker.runtime.access.Outcome;
+import io.thalweg.broker.runtime.access.PartitionAccess;
+import io.thalweg.broker.runtime.access.PartitionPositions;
+import io.thalweg.broker.runtime.access.Refusal;
+import io.thalweg.broker.runtime.link.CommittedApplier;
+import io.thalweg.broker.runtime.link.PartitionMailbox;
+import io.thalweg.broker.runtime.link.TableReader;
+import io.thalweg.broker.runtime.link.TableWriter;
+import io.thalweg.metadata.model.LeaderEpoch;
+import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.TopicId;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One replica of a coordinator partition. It applies the committed rows and, while it leads, runs the shards of all
+ * features under one set of rules:
+ *
+ * <ul>
+ *   <li>Nothing follows from a decision until its rows and all earlier rows are committed.
+ *   <li>A response without rows also needs the lease; see {@link OpenRequest#respond}.
+ *   <li>On a nearly full disk, requests are admitted by their {@link DiskUse}.
+ *   <li>If an append fails or a running shard throws an exception, the term ends: its open requests fail, and all
+ *       shards are restored from the committed rows. Rows that cannot be restored stop the replica.
+ * </ul>
+ *
+ * <p>Used on the partition's loop, except where a method says otherwise.
+ *
+ * @param <S> the shards of a term
+ */
+public final class CoordinatorPartition<S extends Iterable<Shard>> implements CommittedApplier {
+    /** The name of the internal topic. */
+    public static final String TOPIC = "__coordinator";
+
+    private static final Logger LOG = LoggerFactory.getLogger(CoordinatorPartition.class);
+    private static final int MAX_PENDING = 10_000;
+    /** How long a request of the kind {@link DiskUse#USES_RESERVE} makes the reserve available. */
+    private static final long RESERVE_MILLIS = 10_000;
+
+    private static final long STACK_TRACE_INTERVAL_MILLIS = 10_000;
+    private static final Refusal OVERLOADED = new Refusal.ByReplica(new Rejection.Overloaded());
+
+    private enum State {
+        /** Only applies committed rows. */
+        FOLLOWING,
+        /** Leads, and has a term. */
+        SERVING,
+        /** Leads, but appends of the last term may still be committed. Serves again when a marker is committed. */
+        RESOLVING
+    }
+
+    private record Topics(List<TopicShape> present, Set<TopicId> deleted) {}
+
+    private final PartitionId id;
+    private final PartitionMailbox mailbox;
+    private final PartitionAccess partitions;
+    private final CoordinatorContext<S> context;
+    private final CommittedRows rows;
+    private final RowAppender appender;
+    private final TableSnapshots snapshots;
+    private final ResolutionMarkers markers;
+    private final MemberLog notes = new MemberLog(LOG::info);
+    /** The newest change of the topics that the loop has not applied. */
+    private final AtomicReference<@Nullable Topics> changedTopics = new AtomicReference<>();
+
+    private Topics topics = new Topics(List.of(), Set.of());
+    private volatile @Nullable ServingTerm term;
+    private State state = State.FOLLOWING;
+    private long leaderEpoch;
+    private boolean lastTermNeededReserve;
+    private long reserveUntilMillis = Long.MIN_VALUE;
+    private long nextStackTraceMillis = Long.MIN_VALUE;
+
+    public CoordinatorPartition(
+            PartitionId id,
+            TableReader tables,
+            PartitionMailbox mailbox,
+            PartitionAccess partitions,
+            CoordinatorContext<S> context) {
+        this.id = id;
+        this.mailbox = mailbox;
+        this.partitions = partitions;
+        this.context = context;
+        this.rows = new CommittedRows(tables, context.observer());
+        this.appender = new RowAppender(partitions, id);
+        this.snapshots = new TableSnapshots(
+                id, partitions, rows, appender, context.clockMillis(), context.maySnapshot(), this::onChunkRefused);
+        this.markers = new ResolutionMarkers(id.index(), appender);
+    }
+
+    /** The shards, or null if the partition does not serve. Other threads may use only their thread-safe methods. */
+    public @Nullable S shards() {
+        ServingTerm serving = term;
+        return serving == null ? null : serving.shards;
+    }
+
+    /** From any thread. If the mailbox is full, the shards see the change before the next request or tick. */
+    public void onTopics(List<TopicShape> present, Set<TopicId> deleted) {
+        changedTopics.set(new Topics(present, deleted));
+        mailbox.offer(this::applyTopics);
+    }
+
+    /** Sets the topics of a new replica, without hiding a concurrent {@link #onTopics}. */
+    void initTopics(List<TopicShape> present, Set<TopicId> deleted) {
+        topics = new Topics(present, deleted);
+    }
+
+    /** From any thread. Runs the handler on the loop if the request is admitted. */
+    public void request(DiskUse use, Consumer<CoordinatorFailure> failed, BiConsumer<S, OpenRequest> handler) {
+        if (!mailbox.offer(() -> admit(use, failed, handler))) {
+            failed.accept(notStored(positionsShow(PartitionPositions::leading) ? OVERLOADED : null));
+        }
+    }
+
+    private void admit(DiskUse use, Consumer<CoordinatorFailure> failed, BiConsumer<S, OpenRequest> handler) {
+        if (use == DiskUse.USES_RESERVE) {
+            reserveUntilMillis = now() + RESERVE_MILLIS;
+        }
+        applyTopics();
+        ServingTerm serving = term;
+        if (state != State.FOLLOWING && lacksSpaceFor(use)) {
+            partitions.handOffFromFullDisk(id);
+            failed.accept(notStored(new Refusal.DiskFull(partitions.disk().freeBytes())));
+        } else if (serving == null) {
+            failed.accept(notStored(null));
+        } else if (Math.max(serving.pending.size(), serving.requests.size()) >= MAX_PENDING) {
+            failed.accept(notStored(OVERLOADED));
+        } else {
+            ServingTerm.Request request = serving.open(failed);
+            serving.run(request, () -> handler.accept(serving.shards, request));
+        }
+    }
+
+    private boolean lacksSpaceFor(DiskUse use) {
+        return switch (use) {
+            case UNCHECKED, USES_RESERVE -> false;
+            case NEEDS_SPACE -> partitions.disk().nearlyFull();
+            case CHECKED_BY_SHARD ->
+                state == State.RESOLVING
+                        && !mayUseReserve()
+                        && partitions.disk().nearlyFull();
+        };
+    }
+
+    private boolean mayUseReserve() {
+        ServingTerm serving = term;
+        return (serving == null ? lastTermNeededReserve : serving.any(Shard::needsReserve))
+                || now() < reserveUntilMillis;
+    }
+
+    @Override
+    public void apply(RecordBatch batch, TableWriter writer) {
+        if (markers.isAwaited(rows.apply(batch, writer)) && state == State.RESOLVING) {
+            serve();
+        }
+    }
+
+    @Override
+    public void onLeading(long epoch) {
+        leaderEpoch = epoch;
+        serve();
+    }
+
+    @Override
+    public void onLeadingEnded() {
+        markers.onLeadingEnded();
+        rows.endSnapshot();
+        endTerm(State.FOLLOWING, inDoubt(null));
+    }
+
+    @Override
+    public void onReset() {
+        rows.clear();
+    }
+
+    @Override
+    public void onRemoved() {
+        onLeadingEnded();
+        rows.clear();
+        context.removed().accept(id);
+    }
+
+    @Override
+    public void onTick(long nowMillis) {
+        applyTopics();
+        notes.onTick(now());
+        if (state != State.FOLLOWING) {
+            snapshots.check();
+        }
+        ServingTerm serving = term;
+        if (serving != null) {
+            snapshots.appendChunk();
+            serving.drainInbox();
+            serving.forEach(Shard::onTick);
+        } else if (state == State.RESOLVING && isOff(Rule.RESOLVE_BEFORE_SERVING)) {
+            serve();
+        } else if (state == State.RESOLVING) {
+            markers.append(leaderEpoch, now(), snapshots.mayUseReserve() || mayUseReserve());
+        }
+    }
+
+    @Override
+    public boolean needsNextTick() {
+        ServingTerm serving = term;
+        return serving == null ? state == State.RESOLVING : snapshots.isActive() || serving.any(Shard::needsNextTick);
+    }
+
+    private void serve() {
+        var serving = new ServingTerm();
+        rows.forEach((key, value) -> serving.ownerOf(key).restore(key, value));
+        term = serving;
+        state = State.SERVING;
+        markers.awaitNone();
+        // On a full disk the next decision is refused and ends the term, so the snapshot goes first.
+        snapshots.appendChunk();
+        serving.forEach(Shard::start);
+        changedTopics.compareAndSet(null, topics);
+        applyTopics();
+    }
+
+    private void applyTopics() {
+        ServingTerm serving = term;
+        Topics newest = serving == null ? null : changedTopics.getAndSet(null);
+        if (serving != null && newest != null) {
+            topics = newest;
+            serving.forEach(shard -> shard.onTopics(newest.present(), newest.deleted()));
+        }
+    }
+
+    /** Decisions around a refused chunk no longer follow each other without a gap. Without any, nothing is in doubt. */
+    private void onChunkRefused(Refusal refusal) {
+        ServingTerm serving = term;
+        if (serving != null && serving.pending.size() > 0) {
+            endTerm(State.RESOLVING, inDoubt(refusal));
+        }
+    }
+
+    private void endTerm(State next, CoordinatorFailure failure) {
+        ServingTerm ending = term;
+        term = null;
+        state = next;
+        markers.awaitNone();
+        appender.drop();
+        snapshots.onAppendsDropped();
+        if (ending != null) {
+            lastTermNeededReserve = ending.any(Shard::needsReserve);
+            ending.pending.dropAll();
+            List.copyOf(ending.requests).forEach(request -> request.fail(failure));
+            ending.shards.forEach(Shard::stop);
+        }
+    }
+
+    private void logException(RuntimeException e) {
+        if (now() >= nextStackTraceMillis) {
+            nextStackTraceMillis = now() + STACK_TRACE_INTERVAL_MILLIS;
+            LOG.error("The coordinator of {}-{} failed, and reloads its state", TOPIC, id.index(), e);
+        } else {
+            notes.write("The coordinator of " + TOPIC + "-" + id.index() + " failed again: " + e, now());
+        }
+    }
+
+    private CoordinatorFailure notStored(@Nullable Refusal cause) {
+        return new CoordinatorFailure(id, cause, null);
+    }
+
+    private CoordinatorFailure inDoubt(@Nullable Refusal cause) {
+        return new CoordinatorFailure(id, cause, new LeaderEpoch(leaderEpoch));
+    }
+
+    private boolean positionsShow(Predicate<PartitionPositions> condition) {
+        return partitions.positions(id) instanceof Outcome.Found<PartitionPositions> hosted
+                && condition.test(hosted.value());
+    }
+
+    private boolean isOff(Rule rule) {
+        return !context.rules().keeps(rule);
+    }
+
+    private long now() {
+        return context.clockMillis().getAsLong();
+    }
+
+    /** Everything that is discarded when a term ends. */
+    private final class ServingTerm implements Term {
+        private final PendingDecisions pending = new PendingDecisions();
+        private final Set<Request> requests = new LinkedHashSet<>();
+        /** Responses from other threads; bounded by the calls that the shards have in flight. */
+        private final Queue<Runnable> inbox = new ConcurrentLinkedQueue<>();
+
+        private final S shards = context.shards().apply(this);
+
+        @Override
+        public PartitionId partition() {
+            return id;
+        }
+
+        @Override
+        public long leaderEpoch() {
+            return leaderEpoch;
+        }
+
+        @Override
+        public long nowMillis() {
+            return now();
+        }
+
+        @Override
+        public void submit(Decision decision) {
+            if (!isCurrent()) {
+                return;
+            }
+            if (decision.rows().isEmpty() && (pending.size() == 0 || isOff(Rule.AWAIT_EARLIER_ROWS))) {
+                run(null, decision.effects());
+                return;
+            }
+            PendingDecisions.Entry entry = pending.add(() -> run(null, decision.effects()));
+            if (decision.rows().isEmpty()) {
+                pending.committed(entry);
+                return;
+            }
+            appender.append(decision.rows(), now(), decision.mayUseReserve() || mayUseReserve(), new AppendListener() {
+                @Override
+                public void appended(Appended outcome) {
+                    pending.committed(entry);
+                }
+
+                @Override
+                public void refused(Refusal refusal) {
+                    if (isCurrent()) {
+                        // Only work in progress has open requests whose first rows are already committed.
+                        boolean definite = refusal instanceof Refusal.DiskFull
+                                && pending.isOldest(entry)
+                                && !any(Shard::needsReserve);
+                        endTerm(State.RESOLVING, definite ? notStored(refusal) : inDoubt(refusal));
+                    }
+                }
+            });
+        }
+
+        @Override
+        public Request open(Consumer<CoordinatorFailure> failed) {
+            var request = new Request(failed);
+            requests.add(request);
+            if (!isCurrent()) {
+                request.fail(notStored(null));
+            }
+            return request;
+        }
+
+        /** If the mailbox is full, the next tick runs the step. */
+        @Override
+        public void post(Runnable step) {
+            inbox.add(step);
+            mailbox.offer(this::drainInbox);
+        }
+
+        @Override
+        public void afterPending(Runnable cleanup) {
+            pending.afterAll(cleanup);
+        }
+
+        @Override
+        public boolean isDraining() {
+            return mayUseReserve() && partitions.disk().nearlyFull();
+        }
+
+        @Override
+        public void note(String line) {
+            notes.write(line, now());
+        }
+
+        /** Runs code of the shards. After an exception, their state may be half changed. */
+        private void run(@Nullable Request request, Runnable step) {
+            try {
+                if (isCurrent()) {
+                    step.run();
+                }
+            } catch (RuntimeException e) {
+                logException(e);
+                if (request != null) {
+                    request.fail(inDoubt(
+                            new Refusal.ByReplica(new Rejection.Faulted("a group request failed: " + e, true))));
+                }
+                if (isCurrent()) {
+                    endTerm(State.RESOLVING, inDoubt(null));
+                }
+            }
+        }
+
+        private boolean isCurrent() {
+            return equals(term);
+        }
+
+        private void drainInbox() {
+            for (Runnable step = inbox.poll(); step != null; step = inbox.poll()) {
+                run(null, step);
+            }
+        }
+
+        private void forEach(Consumer<Shard> event) {
+            shards.forEach(shard -> run(null, () -> event.accept(shard)));
+        }
+
+        private boolean any(Predicate<Shard> condition) {
+            return first(condition) != null;
+        }
+
+        private Shard ownerOf(byte[] key) {
+            return Objects.requireNonNull(first(shard -> shard.owns(key)), "no shard owns a stored row");
+        }
+
+        private @Nullable Shard first(Predicate<Shard> condition) {
+            for (Shard shard : shards) {
+                if (condition.test(shard)) {
+                    return shard;
+                }
+            }
+            return null;
+        }
+
+        private final class Request implements OpenRequest {
+            private final Consumer<CoordinatorFailure> failed;
+
+            Request(Consumer<CoordinatorFailure> failed) {
+                this.failed = failed;
+            }
+
+            @Override
+            public void respond(Decision decision, Runnable response) {
+                if (!decision.rows().isEmpty() || requireLease()) {
+                    submit(new Decision(decision.rows(), decision.mayUseReserve(), () -> {
+                        decision.effects().run();
+                        if (close()) {
+                            response.run();
+                        }
+                    }));
+                }
+            }
+
+            @Override
+            public boolean requireLease() {
+                boolean leased = positionsShow(PartitionPositions::leased) || isOff(Rule.LEASE_WITHOUT_ROWS);
+                if (!leased) {
+                    fail(notStored(new Refusal.ByReplica(new Rejection.LeaseExpired())));
+                }
+                return leased;
+            }
+
+            @Override
+            public boolean close() {
+                return requests.remove(this);
+            }
+
+            @Override
+            public boolean isOpen() {
+                return requests.contains(this);
+            }
+
+            void fail(CoordinatorFailure failure) {
+                if (close()) {
+                    failed.accept(failure);
+                }
+            }
+        }
+    }
+}

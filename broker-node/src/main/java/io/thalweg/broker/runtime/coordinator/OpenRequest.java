@@ -1,0 +1,21 @@
+package io.thalweg.broker.runtime.coordinator;
+
+import io.thalweg.broker.coordinator.Decision;
+
+/** A request that has no response yet. It gets exactly one outcome. Used on the partition's loop. */
+public interface OpenRequest {
+    /**
+     * Submits the decision, and sends the response after its effects. This is the rule for results and rejections
+     * alike. The rows of the decision prove that this broker is the coordinator. Without rows the lease must prove it,
+     * or the request fails.
+     */
+    void respond(Decision decision, Runnable response);
+
+    /** Returns whether this broker holds its lease, and fails the request if not. */
+    boolean requireLease();
+
+    /** Returns whether the request was still open. If so, sending its outcome is now up to the caller. */
+    boolean close();
+
+    boolean isOpen();
+}

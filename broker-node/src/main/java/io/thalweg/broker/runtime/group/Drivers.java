@@ -1,0 +1,41 @@
+package io.thalweg.broker.runtime.group;
+
+import io.thalweg.broker.coordinator.CoordinatorRules;
+import io.thalweg.broker.group.ReadRights;
+import io.thalweg.broker.group.classic.ClassicShard;
+import io.thalweg.broker.runtime.coordinator.Shard;
+import io.thalweg.broker.runtime.coordinator.Term;
+import io.thalweg.broker.runtime.group.memory.CoordinatorMemory;
+import io.thalweg.broker.share.coordinator.ShardLimits;
+import io.thalweg.broker.share.coordinator.ShareShard;
+import java.util.Iterator;
+import java.util.List;
+
+/** The shards of one term of a coordinator partition, and the links between them. */
+final class Drivers implements Iterable<Shard> {
+    final GroupDriver groups;
+    final TransactionDriver transactions;
+    final ShareDriver shares;
+    private final List<Shard> all;
+
+    Drivers(
+            Term term,
+            ReadRights rights,
+            CoordinatorMemory memory,
+            TransactionContext context,
+            CoordinatorRules rules,
+            ShardLimits limits) {
+        var consumers = new ClassicShard(rights, term.nowMillis());
+        var queues = new ShareShard(limits, consumers.shard()::usesName, term.leaderEpoch(), term.nowMillis());
+        consumers.shard().excludeNames(queues::exists);
+        transactions = new TransactionDriver(term, context, consumers, memory, rules);
+        groups = new GroupDriver(term, consumers, memory, transactions::onMemberRemoved);
+        shares = new ShareDriver(term, queues, memory, () -> context.recoveryEpoch(term.partition()));
+        all = List.of(groups, transactions, shares);
+    }
+
+    @Override
+    public Iterator<Shard> iterator() {
+        return all.iterator();
+    }
+}
