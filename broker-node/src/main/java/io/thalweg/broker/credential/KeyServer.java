@@ -1,6 +1,7 @@
 package io.thalweg.broker.credential;
 
 import io.thalweg.broker.config.OidcSettings;
+import io.thalweg.stream.deadline.BoundedCall;
 import io.thalweg.stream.tls.Pem;
 import io.thalweg.stream.tls.TlsFileException;
 import java.io.ByteArrayInputStream;
@@ -13,6 +14,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
@@ -25,6 +27,7 @@ import javax.net.ssl.TrustManagerFactory;
 final class KeyServer {
 
     private static final int TIMEOUT_MILLIS = 5_000;
+    private static final Duration DEADLINE = Duration.ofSeconds(15);
 
     private final OidcSettings settings;
 
@@ -37,9 +40,13 @@ final class KeyServer {
         request();
     }
 
-    /** Gets the key set. Blocks for some seconds at worst. */
+    /** Gets the key set. Blocks for at most 15 s. */
     String fetch() throws IOException {
         HttpsURLConnection request = request();
+        return new BoundedCall(DEADLINE).run(() -> exchange(request), request::disconnect);
+    }
+
+    private static String exchange(HttpsURLConnection request) throws IOException {
         try {
             int status = request.getResponseCode();
             if (status != HttpsURLConnection.HTTP_OK) {

@@ -10,6 +10,7 @@ import java.util.List;
 /** The calls of a browser's first pages, so that the class archive has what they need. */
 final class ConsoleTraining {
 
+    private static final int TIMEOUT_MILLIS = 30_000;
     private static final List<String> CALLS = List.of(
             "ConsoleService/DescribeSession",
             "ConsoleService/CheckHealth",
@@ -29,6 +30,7 @@ final class ConsoleTraining {
             String request = "POST /console/api/" + call + " HTTP/1.1\r\nHost: localhost\r\n"
                     + "Content-Type: application/json\r\nContent-Length: 2\r\n\r\n{}";
             try (var socket = new Socket(InetAddress.getByName("127.0.0.1"), httpPort)) {
+                socket.setSoTimeout(TIMEOUT_MILLIS);
                 socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
                 socket.getInputStream().transferTo(OutputStream.nullOutputStream());
             } catch (IOException e) {

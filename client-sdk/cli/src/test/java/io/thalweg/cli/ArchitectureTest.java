@@ -19,6 +19,7 @@ final class ArchitectureTest implements ArchitectureRules {
                         "io.thalweg.broker.net",
                         "io.thalweg.broker.net.certificate",
                         "io.thalweg.broker.quarantine",
+                        "io.thalweg.stream.deadline",
                         "io.thalweg.stream.tls",
                         "io.thalweg.proto..")
                 // It validates a file with the brokers' own rules, and compares passwords with their verifiers.

@@ -5,9 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Terminal;
+import io.thalweg.stream.deadline.BoundedCall;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /** Starts the systemd unit of the packages. */
@@ -16,6 +18,7 @@ final class BrokerService {
 
     private static final String LAUNCHER = "/usr/bin/thalweg";
     private static final List<String> ENABLE = List.of("systemctl", "enable", "--now", "thalweg");
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Terminal terminal;
 
@@ -47,17 +50,14 @@ final class BrokerService {
         String failure;
         try {
             Process process = builder.start();
-            String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-            int exitCode = process.waitFor();
+            String output = awaitOutput(process, TIMEOUT);
+            int exitCode = process.exitValue();
             if (exitCode == 0) {
                 return output;
             }
             failure = "exited with " + exitCode + ":\n" + output.stripTrailing();
         } catch (IOException e) {
             failure = "failed: " + e.getMessage();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            failure = "was interrupted";
         }
         throw new CommandFailure(
                 ExitCode.FAILED,
@@ -65,5 +65,25 @@ final class BrokerService {
                 "the bundle is installed, but the broker was not started: `" + String.join(" ", command) + "` "
                         + failure,
                 remedy);
+    }
+
+    /** Waits for the process to exit. At the timeout, kills the process and its descendants. */
+    static String awaitOutput(Process process, Duration timeout) throws IOException {
+        try {
+            return new BoundedCall(timeout)
+                    .run(
+                            () -> {
+                                String output =
+                                        new String(process.getInputStream().readAllBytes(), UTF_8);
+                                process.onExit().join();
+                                return output;
+                            },
+                            () -> {});
+        } catch (IOException e) {
+            // On this thread, because the command is about to exit.
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.toHandle().destroyForcibly();
+            throw e;
+        }
     }
 }

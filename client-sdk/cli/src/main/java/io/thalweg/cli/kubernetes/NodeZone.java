@@ -4,6 +4,7 @@ import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Terminal;
+import io.thalweg.stream.deadline.BoundedCall;
 import io.thalweg.stream.tls.Pem;
 import java.io.IOException;
 import java.net.URI;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import javax.net.ssl.HttpsURLConnection;
@@ -114,7 +116,7 @@ public final class NodeZone implements Callable<Integer> {
         return context;
     }
 
-    private byte[] answer(HttpsURLConnection request) {
+    private byte[] exchange(HttpsURLConnection request) throws IOException {
         try {
             int status = request.getResponseCode();
             return switch (status) {
@@ -130,14 +132,20 @@ public final class NodeZone implements Callable<Integer> {
                             "bind it to a ClusterRole that may get nodes: docs/operations/kubernetes.md#zones");
                 default -> throw new IOException("HTTP status " + status);
             };
+        } finally {
+            request.disconnect();
+        }
+    }
+
+    private byte[] answer(HttpsURLConnection request) {
+        try {
+            return new BoundedCall(Duration.ofMillis(TIMEOUT_MILLIS)).run(() -> exchange(request), request::disconnect);
         } catch (IOException e) {
             throw new CommandFailure(
                     ExitCode.UNREACHABLE,
                     "NO_ZONE",
                     "request to " + server + " failed: " + e.getMessage(),
                     "check that network policies let this pod reach the API server, and that ca.crt is its CA");
-        } finally {
-            request.disconnect();
         }
     }
 }
