@@ -1,6 +1,7 @@
 package io.thalweg.cli.backup.store;
 
 import io.thalweg.cli.connection.Invocation;
+import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.FileFailure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,7 +85,13 @@ final class AwsProfile {
 
     @Nullable
     String region() {
-        return property("region").filter(region -> !region.isBlank()).orElse(null);
+        try {
+            return property("region").filter(region -> !region.isBlank()).orElse(null);
+        } catch (IllegalArgumentException | CommandFailure e) {
+            // The credentials come from elsewhere, or from a file that only our own parser accepts.
+            String named = inNamedFile.getOrDefault("REGION", "").strip();
+            return named.isEmpty() ? null : named;
+        }
     }
 
     AwsCredentialsProvider provider() {

@@ -41,13 +41,16 @@ final class S3Clients {
     private static final Duration THROTTLED_DELAY = Duration.ofMillis(500);
     private static final Duration MAX_DELAY = Duration.ofSeconds(20);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration READ_TIMEOUT = Duration.ofMinutes(1);
+
+    /** Only ends the read of a request that {@link BoundedHttpClient} has abandoned. */
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(90);
 
     private S3Clients() {}
 
     /** The client holds no threads or sockets of its own, so it need not be closed. */
-    static S3Client create(URI endpoint, String region, AwsCredentialsProvider credentials) {
-        return buildWithoutProfileFiles(builder(endpoint, region, credentials));
+    static S3Client create(URI endpoint, String region, AwsCredentialsProvider credentials, Duration timeout) {
+        return buildWithoutProfileFiles(builder(endpoint, region, credentials)
+                .httpClient(new BoundedHttpClient(UrlConnectionHttpClient.create(S3Clients::connect), timeout)));
     }
 
     /**
@@ -84,7 +87,6 @@ final class S3Clients {
                 .endpointOverride(accepted)
                 .region(Region.of(region))
                 .credentialsProvider(credentials)
-                .httpClient(UrlConnectionHttpClient.create(S3Clients::connect))
                 // Settings meant for other AWS tools would conflict with the endpoint, or query instance metadata.
                 .defaultsMode(DefaultsMode.STANDARD)
                 .fipsEnabled(false)

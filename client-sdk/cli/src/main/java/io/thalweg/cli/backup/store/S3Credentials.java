@@ -3,8 +3,10 @@ package io.thalweg.cli.backup.store;
 import io.thalweg.cli.connection.Invocation;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
+import io.thalweg.stream.deadline.BoundedCall;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,11 +27,12 @@ import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsPr
  * command reports why instead of continuing under another identity.
  *
  * @param provider renews temporary credentials before they expire
- * @param region the region of the profile, if the credentials come from the standard chain
+ * @param region the region of the profile, wherever the credentials come from
  */
 record S3Credentials(
         AwsCredentialsProvider provider, @Nullable String region) {
 
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String KEY = "AWS_ACCESS_KEY_ID";
     private static final String SECRET = "AWS_SECRET_ACCESS_KEY";
     private static final String NONE = "no S3 credentials: set " + KEY + " and " + SECRET + ", or use --s3-credentials";
@@ -41,14 +44,22 @@ record S3Credentials(
             if (key == null) {
                 throw new IllegalArgumentException(NONE);
             }
-            return new S3Credentials(StaticCredentialsProvider.create(key), null);
+            return new S3Credentials(StaticCredentialsProvider.create(key), profileRegion(invocation));
         }
         var profile = new AwsProfile(invocation, option == null ? null : Path.of(option));
         AwsCredentials key = accessKey(profile.inNamedFile());
         if (key != null && !profile.assumesRole()) {
-            return new S3Credentials(StaticCredentialsProvider.create(key), null);
+            return new S3Credentials(StaticCredentialsProvider.create(key), profile.region());
         }
         return new S3Credentials(chain(invocation, profile, option != null), profile.region());
+    }
+
+    private static @Nullable String profileRegion(Invocation invocation) {
+        try {
+            return new AwsProfile(invocation, null).region();
+        } catch (CommandFailure unreadable) {
+            return null; // A key in the environment works without the files.
+        }
     }
 
     private static AwsCredentialsProvider chain(Invocation invocation, AwsProfile profile, boolean onlyProfile) {
@@ -89,16 +100,19 @@ record S3Credentials(
 
     /** Resolves the credentials once now, so that a command fails before it begins its work. */
     private static AwsCredentialsProvider resolved(String source, Supplier<AwsCredentialsProvider> factory) {
-        AwsCredentialsProvider provider = from(source, factory);
-        from(source, provider::resolveCredentials);
-        return () -> from(source, provider::resolveCredentials);
+        AwsCredentialsProvider provider = from(source, factory, TIMEOUT);
+        from(source, provider::resolveCredentials, TIMEOUT);
+        return () -> from(source, provider::resolveCredentials, TIMEOUT);
     }
 
-    /** The SDK's providers fail with many types of unchecked exceptions. */
-    private static <T> T from(String source, Supplier<T> step) {
+    /**
+     * The SDK's providers fail with many types of unchecked exceptions. They have no deadline for a slow response or a
+     * {@code credential_process}, and no way to abort either.
+     */
+    static <T> T from(String source, Supplier<T> step, Duration timeout) {
         try {
-            return step.get();
-        } catch (RuntimeException e) {
+            return new BoundedCall(timeout).run(step::get, () -> {});
+        } catch (IOException | RuntimeException e) {
             Throwable cause = e.getCause();
             while (cause != null && !(cause instanceof IOException)) {
                 cause = cause.getCause();

@@ -35,7 +35,8 @@ public final class StoreOptions {
     @Option(
             names = "--s3-region",
             paramLabel = "NAME",
-            description = "the S3 region (default: AWS_REGION, AWS_DEFAULT_REGION, the AWS profile or us-east-1)")
+            description = "the S3 region to try first (default: AWS_REGION, AWS_DEFAULT_REGION,"
+                    + " the region in an AWS endpoint, the AWS profile or us-east-1)")
     private @Nullable String region;
 
     @Option(
@@ -69,6 +70,7 @@ public final class StoreOptions {
         }
         S3Credentials found = S3Credentials.find(Invocation.of(command), credentials);
         String signedRegion = first(region, "AWS_REGION", "AWS_DEFAULT_REGION")
+                .or(() -> S3Regions.ofEndpoint(url))
                 .orElse(Objects.requireNonNullElse(found.region(), "us-east-1"));
         return new S3Store(URI.create(url), signedRegion, found.provider(), name, root);
     }

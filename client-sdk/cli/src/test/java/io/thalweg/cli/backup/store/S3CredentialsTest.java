@@ -13,8 +13,10 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,6 +57,27 @@ final class S3CredentialsTest {
         assertThat(keyId(null)).isEqualTo("variable");
 
         assertThat(keyId(keyFile("option"))).isEqualTo("option");
+    }
+
+    @Test
+    void shouldTakeTheRegionOfTheProfileWithAKeyFromElsewhere() throws IOException {
+        write(".aws/config", "[default]\nregion = eu-west-3\n");
+
+        variables.put("AWS_SHARED_CREDENTIALS_FILE", keyFile("named"));
+        assertThat(find(null).region()).isEqualTo("eu-west-3");
+        variables.putAll(Map.of("AWS_ACCESS_KEY_ID", "variable", "AWS_SECRET_ACCESS_KEY", "s"));
+        assertThat(find(null).region()).isEqualTo("eu-west-3");
+        write(".aws/config", "malformed");
+        assertThat(find(null).region()).isNull();
+    }
+
+    @Test
+    void shouldGiveUpOnASourceThatHangs() {
+        var response = new CompletableFuture<String>();
+
+        assertThatThrownBy(() -> S3Credentials.from("the role", response::join, Duration.ofMillis(20)))
+                .hasMessageContaining("the role provides no credentials: timed out");
+        response.complete("");
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;
 import java.net.URI;
+import java.time.Duration;
 import java.time.Year;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 
 /** Against a loopback server that records the requests, or misbehaves. */
 final class S3StoreTest {
@@ -73,6 +75,67 @@ final class S3StoreTest {
         assertThat(headers.get(0).keySet())
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .noneMatch(name -> name.matches("expect|content-encoding|x-amz-(trailer|.*checksum.*)"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldGiveUpOnATransferThatStalls(boolean upload) {
+        // The handler leaves each exchange open: it reads no upload, and never completes a download.
+        server.createContext("/", exchange -> {
+            if (!upload) {
+                exchange.sendResponseHeaders(200, 2);
+                exchange.getResponseBody().write(1);
+                exchange.getResponseBody().flush();
+            }
+        });
+        server.start();
+        AwsCredentialsProvider counted = () -> AwsBasicCredentials.create("key" + requests.incrementAndGet(), "secret");
+        URI endpoint = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+        var store = new S3Store(endpoint, "r", counted, "bucket", "", Duration.ofMillis(100));
+
+        assertThatThrownBy(upload ? () -> store.put("a", new byte[8 << 20]) : () -> store.get("a"))
+                .isInstanceOf(CommandFailure.class)
+                .hasMessageContaining("timed out");
+        assertThat(requests).as("attempts").hasValue(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "<Message>wrong; expecting 'eu-west-1'</Message>"})
+    void shouldKeepSigningForTheRegionThatTheServerNames(String detail) {
+        S3Store store = storeAt(exchange -> {
+            if (detail.isEmpty()) {
+                exchange.getResponseHeaders().add("x-amz-bucket-region", "eu-west-1");
+            }
+            boolean right =
+                    exchange.getRequestHeaders().getFirst("Authorization").contains("/eu-west-1/");
+            respond(exchange, right ? 200 : 400, right ? "" : "<Error><Code>Malformed</Code>" + detail + "</Error>");
+        });
+
+        store.put("a", "1".getBytes(UTF_8));
+        store.put("b", "2".getBytes(UTF_8));
+
+        assertThat(bodies).containsExactly("1", "1", "2");
+    }
+
+    @Test
+    void shouldFindTheRegionInAnAwsEndpoint() {
+        assertThat(S3Regions.ofEndpoint("https://s3.eu-west-1.amazonaws.com")).hasValue("eu-west-1");
+        assertThat(S3Regions.ofEndpoint("https://s3-fips.dualstack.us-gov-west-1.amazonaws.com/"))
+                .hasValue("us-gov-west-1");
+        assertThat(S3Regions.ofEndpoint("https://s3.cn-north-1.amazonaws.com.cn:443"))
+                .hasValue("cn-north-1");
+        assertThat(S3Regions.ofEndpoint("https://s3.amazonaws.com")).isEmpty();
+    }
+
+    @Test
+    void shouldEndAListingThatRepeatsItsToken() {
+        S3Store store = storeAt(exchange -> respond(
+                exchange,
+                requests.get() < 5 ? 200 : 403,
+                "<ListBucketResult><IsTruncated>true</IsTruncated>"
+                        + "<NextContinuationToken>t</NextContinuationToken></ListBucketResult>"));
+
+        assertThatThrownBy(() -> store.list("")).hasMessageContaining("did not return a valid S3 response");
     }
 
     @ParameterizedTest

@@ -1,0 +1,116 @@
+package io.thalweg.cli.backup.store;
+
+import io.thalweg.stream.deadline.BoundedCall;
+import java.io.ByteArrayInputStream;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.SequenceInputStream;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Enumeration;
+import software.amazon.awssdk.http.AbortableInputStream;
+import software.amazon.awssdk.http.ExecutableHttpRequest;
+import software.amazon.awssdk.http.HttpExecuteRequest;
+import software.amazon.awssdk.http.HttpExecuteResponse;
+import software.amazon.awssdk.http.SdkHttpClient;
+
+/**
+ * Gives each HTTP request a deadline, from name resolution to the last byte of the response. The timeout restarts after
+ * each MiB, so a large object can cross a slow link. The SDK's own timeouts cannot end a blocked write to a TLS socket.
+ */
+record BoundedHttpClient(SdkHttpClient delegate, Duration timeout) implements SdkHttpClient {
+    private static final int RENEWAL_BYTES = 1 << 20;
+    private static final int CHUNK_BYTES = 64 << 10;
+
+    /** Has no I/O exception as its cause, which the SDK would retry as often as a failure that takes no time. */
+    static final class StalledException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    @Override
+    public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
+        var call = new BoundedCall(timeout);
+        HttpExecuteRequest.Builder metered = HttpExecuteRequest.builder().request(request.httpRequest());
+        request.contentStreamProvider()
+                .ifPresent(body -> metered.contentStreamProvider(() -> new RenewingStream(body.newStream(), call)));
+        ExecutableHttpRequest prepared = delegate.prepareRequest(metered.build());
+        return new ExecutableHttpRequest() {
+            @Override
+            public HttpExecuteResponse call() throws IOException {
+                try {
+                    return call.run(() -> buffered(prepared.call(), call), prepared::abort);
+                } catch (BoundedCall.DeadlineException e) {
+                    throw new StalledException();
+                }
+            }
+
+            @Override
+            public void abort() {
+                prepared.abort();
+            }
+        };
+    }
+
+    /** The returned body releases each chunk once it is read, so that the heap holds no further copy of the object. */
+    @SuppressWarnings("JdkObsolete") // SequenceInputStream requires an Enumeration.
+    private static HttpExecuteResponse buffered(HttpExecuteResponse response, BoundedCall call) throws IOException {
+        if (response.responseBody().isEmpty()) {
+            return response;
+        }
+        var chunks = new ArrayDeque<InputStream>();
+        try (var body = new RenewingStream(response.responseBody().get(), call)) {
+            byte[] chunk;
+            do {
+                chunk = body.readNBytes(CHUNK_BYTES);
+                chunks.add(new ByteArrayInputStream(chunk));
+            } while (chunk.length == CHUNK_BYTES);
+        }
+        var content = new SequenceInputStream(new Enumeration<InputStream>() {
+            @Override
+            public boolean hasMoreElements() {
+                return !chunks.isEmpty();
+            }
+
+            @Override
+            public InputStream nextElement() {
+                return chunks.remove();
+            }
+        });
+        return HttpExecuteResponse.builder()
+                .response(response.httpResponse())
+                .responseBody(AbortableInputStream.create(content))
+                .build();
+    }
+
+    @Override
+    public void close() {
+        delegate.close();
+    }
+
+    /** Renews the deadline after each MiB, and ends an abandoned transfer that resumes. */
+    private static final class RenewingStream extends FilterInputStream {
+        private final BoundedCall call;
+        private int bytesSinceRenewal;
+
+        RenewingStream(InputStream in, BoundedCall call) {
+            super(in);
+            this.call = call;
+        }
+
+        @Override
+        public int read(byte[] buffer, int offset, int length) throws IOException {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new InterruptedIOException();
+            }
+            int count = in.read(buffer, offset, length);
+            bytesSinceRenewal += Math.max(count, 0);
+            if (bytesSinceRenewal >= RENEWAL_BYTES) {
+                bytesSinceRenewal = 0;
+                call.renew();
+            }
+            return count;
+        }
+    }
+}
