@@ -149,6 +149,8 @@ console:
 backup:
   enabled: false
   schedule: 0 3 * * *
+  # A Job fails after this time (23 hours), so that a stuck pod does not block later backups.
+  activeDeadlineSeconds: 82800
   # Set one of these: an existing PersistentVolumeClaim, or s3://BUCKET/PREFIX.
   claimName: ""
   s3Url: ""

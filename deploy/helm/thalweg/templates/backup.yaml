@@ -35,6 +35,8 @@ spec:
   concurrencyPolicy: Forbid
   jobTemplate:
     spec:
+      {{- /* With --reuse-values, a release of an older chart lacks the value. */}}
+      activeDeadlineSeconds: {{ $backup.activeDeadlineSeconds | default 82800 | int }}
       backoffLimit: 2
       template:
         metadata:

@@ -70,6 +70,15 @@ final class ChartOptionsTest {
     }
 
     @Test
+    void shouldEndABackupJobBeforeTheNextIsDue() throws Exception {
+        JsonNode job = render(Overlays.onPage(PAGE, "s3Url"))
+                .object("CronJob", "thalweg-backup")
+                .at("/spec/jobTemplate/spec");
+
+        assertThat(job.path("activeDeadlineSeconds").asInt()).isEqualTo(23 * 3600);
+    }
+
+    @Test
     void shouldSecureTheClusterWithAnExistingSecret() throws Exception {
         RenderedOverlay release = render(Overlays.onPage(PAGE, "secretName"));
         var security = release.settings(1).security();
