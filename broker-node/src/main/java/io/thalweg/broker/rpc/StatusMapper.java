@@ -41,7 +41,9 @@ public final class StatusMapper {
 
     private static Map<String, String> details(Failure failure) {
         Map<String, String> details = new TreeMap<>();
-        failure.details().forEach((name, value) -> details.put(name, shortened(value, MOST_DETAIL_CHARS)));
+        failure.details()
+                .forEach((name, value) -> details.put(
+                        name, FailedPartitions.isSentWhole(name, value) ? value : shortened(value, MOST_DETAIL_CHARS)));
         return details;
     }
 

@@ -1,5 +1,6 @@
 package io.thalweg.broker.rpc.produce;
 
+import io.thalweg.broker.rpc.FailedPartitions;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.Replies;
@@ -14,7 +15,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.stream.Collectors;
 
 /** Combines the outcomes of the batches that the records of one request were split into. */
 final class SplitOutcome {
@@ -65,11 +65,7 @@ final class SplitOutcome {
                 ErrorReason.ERROR_REASON_PARTIALLY_STORED,
                 "The records for " + stored.size() + " of " + (stored.size() + failed.size())
                         + " partitions were stored. " + first.message(),
-                Map.of(
-                        "cause",
-                        StatusMapper.name(first.reason()),
-                        "failedPartitions",
-                        failed.keySet().stream().map(String::valueOf).collect(Collectors.joining(","))));
+                FailedPartitions.details(StatusMapper.name(first.reason()), failed.keySet()));
     }
 
     private static boolean isIndefinite(Failure failure) {
