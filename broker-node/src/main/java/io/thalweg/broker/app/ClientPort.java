@@ -5,6 +5,7 @@ import io.grpc.Server;
 import io.grpc.ServerInterceptor;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;
+import io.grpc.protobuf.services.ProtoReflectionService;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.thalweg.broker.app.security.NodeSecurity;
 import io.thalweg.broker.kafka.socket.KafkaPort;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -34,6 +36,7 @@ final class ClientPort {
     private final Map<Server, ConnectionBound> connections = new ConcurrentHashMap<>();
     private final ServingGate gate = new ServingGate();
     private final HealthStatusManager health = new HealthStatusManager();
+    private final Set<String> serviceNames = ConcurrentHashMap.newKeySet();
     private final EventLoops loops;
     private final ClientServices services;
     private final NodeSecurity security;
@@ -52,7 +55,14 @@ final class ClientPort {
     void bind(String listener, GrpcPorts.Port port) throws IOException {
         List<BindableService> all = new ArrayList<>(services.forClients(listener));
         all.addAll(security.services());
+        for (BindableService service : all) {
+            String name = service.bindService().getServiceDescriptor().getName();
+            if (serviceNames.add(name)) {
+                health.setStatus(name, ServingStatus.NOT_SERVING);
+            }
+        }
         all.add(health.getHealthService());
+        all.add(reflectionV1Alpha());
         all.add(ProtoReflectionServiceV1.newInstance());
         List<ServerInterceptor> interceptors =
                 new ArrayList<>(List.of(new CallMeter(services.listener(), nanos), gate, new CallerAddress()));
@@ -60,6 +70,11 @@ final class ClientPort {
         Server server = GrpcPorts.open(port, loops, all, interceptors);
         connections.put(server, port.connections());
         servers.put(listener, server);
+    }
+
+    @SuppressWarnings("deprecation") // Some clients request only this version.
+    private static BindableService reflectionV1Alpha() {
+        return ProtoReflectionService.newInstance();
     }
 
     void add(KafkaPort port) {
@@ -82,6 +97,7 @@ final class ClientPort {
             kafka.open();
         }
         health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.SERVING);
+        serviceNames.forEach(name -> health.setStatus(name, ServingStatus.SERVING));
     }
 
     /** Closes all client connections without waiting. The ports stay open. */

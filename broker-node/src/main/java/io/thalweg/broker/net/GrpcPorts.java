@@ -1,6 +1,8 @@
 package io.thalweg.broker.net;
 
 import io.grpc.BindableService;
+import io.grpc.Decompressor;
+import io.grpc.DecompressorRegistry;
 import io.grpc.Server;
 import io.grpc.ServerInterceptor;
 import io.grpc.netty.NettyServerBuilder;
@@ -9,12 +11,14 @@ import io.thalweg.broker.config.HostPort;
 import io.thalweg.broker.net.tls.TlsAcceptor;
 import io.thalweg.stream.StreamPort;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,10 +107,25 @@ public final class GrpcPorts {
                 .addStreamTracerFactory(unfinished);
         if (clients != null) {
             builder.addStreamTracerFactory(clients);
+            builder.decompressorRegistry(
+                    DecompressorRegistry.getDefaultInstance().with(new Deflate(), true));
         }
         services.forEach(builder::addService);
         lastFirst.forEach(builder::intercept);
         return builder.build().start();
+    }
+
+    /** The clients that build on gRPC's C core offer it besides gzip. gRPC limits the decompressed size. */
+    private static final class Deflate implements Decompressor {
+        @Override
+        public String getMessageEncoding() {
+            return "deflate";
+        }
+
+        @Override
+        public InputStream decompress(InputStream compressed) {
+            return new InflaterInputStream(compressed);
+        }
     }
 
     /** Returns the socket address of a bind setting; {@code *} is every address. */

@@ -5,7 +5,16 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.ByteString;
 import com.google.rpc.ErrorInfo;
+import io.grpc.CallOptions;
+import io.grpc.Compressor;
+import io.grpc.CompressorRegistry;
 import io.grpc.StatusRuntimeException;
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
+import io.grpc.health.v1.HealthGrpc;
+import io.grpc.reflection.v1.ServerReflectionGrpc;
+import io.grpc.reflection.v1.ServerReflectionRequest;
+import io.grpc.stub.ClientCalls;
 import io.thalweg.broker.config.ServerSettings;
 import io.thalweg.broker.config.SettingsException;
 import io.thalweg.proto.v1.CreateTopicRequest;
@@ -16,9 +25,11 @@ import io.thalweg.proto.v1.InitProducerRequest;
 import io.thalweg.proto.v1.ListOffsetsRequest;
 import io.thalweg.proto.v1.MetadataUpdate;
 import io.thalweg.proto.v1.ProduceRequest;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,6 +85,57 @@ class SingleBrokerIT {
         assertThat(created.getWarningsList()).isNotEmpty();
         assertThat(client.values(topic, 0, 0)).containsExactly("a", "b", "d");
         assertThat(client.values(topic, 1, 0)).containsExactly("c");
+    }
+
+    @Test
+    void shouldReportTheHealthOfANamedService() {
+        var request = HealthCheckRequest.newBuilder()
+                .setService("thalweg.v1.QueueService")
+                .build();
+
+        assertThat(HealthGrpc.newBlockingStub(cluster.channel(1)).check(request).getStatus())
+                .isEqualTo(ServingStatus.SERVING);
+    }
+
+    @Test
+    void shouldServeReflectionV1Alpha() {
+        // Both versions have the same messages.
+        var method = ServerReflectionGrpc.getServerReflectionInfoMethod().toBuilder()
+                .setFullMethodName("grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo")
+                .build();
+
+        var response = ClientCalls.blockingUnaryCall(
+                cluster.channel(1),
+                method,
+                CallOptions.DEFAULT,
+                ServerReflectionRequest.newBuilder().setListServices("").build());
+
+        assertThat(response.getListServicesResponse().getServiceList())
+                .anyMatch(service -> service.getName().equals("thalweg.v1.QueueService"));
+    }
+
+    @Test
+    void shouldAcceptARequestCompressedWithDeflate() {
+        CompressorRegistry.getDefaultInstance().register(new Compressor() {
+            @Override
+            public String getMessageEncoding() {
+                return "deflate";
+            }
+
+            @Override
+            public OutputStream compress(OutputStream out) {
+                return new DeflaterOutputStream(out);
+            }
+        });
+        var request = HealthCheckRequest.newBuilder()
+                .setService("thalweg.v1.ProduceService")
+                .build();
+
+        var response = HealthGrpc.newBlockingStub(cluster.channel(1))
+                .withCompression("deflate")
+                .check(request);
+
+        assertThat(response.getStatus()).isEqualTo(ServingStatus.SERVING);
     }
 
     @Test
