@@ -35,8 +35,23 @@ final class RaftTuning {
 
     private RaftTuning() {}
 
+    /** Ratis would split a path at its commas, and expand variables in it. A voter has only one storage directory. */
+    private static final class LiteralPaths extends RaftProperties {
+        @Override
+        public File getFile(String name, File defaultValue) {
+            String path = getRaw(name);
+            return path == null ? defaultValue : new File(path);
+        }
+
+        @Override
+        public List<File> getFiles(String name, List<File> defaultValue) {
+            String path = getRaw(name);
+            return path == null ? defaultValue : List.of(new File(path));
+        }
+    }
+
     static RaftProperties properties(ConsensusSettings settings) {
-        RaftProperties properties = new RaftProperties();
+        RaftProperties properties = new LiteralPaths();
         RaftServerConfigKeys.setStorageDir(
                 properties, List.of(settings.directory().toFile()));
         File removed = settings.directory()

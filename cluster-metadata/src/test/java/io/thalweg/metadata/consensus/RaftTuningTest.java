@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.thalweg.harness.Slow;
+import io.thalweg.metadata.command.Command;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.server.RaftServerConfigKeys;
@@ -30,6 +34,22 @@ final class RaftTuningTest {
         refuses(properties -> RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, -1));
         refuses(properties ->
                 RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf("1MB")));
+    }
+
+    @Test
+    @Slow
+    void shouldKeepTheLogInADirectoryWithACommaAndAVariableInItsName() throws IOException {
+        Path data = Files.createDirectory(directory.resolve("Acme, Inc ${user.name}"));
+        try (RaftVoters voters = RaftVoters.started(data, 1)) {
+            long index = voters.apply(new Command.Tick(1_000, List.of())).index();
+
+            voters.kill(1);
+            voters.start(1);
+
+            voters.awaitEqualImages(index);
+            assertThat(voters.voter(1).applied().image().timeMillis()).isEqualTo(1_000);
+        }
+        assertThat(directory.toFile().listFiles()).containsExactly(data.toFile());
     }
 
     private void refuses(Consumer<RaftProperties> change) throws IOException {
