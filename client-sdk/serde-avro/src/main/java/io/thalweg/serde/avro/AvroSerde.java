@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
@@ -22,10 +23,14 @@ import org.apache.avro.message.MissingSchemaException;
 import org.apache.avro.message.SchemaStore;
 import org.apache.avro.specific.SpecificData;
 import org.apache.avro.specific.SpecificRecord;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A serde for records of one schema, in Avro's single-object encoding. Each value starts with the fingerprint of its
- * writer schema, so a value of another version is either resolved or rejected, but never misread. Thread-safe.
+ * writer schema, so a value of another version is either resolved or rejected. Thread-safe.
+ *
+ * <p>The fingerprint omits logical types. A version that differs only in those, such as in the scale of a decimal, is
+ * detected only if {@code alsoReading} supplies it.
  *
  * @param <T> type of the records
  */
@@ -36,6 +41,7 @@ public final class AvroSerde<T extends IndexedRecord> implements Serde<T> {
     private final Map<Long, Schema> versions = new ConcurrentHashMap<>();
     private final GenericData model;
     private final Schema schema;
+    private final long ownFingerprint;
     private final SchemaStore writers;
     private final BinaryMessageEncoder<T> encoder;
     private final BinaryMessageDecoder<T> decoder;
@@ -46,7 +52,7 @@ public final class AvroSerde<T extends IndexedRecord> implements Serde<T> {
         this.writers = writers;
         this.encoder = new BinaryMessageEncoder<>(model, schema);
         this.decoder = new BinaryMessageDecoder<>(model, schema, versions::get);
-        versions.put(SchemaNormalization.parsingFingerprint64(schema), schema);
+        this.ownFingerprint = SchemaNormalization.parsingFingerprint64(schema);
     }
 
     /**
@@ -73,7 +79,8 @@ public final class AvroSerde<T extends IndexedRecord> implements Serde<T> {
     /**
      * Returns a serde that also reads values written with this older or newer schema.
      *
-     * @throws IllegalArgumentException if the writer schema is incompatible with this serde's schema
+     * @throws IllegalArgumentException if the writer schema is incompatible with this serde's schema, or gives a field
+     *     another logical type
      */
     public AvroSerde<T> alsoReading(Schema writer) {
         List<Incompatibility> faults = SchemaCompatibility.checkReaderWriterCompatibility(schema, writer)
@@ -85,6 +92,7 @@ public final class AvroSerde<T extends IndexedRecord> implements Serde<T> {
                             .map(fault -> fault.getType() + " " + fault.getMessage())
                             .toList());
         }
+        LogicalTypeCheck.require(schema, writer);
         var store = new SchemaStore.Cache();
         store.addSchema(writer);
         return alsoReading(store);
@@ -137,10 +145,27 @@ public final class AvroSerde<T extends IndexedRecord> implements Serde<T> {
         }
         long fingerprint = header.getLong();
         Schema known = versions.get(fingerprint);
-        Schema writer = known != null ? known : writers.findByFingerprint(fingerprint);
+        Schema writer = known != null ? known : lookUp(fingerprint);
         if (writer != null) {
-            versions.putIfAbsent(fingerprint, writer);
             LengthCheck.require(writer, value, HEADER_BYTES);
+        }
+    }
+
+    private @Nullable Schema lookUp(long fingerprint) {
+        Schema writer = fingerprint == ownFingerprint ? storedOwnVersion() : writers.findByFingerprint(fingerprint);
+        if (writer != null) {
+            LogicalTypeCheck.require(schema, writer);
+            versions.putIfAbsent(fingerprint, writer);
+        }
+        return writer;
+    }
+
+    /** The store may have other logical types under the same fingerprint. */
+    private Schema storedOwnVersion() {
+        try {
+            return Objects.requireNonNullElse(writers.findByFingerprint(ownFingerprint), schema);
+        } catch (RuntimeException e) {
+            return schema; // Values of the serde's own schema stay readable without the store.
         }
     }
 }

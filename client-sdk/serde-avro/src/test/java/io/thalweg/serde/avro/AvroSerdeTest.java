@@ -36,6 +36,62 @@ final class AvroSerdeTest {
     }
 
     @Test
+    void shouldRejectAChangedLogicalTypeAtAnyDepth() {
+        String nested = "['null',{'type':'array','items':{'type':'map','values':@}}]";
+        for (String shape : List.of("@", "['null','Product',@]", nested)) {
+            for (List<String> change : List.of(
+                    List.of(decimal(9, 2), decimal(9, 4)),
+                    List.of(time("millis"), time("micros")),
+                    List.of("'int'", time("millis")))) {
+                Schema before = product("old", shape.replace("@", change.get(0)));
+                var serde = AvroSerde.of(product("renamed", shape.replace("@", change.get(1))));
+
+                assertThatThrownBy(() -> serde.alsoReading(before)).hasMessageContaining("Product.renamed was written");
+            }
+        }
+    }
+
+    @Test
+    void shouldRejectAChangedLogicalTypeFromAStore() {
+        Schema before = product("old", time("millis"));
+        byte[] value = AvroSerde.of(before)
+                .serialize("t", new GenericRecordBuilder(before).set("old", 1L).build());
+        for (String type : List.of(time("micros"), "['null'," + time("micros") + "]")) {
+            var serde = AvroSerde.of(product("old", type)).alsoReading(fingerprint -> before);
+
+            assertThatThrownBy(() -> serde.deserialize("t", ByteBuffer.wrap(value)))
+                    .hasMessageContaining("misread");
+        }
+    }
+
+    @Test
+    void shouldReadADecimalWithAHigherPrecision() {
+        Schema before = product("old", decimal(9, 2));
+        ByteBuffer digits = ByteBuffer.wrap(new byte[] {7});
+        byte[] value = AvroSerde.of(before)
+                .serialize(
+                        "t", new GenericRecordBuilder(before).set("old", digits).build());
+
+        var serde = AvroSerde.of(product("old", decimal(12, 2))).alsoReading(before);
+
+        assertThat(serde.deserialize("t", ByteBuffer.wrap(value)).get("old")).isEqualTo(digits);
+    }
+
+    private static Schema product(String field, String type) {
+        String json = "{'type':'record','name':'Product','fields':[{'name':'%s','aliases':['%s'],'type':%s}]}"
+                .formatted(field, field.equals("old") ? "older" : "old", type);
+        return new Schema.Parser().parse(json.replace('\'', '"'));
+    }
+
+    private static String decimal(int precision, int scale) {
+        return "{'type':'bytes','logicalType':'decimal','precision':" + precision + ",'scale':" + scale + "}";
+    }
+
+    private static String time(String unit) {
+        return "{'type':'long','logicalType':'timestamp-" + unit + "'}";
+    }
+
+    @Test
     void shouldResolveEachVersionThatItWasGiven() {
         Schema third = order().requiredInt("cents").endRecord();
 
