@@ -23,9 +23,6 @@ final class ListenerAnnotations {
 
     /** @throws IllegalArgumentException if the class has an annotation that cannot become a listener */
     Map<Method, List<ThalwegListener>> of(Class<?> type) {
-        if (type.getName().startsWith("org.springframework.")) {
-            return Map.of();
-        }
         Map<Method, List<ThalwegListener>> methods = cache.get(type);
         if (methods == null) {
             methods = find(type);

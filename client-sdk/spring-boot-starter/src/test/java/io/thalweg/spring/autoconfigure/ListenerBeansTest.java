@@ -23,6 +23,7 @@ import org.springframework.context.annotation.Scope;
 import org.springframework.context.annotation.ScopedProxyMode;
 import org.springframework.core.annotation.AliasFor;
 import org.springframework.messaging.handler.annotation.Header;
+import org.springframework.samples.SampleVisits;
 
 /** Each kind of bean and method gets its listeners, or fails with the reason. */
 final class ListenerBeansTest {
@@ -95,6 +96,11 @@ final class ListenerBeansTest {
     void shouldCreateALazyBeanWhoseTypeShowsItsListener() {
         lazy().withBean("billing", CardBilling.class)
                 .run(context -> assertThat(started(context)).containsExactly("billing.bill"));
+    }
+
+    @Test
+    void shouldFindAListenerInAPackageOfSpring() {
+        assertThat(new ListenerAnnotations().of(SampleVisits.class)).hasSize(1);
     }
 
     @Test
