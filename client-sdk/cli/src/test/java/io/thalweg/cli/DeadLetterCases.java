@@ -14,6 +14,7 @@ import io.thalweg.client.api.listener.DeadLetter;
 import io.thalweg.client.api.listener.Listener;
 import io.thalweg.client.api.listener.ListenerBuilder;
 import io.thalweg.client.api.listener.Retry;
+import io.thalweg.client.api.producer.Compression;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.serde.Serdes;
@@ -82,6 +83,31 @@ interface DeadLetterCases {
             assertThat(shipped).containsExactly("c[shop=north]", "a[shop=north]", "d[shop=north]", "end[]");
             assertThat(audited).hasSize(5);
         }
+    }
+
+    @Test
+    default void shouldRedeliverInOrderARecordThatFitsOnlyWhenCompressed() {
+        run("topic create packed --config max.message.bytes=10000").ended(0);
+        List<String> values = List.of("before", "line".repeat(10_000), "after");
+        try (ThalwegClient client = ThalwegClient.connect(bootstrap())) {
+            var producer = client.producer(Serdes.string(), Serdes.string())
+                    .compression(Compression.ZSTD)
+                    .build();
+            storeLetters(
+                    client,
+                    "packed.dead",
+                    values.stream()
+                            .map(value -> record(
+                                    "packed",
+                                    producer.sendAndWait(ProducerRecord.of("packed", "k", value))
+                                            .offset(),
+                                    value))
+                            .toList());
+        }
+
+        run("dead-letter redeliver packed.dead --yes").ended(0, "3 sent back");
+
+        assertThat(run("consume packed --from 3 --until-end").ended(0).out()).containsSubsequence(values);
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.thalweg.cli.deadletter.LetterResolver;
 import io.thalweg.cli.deadletter.LetterSelection;
 import io.thalweg.cli.deadletter.PartitionReader;
 import io.thalweg.cli.deadletter.RedeliveryCheck;
+import io.thalweg.cli.deadletter.RedeliveryProducer;
 import io.thalweg.cli.deadletter.ResolveReport;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.consumer.ConsumerRecord;
@@ -115,10 +116,9 @@ final class DeadLetterWork {
         String to = order.getTo().isEmpty() ? null : order.getTo();
         PartitionReader reader = reader(client);
         try (var log = new LetterLog(client, reader, ClientWork.topic(order.getTopic()));
-                var producer = client.producer(Serdes.bytes(), Serdes.bytes())
+                var producer = new RedeliveryProducer(client.producer(Serdes.bytes(), Serdes.bytes())
                         .bufferMemory(PRODUCER_BYTES)
-                        .deliveryTimeout(ConsoleProvider.REQUEST_TIMEOUT)
-                        .build()) {
+                        .deliveryTimeout(ConsoleProvider.REQUEST_TIMEOUT))) {
             var selection = new LetterSelection(
                     order.getLettersList().stream().map(DeadLetterWork::id).collect(Collectors.toSet()),
                     filter(order.getGroup(), order.getError()),

@@ -89,9 +89,8 @@ abstract class DeadLetterResolve implements Callable<Integer> {
                 var letters = ConsumerReader.forRanges(client, cluster.requestTimeout());
                 var originals = ConsumerReader.forSingleRecords(client, cluster.requestTimeout());
                 var log = new LetterLog(client, letters, topic);
-                var producer = client.producer(Serdes.bytes(), Serdes.bytes())
-                        .deliveryTimeout(cluster.deliveryTimeout())
-                        .build()) {
+                var producer = new RedeliveryProducer(
+                        client.producer(Serdes.bytes(), Serdes.bytes()).deliveryTimeout(cluster.deliveryTimeout()))) {
             var resolver = new LetterResolver(
                     log,
                     new LetterSelection(ids, options.filter(), destination(), log.ends()),

@@ -10,7 +10,6 @@ import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.listener.DeadLetter;
-import io.thalweg.client.api.producer.Producer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -32,7 +31,7 @@ public final class LetterResolver {
     private final @Nullable Sender sender;
 
     /** What a redelivery needs in addition to a discard. */
-    public record Sender(RedeliveryCheck check, Producer<byte[], byte[]> producer) {}
+    public record Sender(RedeliveryCheck check, RedeliveryProducer producer) {}
 
     /** @param sender null to discard the letters */
     public LetterResolver(LetterLog log, LetterSelection selection, @Nullable Sender sender) {
@@ -118,7 +117,7 @@ public final class LetterResolver {
                 outcomes.put(
                         letter,
                         sender != null && verdict instanceof Allowed allowed
-                                ? sender.producer().send(allowed.record())
+                                ? sender.producer().send(allowed.record(), allowed.maxMessageBytes())
                                 : CompletableFuture.allOf());
             }
         }

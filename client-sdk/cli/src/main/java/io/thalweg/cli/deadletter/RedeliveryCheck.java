@@ -31,7 +31,7 @@ public final class RedeliveryCheck {
 
     sealed interface Verdict {}
 
-    record Allowed(ProducerRecord<byte[], byte[]> record) implements Verdict {}
+    record Allowed(ProducerRecord<byte[], byte[]> record, long maxMessageBytes) implements Verdict {}
 
     /** The reason is a stable code for scripts. */
     public record Rejected(String reason, String message, String remedy) implements Verdict {}
@@ -81,13 +81,14 @@ public final class RedeliveryCheck {
                     "topic " + name + " is compacted, so the record would replace the current value of its key",
                     "produce the key's current value again if the group still needs it, then discard the letter");
         }
+        long maxBytes = Long.parseLong(topic.config().getOrDefault("max.message.bytes", "0"));
         if (name.equals(namedTopic) && !letter.isReference()) {
-            return new Allowed(letter.redelivery());
+            return new Allowed(letter.redelivery(), maxBytes);
         }
         return originals
                 .at(letter.source(), letter.sourceOffset())
                 .filter(letter::isLetterOf)
-                .<Verdict>map(original -> new Allowed(letter.redelivery(original)))
+                .<Verdict>map(original -> new Allowed(letter.redelivery(original), maxBytes))
                 .orElseGet(() -> withoutOriginal(letter));
     }
 
