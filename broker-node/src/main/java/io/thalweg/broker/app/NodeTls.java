@@ -16,7 +16,6 @@ import io.thalweg.stream.tls.TlsFileException;
 import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Executor;
@@ -44,14 +43,8 @@ final class NodeTls {
         if (tls == null) {
             return new NodeTls(null);
         }
-        List<String> peerHosts = new ArrayList<>();
-        peerHosts.add(settings.listeners().peer().advertised().host());
-        settings.quorum().voter(settings.node().broker()).ifPresent(voter -> peerHosts.add(voter.host()));
-        List<String> clientHosts = settings.listeners().forClients().stream()
-                .map(listener -> listener.advertised().host())
-                .toList();
         try {
-            return new NodeTls(new BrokerTls(tls, clientHosts, peerHosts, Instant.now()));
+            return new NodeTls(new BrokerTls(tls, settings.clientHosts(), settings.peerHosts(), Instant.now()));
         } catch (TlsFileException e) {
             throw new StartRefusal("Cannot use the TLS files of this broker", e.why(), e.remedy());
         }

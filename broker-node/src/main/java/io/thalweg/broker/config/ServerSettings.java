@@ -2,6 +2,7 @@ package io.thalweg.broker.config;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -86,5 +87,20 @@ public record ServerSettings(
                 .map(entry -> entry.getKey() + "=" + entry.getValue())
                 .toList();
         return load(null, Map.of(), assignments);
+    }
+
+    /** The hosts at which clients reach this broker. */
+    public List<String> clientHosts() {
+        return listeners().forClients().stream()
+                .map(listener -> listener.advertised().host())
+                .toList();
+    }
+
+    /** The hosts at which other brokers reach this broker. */
+    public List<String> peerHosts() {
+        List<String> hosts =
+                new ArrayList<>(List.of(listeners().peer().advertised().host()));
+        quorum().voter(node().broker()).ifPresent(voter -> hosts.add(voter.host()));
+        return hosts;
     }
 }

@@ -12,6 +12,7 @@ import io.thalweg.client.api.security.Profile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -67,6 +68,38 @@ final class BundleCommandsTest {
                     .hasSameTextualContentAs(etc.resolve("admin.secret"));
         }
         assertThat(home.resolve(".thalweg/profiles/current")).doesNotExist();
+    }
+
+    @Test
+    void shouldNotInstallOrRenewWithoutAnAdvertisedName() throws IOException {
+        shell.ok(INIT + HOSTS);
+        install("c/b1.example.zip").ended(0);
+        Files.writeString(
+                etc.resolve("server.properties"),
+                "listener.external.bind=0.0.0.0:7403\nlistener.external.advertised=out.example:443\n",
+                StandardOpenOption.APPEND);
+        Map<Path, String> before = files("host");
+
+        install("c/b1.example.zip").ended(4, "--alt-name out.example");
+        shell.ok("cluster bundle --dir ~/c b1.example");
+        install("c/b1.example.zip --renew --drop-names").ended(4, "--alt-name out.example");
+        assertThat(files("host")).isEqualTo(before);
+
+        shell.ok("cluster bundle --dir ~/c b1.example --alt-name out.example");
+        shell.ok("cluster bundle --dir ~/c b1.example");
+        install("c/b1.example.zip --renew").ended(0, "renewed");
+    }
+
+    @Test
+    void shouldDropANameOnlyOnRequest() throws IOException {
+        shell.ok(INIT + "b1.example --alt-name bootstrap.example --set listener.external.bind=0.0.0.0:7403"
+                + " --set listener.external.advertised=out.example:443");
+        install("c/b1.example.zip").ended(0);
+        Files.delete(home.resolve("c/cluster.names"));
+        shell.ok("cluster bundle --dir ~/c b1.example");
+
+        install("c/b1.example.zip --renew").ended(4, "does not cover bootstrap.example, which");
+        install("c/b1.example.zip --renew --drop-names").ended(0, "renewed");
     }
 
     @Test

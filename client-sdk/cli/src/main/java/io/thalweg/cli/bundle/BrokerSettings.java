@@ -5,6 +5,7 @@ import io.thalweg.broker.config.SettingsException;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,16 @@ final class BrokerSettings {
         } catch (SettingsException e) {
             throw failure(e);
         }
+    }
+
+    /** The hosts that {@code tls.certificate} must cover for the broker to start. */
+    static List<String> certifiedHosts(ServerSettings settings) {
+        List<String> hosts = new ArrayList<>(settings.clientHosts());
+        var tls = settings.security().tls();
+        if (tls != null && tls.peer().certificate().equals(tls.client().certificate())) {
+            hosts.addAll(settings.peerHosts());
+        }
+        return hosts;
     }
 
     /** Formats the settings as a properties file, sorted by key. */

@@ -2,6 +2,7 @@ package io.thalweg.cli.bundle;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.thalweg.broker.net.certificate.CertificateNames;
 import io.thalweg.cli.secret.PrivateFiles;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
@@ -78,9 +79,7 @@ final class Bundle {
     private void requireValidCertificate(Path file) {
         X509Certificate certificate;
         try {
-            certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
-                    .generateCertificate(
-                            new ByteArrayInputStream(text(CERTIFICATE).getBytes(UTF_8)));
+            certificate = parse(text(CERTIFICATE));
         } catch (CertificateException e) {
             throw damaged(file, CERTIFICATE + " is not a certificate");
         }
@@ -95,6 +94,20 @@ final class Bundle {
                             + certificate.getNotAfter().toInstant(),
                     "check the clock of this host, or write a new bundle with `thalweg cluster bundle`");
         }
+    }
+
+    /** The names in a PEM certificate; none if it is damaged. */
+    static CertificateNames namesIn(String pem) {
+        try {
+            return CertificateNames.of(parse(pem));
+        } catch (CertificateException e) {
+            return new CertificateNames(List.of(), List.of(), List.of());
+        }
+    }
+
+    private static X509Certificate parse(String pem) throws CertificateException {
+        return (X509Certificate) CertificateFactory.getInstance("X.509")
+                .generateCertificate(new ByteArrayInputStream(pem.getBytes(UTF_8)));
     }
 
     /** Writes or replaces the file, which only its owner can read. */

@@ -1,11 +1,13 @@
 package io.thalweg.cli.bundle;
 
 import io.thalweg.cli.bundle.ClusterPlan.Broker;
+import io.thalweg.cli.cert.HostConverter;
 import io.thalweg.cli.option.LifetimeConverter;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Table;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
@@ -23,6 +25,18 @@ final class BundleOptions {
             converter = LifetimeConverter.class,
             description = "validity period of the broker certificates (default: 365d)")
     private Duration lifetime = Duration.ofDays(365);
+
+    @Option(
+            names = "--alt-name",
+            paramLabel = "HOST",
+            split = ",",
+            converter = HostConverter.class,
+            description = "another DNS name or IP address for the certificate, which later bundles keep; repeatable")
+    private List<String> altNames = new ArrayList<>();
+
+    List<String> altNames() {
+        return altNames;
+    }
 
     ClusterDirectory directory() {
         return new ClusterDirectory(directory);

@@ -52,7 +52,7 @@ final class ClusterBundle implements Callable<Integer> {
         ClusterDirectory directory = options.directory();
         ClusterPlan plan = directory.plan();
         Broker broker = add ? added(directory.brokers()) : existing(directory.brokers());
-        directory.writeBundle(plan, broker, options.lifetime());
+        directory.writeBundle(plan, broker, options.lifetime(), options.altNames());
         output.print(
                 terminal,
                 () -> options.json(broker),

@@ -30,11 +30,14 @@ import java.util.stream.Stream;
  * admin.properties        a profile with relative paths
  * cluster.properties      the settings of all brokers
  * hosts/HOST.properties   the id, address and rack of each broker
+ * cluster.names           further names for all certificates, one per line; optional
+ * hosts/HOST.names        the same for one broker
  * HOST.zip                the bundles, which can be written again from the other files
  * </pre>
  */
 record ClusterDirectory(Path path) {
     private static final String SHARED_SETTINGS = "cluster.properties";
+    private static final String SHARED_NAMES = "cluster.names";
     private static final String HOSTS = "hosts";
     private static final String SUFFIX = ".properties";
     private static final Duration CA_LIFETIME = Duration.ofDays(3650);
@@ -45,13 +48,14 @@ record ClusterDirectory(Path path) {
     }
 
     /** Creates the directory completely or not at all. Fails if it exists. */
-    void create(ClusterPlan plan, List<Broker> brokers, Duration lifetime) {
+    void create(ClusterPlan plan, List<Broker> brokers, Duration lifetime, List<String> altNames) {
         try {
             Path parent = Objects.requireNonNull(path.toAbsolutePath().getParent());
             Files.createDirectories(parent);
             // A temporary directory has mode 0700.
             Path staging = Files.createTempDirectory(parent, ".new-cluster-");
             try {
+                addNames(staging.resolve(SHARED_NAMES), altNames);
                 new ClusterDirectory(staging).fill(plan, brokers, lifetime);
                 Files.move(staging, path);
             } finally {
@@ -78,7 +82,7 @@ record ClusterDirectory(Path path) {
         PrivateFiles.write(
                 path.resolve(SHARED_SETTINGS),
                 BrokerSettings.text("The settings that `thalweg cluster bundle` gives every broker.", plan.shared()));
-        brokers.forEach(broker -> writeBundle(plan, broker, lifetime));
+        brokers.forEach(broker -> writeBundle(plan, broker, lifetime, List.of()));
     }
 
     ClusterPlan plan() {
@@ -106,10 +110,18 @@ record ClusterDirectory(Path path) {
     }
 
     /** Records the broker, and writes its bundle with a new key and certificate. */
-    void writeBundle(ClusterPlan plan, Broker broker, Duration lifetime) {
+    void writeBundle(ClusterPlan plan, Broker broker, Duration lifetime, List<String> altNames) {
         Map<String, String> settings = plan.settingsOf(broker);
+        Path ownNames = path.resolve(HOSTS).resolve(fileName(broker) + ".names");
+        List<String> names = Stream.of(
+                        BrokerSettings.certifiedHosts(BrokerSettings.validate(settings)),
+                        readNames(path.resolve(SHARED_NAMES)),
+                        readNames(ownNames),
+                        altNames)
+                .flatMap(List::stream)
+                .toList();
         IssuedCertificate issued = new CertificateFolder(path)
-                .sign(CertificateRequest.broker(List.of(broker.host())).validFor(lifetime));
+                .sign(CertificateRequest.broker(names).validFor(lifetime));
         var bundle = new Bundle(Map.of(
                 Bundle.SETTINGS, BrokerSettings.text("Install with `thalweg cluster install`.", settings),
                 Bundle.CERTIFICATE, issued.certificatePem(),
@@ -126,7 +138,31 @@ record ClusterDirectory(Path path) {
                                 BrokerSettings.BROKER_ID, Integer.toString(broker.id()),
                                 BrokerSettings.CLIENT_ADVERTISED, plan.clientAddress(broker),
                                 BrokerSettings.RACK, broker.rack())));
+        addNames(ownNames, altNames);
         bundle.write(bundle(broker));
+    }
+
+    private static void addNames(Path file, List<String> names) {
+        if (!names.isEmpty()) {
+            PrivateFiles.write(
+                    file,
+                    Stream.concat(readNames(file).stream(), names.stream())
+                            .distinct()
+                            .collect(Collectors.joining("\n", "", "\n")));
+        }
+    }
+
+    private static List<String> readNames(Path file) {
+        try {
+            return Files.exists(file)
+                    ? Files.readAllLines(file).stream()
+                            .map(String::strip)
+                            .filter(name -> !name.isEmpty())
+                            .toList()
+                    : List.of();
+        } catch (IOException e) {
+            throw FileFailure.reading(file, e);
+        }
     }
 
     Path bundle(Broker broker) {

@@ -82,7 +82,7 @@ final class ClusterInit implements Callable<Integer> {
         directory.requireAbsent();
         FileFailure.requireAbsent(profile.path(), "choose another profile name with --save-as");
 
-        directory.create(plan, brokers, options.lifetime());
+        directory.create(plan, brokers, options.lifetime(), options.altNames());
         try {
             profile.write(Profile.read(directory.profile()));
         } catch (RuntimeException e) {

@@ -31,6 +31,9 @@ final class ClusterInstall implements Callable<Integer> {
     @Option(names = "--renew", description = "replace only the key and the certificate of the installed broker")
     private boolean renew;
 
+    @Option(names = "--drop-names", description = "with --renew: accept a certificate with fewer names than before")
+    private boolean dropNames;
+
     @Option(names = "--skip-host-check", description = "install even if the bundle's host name resolves elsewhere")
     private boolean skipHostCheck;
 
@@ -51,6 +54,9 @@ final class ClusterInstall implements Callable<Integer> {
                         && owner.equals(BrokerService.USER))) {
             throw new IllegalArgumentException(
                     "--start cannot be combined with --config-dir or --owner, because the service uses the defaults");
+        }
+        if (dropNames && !renew) {
+            throw new IllegalArgumentException("--drop-names requires --renew");
         }
         Bundle bundle = Bundle.read(file);
         ServerSettings settings = BrokerSettings.validate(bundle.settings());
@@ -83,7 +89,7 @@ final class ClusterInstall implements Callable<Integer> {
 
     private String apply(Installation installation, HostFiles files) {
         if (renew) {
-            installation.renew(files);
+            installation.renew(files, dropNames);
         } else {
             installation.install(files);
         }

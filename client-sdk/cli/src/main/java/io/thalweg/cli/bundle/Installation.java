@@ -3,6 +3,7 @@ package io.thalweg.cli.bundle;
 import io.thalweg.broker.app.DataDirectoryOwner;
 import io.thalweg.broker.config.NodeSettings;
 import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.net.certificate.CertificateNames;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.FileFailure;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -74,6 +76,7 @@ final class Installation {
         ServerSettings validated = BrokerSettings.validate(settings);
         requireOwnData(validated.node());
         FILES.forEach(this::requireAbsentOrSame);
+        requireAdvertisedNames(validated);
 
         files.prepareDataDirectory(validated.node().dataDirectory());
         for (String name : FILES) {
@@ -89,7 +92,7 @@ final class Installation {
     }
 
     /** Replaces the broker's key and certificate, and nothing else. */
-    void renew(HostFiles files) {
+    void renew(HostFiles files, boolean dropNames) {
         if (!isInstalled()) {
             requireNoConflict();
             throw BrokerSettings.invalid(
@@ -102,7 +105,29 @@ final class Installation {
                     "the CA of this bundle is not in " + directory.resolve(Bundle.CA),
                     "follow the steps to rotate the CA in docs/operations/security.md");
         }
+        requireAdvertisedNames(BrokerSettings.validate(present));
+        if (!dropNames && Files.exists(directory.resolve(Bundle.CERTIFICATE))) {
+            CertificateNames installed = Bundle.namesIn(read(Bundle.CERTIFICATE));
+            requireNames(
+                    Stream.concat(installed.dns().stream(), installed.addresses().stream()),
+                    "the installed certificate covers",
+                    "; if no client uses these names, add --drop-names");
+        }
         RENEWED.forEach(name -> files.write(directory.resolve(name), bundle.text(name), SECRETS.contains(name)));
+    }
+
+    private void requireAdvertisedNames(ServerSettings settings) {
+        requireNames(BrokerSettings.certifiedHosts(settings).stream(), "this broker advertises", "");
+    }
+
+    private void requireNames(Stream<String> hosts, String source, String alternative) {
+        CertificateNames names = Bundle.namesIn(bundle.text(Bundle.CERTIFICATE));
+        String missing = hosts.filter(host -> !names.covers(host)).distinct().collect(Collectors.joining(","));
+        if (!missing.isEmpty()) {
+            throw BrokerSettings.invalid(
+                    "the certificate in this bundle does not cover " + missing + ", which " + source,
+                    "write a new bundle with `thalweg cluster bundle HOST --alt-name " + missing + "`" + alternative);
+        }
     }
 
     private Map<String, String> merged() {
