@@ -51,6 +51,17 @@ final class OneBrokerIT extends ClusterCommands {
     }
 
     @Test
+    void shouldUseTheSingularAndWarnOnceAboutOneReplica() {
+        CommandRun created =
+                CommandRun.of("topic", "create", "single", "-b", bootstrap()).ended(0, "1 partition, 1 replica\n");
+
+        assertThat(created.err()).contains("one replica").doesNotContain("lowered");
+        CommandRun.of("topic", "create", "lowered", "-b", bootstrap(), "--config", "min.insync.replicas=2")
+                .ended(0, "was lowered");
+        CommandRun.withInput("a\n", "produce", "single", "-b", bootstrap()).ended(0, "1 record sent");
+    }
+
+    @Test
     void shouldPrintNothingThatLiesBeforeTheWantedOffset() {
         // given
         create("short");

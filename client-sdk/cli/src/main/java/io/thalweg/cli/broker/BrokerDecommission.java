@@ -5,6 +5,7 @@ import io.thalweg.cli.option.DurationConverter;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.partition.MoveView;
 import io.thalweg.cli.partition.PaceOptions;
+import io.thalweg.cli.terminal.Amount;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Json;
@@ -87,8 +88,8 @@ final class BrokerDecommission implements Callable<Integer> {
                 output.print(
                         terminal,
                         () -> json(id, plan, true),
-                        () -> "broker " + id + " was removed from the cluster; " + plan.replicasLeft()
-                                + " replicas moved\n");
+                        () -> "broker " + id + " was removed from the cluster; "
+                                + Amount.of(plan.replicasLeft(), "replica") + " moved\n");
             }
         }
         return 0;
@@ -185,9 +186,12 @@ final class BrokerDecommission implements Callable<Integer> {
     }
 
     static String text(int broker, DecommissionProgress plan) {
-        String summary = "broker %d has %d replicas; %d are being moved, %d would be moved\n"
+        String summary = "broker %d has %s; %d are being moved, %d would be moved\n"
                 .formatted(
-                        broker, plan.replicasLeft(), plan.moving(), plan.moves().size());
+                        broker,
+                        Amount.of(plan.replicasLeft(), "replica"),
+                        plan.moving(),
+                        plan.moves().size());
         return plan.moves().isEmpty() ? summary : MoveView.table(plan.moves()) + summary;
     }
 }

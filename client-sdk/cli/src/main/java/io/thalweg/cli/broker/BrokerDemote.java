@@ -2,6 +2,7 @@ package io.thalweg.cli.broker;
 
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
+import io.thalweg.cli.terminal.Amount;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.admin.Admin;
@@ -58,6 +59,7 @@ final class BrokerDemote implements Callable<Integer> {
         return "broker " + id + " is degraded until you run `thalweg broker demote " + id + " --undo`\n"
                 + (leaders == 0
                         ? "it leads no partitions\n"
-                        : "it still leads " + leaders + " partitions, until a healthy in-sync replica can take over\n");
+                        : "it still leads " + Amount.of(leaders, "partition")
+                                + ", until a healthy in-sync replica can take over\n");
     }
 }

@@ -3,6 +3,7 @@ package io.thalweg.cli.partition;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.DurationConverter;
 import io.thalweg.cli.option.OutputOptions;
+import io.thalweg.cli.terminal.Amount;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Json;
@@ -163,9 +164,12 @@ public final class ClusterRebalance implements Callable<Integer> {
                         load.leaders(),
                         load.leadersAfter()));
         return text.append(table.text())
-                .append("%d partitions would change, %d replicas would be copied"
-                        .formatted(moves.size(), copies(moves)))
-                .append(plan.movesLeftOut() == 0 ? "" : "; " + plan.movesLeftOut() + " more partitions would follow")
+                .append("%s would change, %s would be copied"
+                        .formatted(Amount.of(moves.size(), "partition"), Amount.of(copies(moves), "replica")))
+                .append(
+                        plan.movesLeftOut() == 0
+                                ? ""
+                                : "; " + Amount.of(plan.movesLeftOut(), "more partition") + " would follow")
                 .append(plan.moving() == 0 ? "\n" : "; " + plan.moving() + " partitions are already moving\n")
                 .toString();
     }
@@ -174,7 +178,8 @@ public final class ClusterRebalance implements Callable<Integer> {
         Table table = Table.of("BROKER", "RACK", "REPLICAS", "LEADERS");
         end.brokers().forEach(load -> table.row(load.broker(), load.rack(), load.replicas(), load.leaders()));
         return table.text()
-                + "balanced: %d partitions changed, %d replicas copied\n".formatted(moved.size(), copies(moved));
+                + "balanced: %s changed, %s copied\n"
+                        .formatted(Amount.of(moved.size(), "partition"), Amount.of(copies(moved), "replica"));
     }
 
     private static long copies(List<PartitionMove> moves) {

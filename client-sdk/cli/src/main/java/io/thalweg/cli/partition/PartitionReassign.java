@@ -3,6 +3,7 @@ package io.thalweg.cli.partition;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.DurationConverter;
 import io.thalweg.cli.option.OutputOptions;
+import io.thalweg.cli.terminal.Amount;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.FileFailure;
@@ -166,7 +167,8 @@ final class PartitionReassign implements Callable<Integer> {
                         "warnings",
                         run.warnings()),
                 () -> (changes.isEmpty() ? "" : MoveView.table(changes))
-                        + "%d partitions %s, %d need no change\n".formatted(changes.size(), verb, unchanged));
+                        + "%s %s, %d need no change\n"
+                                .formatted(Amount.of(changes.size(), "partition"), verb, unchanged));
     }
 
     private List<PartitionMove> turnBack(Admin admin, List<PartitionMove> moves) {

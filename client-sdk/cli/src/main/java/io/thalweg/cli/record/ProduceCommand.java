@@ -139,8 +139,9 @@ final class ProduceCommand implements Callable<Integer> {
                         delivery.failed(),
                         "seconds",
                         Math.round(seconds * 1e3) / 1e3),
-                () -> Amount.count(delivery.delivered()) + " records sent to " + topic + " in "
-                        + Amount.duration(Duration.ofMillis(Math.round(seconds * 1e3))) + "\n");
+                () -> Amount.count(delivery.delivered()) + " " + Amount.plural(delivery.delivered(), "record")
+                        + " sent to " + topic + " in " + Amount.duration(Duration.ofMillis(Math.round(seconds * 1e3)))
+                        + "\n");
         ThalwegException cause = delivery.cause();
         if (cause != null) {
             throw failed(delivery, cause);

@@ -27,6 +27,16 @@ public record Amount(String text) {
         return new Amount(String.format(Locale.ROOT, "%,d", count).replace(',', ' '));
     }
 
+    /** A count with a noun that has a regular plural: {@code 1 record}, {@code 2 records}. */
+    public static String of(long count, String noun) {
+        return count + " " + plural(count, noun);
+    }
+
+    /** The form of such a noun that follows this count. */
+    public static String plural(long count, String noun) {
+        return count == 1 ? noun : noun + "s";
+    }
+
     /** A time span: {@code 340 ms}, {@code 2.1 s}, {@code 3 min 5 s}. */
     public static Amount duration(Duration duration) {
         long millis = duration.toMillis();

@@ -2,6 +2,7 @@ package io.thalweg.cli.topic;
 
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
+import io.thalweg.cli.terminal.Amount;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.admin.AlteredTopic;
@@ -102,7 +103,11 @@ final class TopicAlter implements Callable<Integer> {
                 .entrySet().stream()
                         .map(entry -> entry.getKey() + "=" + entry.getValue())
                         .collect(Collectors.joining(" "));
-        return "topic %s %s: %d partitions%s\n"
-                .formatted(name, outcome, altered.partitions(), config.isEmpty() ? "" : ", " + config);
+        return "topic %s %s: %s%s\n"
+                .formatted(
+                        name,
+                        outcome,
+                        Amount.of(altered.partitions(), "partition"),
+                        config.isEmpty() ? "" : ", " + config);
     }
 }

@@ -2,6 +2,7 @@ package io.thalweg.cli.topic;
 
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
+import io.thalweg.cli.terminal.Amount;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.admin.CreatedTopic;
@@ -62,7 +63,9 @@ final class TopicCreate implements Callable<Integer> {
             var admin = client.admin();
             CreatedTopic created = cluster.await(dryRun ? admin.validateTopic(topic) : admin.createTopic(topic));
             if (!output.json()) {
-                created.warnings().forEach(terminal::note);
+                created.warnings().stream()
+                        .filter(warning -> !isAboutLoweredDefault(warning))
+                        .forEach(terminal::note);
             }
             output.print(
                     terminal,
@@ -73,13 +76,18 @@ final class TopicCreate implements Callable<Integer> {
                             "replicas", created.replicas(),
                             "warnings", created.warnings(),
                             "created", !dryRun),
-                    () -> "topic %s %s: %d partitions, %d replicas\n"
+                    () -> "topic %s %s: %s, %s\n"
                             .formatted(
                                     name,
                                     dryRun ? "would be created" : "created",
-                                    created.partitions(),
-                                    created.replicas()));
+                                    Amount.of(created.partitions(), "partition"),
+                                    Amount.of(created.replicas(), "replica")));
         }
         return 0;
+    }
+
+    /** The default is lowered only for a single replica, which has a warning of its own. */
+    private boolean isAboutLoweredDefault(String warning) {
+        return !config.containsKey("min.insync.replicas") && warning.startsWith("min.insync.replicas was lowered");
     }
 }
