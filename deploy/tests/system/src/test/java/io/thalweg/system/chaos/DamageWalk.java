@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /** Kills a broker, makes a byte of its folder wrong, and looks what it does about it. */
 final class DamageWalk {
     private static final Duration LONGEST_START = Duration.ofSeconds(60);
+    private static final int MIN_TABLE_BYTES = 32 << 10;
 
     private final BrokerSet brokers;
     private final Nemesis nemesis;
@@ -35,16 +36,17 @@ final class DamageWalk {
     /** One damage, of the next broker that has such a file; then the remedy, and the cluster is whole again. */
     void suffer(Damage damage) throws IOException, InterruptedException {
         BrokerProcess victim = victim(damage);
-        victim.kill();
         if (damage == Damage.TABLE) {
-            // A start puts what the journal holds into tables. Without records they are so small that a wrong byte hits
-            // what every start reads.
-            victim.start();
-            nemesis.awaitWhole("the start before damage " + damage);
-            victim.kill();
+            // In a table without records, the damage would hit a block that every start reads.
+            Patience.await(
+                    victim + " has records in a table",
+                    LONGEST_START,
+                    () -> damage.largestFileBytes(victim.data()) > MIN_TABLE_BYTES);
         }
-        if (damage.name().startsWith("JOURNAL")) {
-            // Forced collection flushes the journal every second, and damage to what is flushed goes unnoticed.
+        victim.kill();
+        if (damage == Damage.TABLE || damage.name().startsWith("JOURNAL")) {
+            // Forced collection flushes the journal and replaces tables every second, so the damage could hit a file
+            // that is never read again.
             victim.forceCollection(false);
             victim.start();
             nemesis.awaitWhole("the start before damage " + damage);

@@ -1,6 +1,7 @@
 package io.thalweg.system.chaos.disk;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -98,6 +99,13 @@ public enum Damage {
         return !files(data).isEmpty();
     }
 
+    public long largestFileBytes(Path data) {
+        return files(data).stream()
+                .mapToLong(file -> file.toFile().length())
+                .max()
+                .orElse(0);
+    }
+
     /**
      * Flips one bit in the largest file, or in all files for identities and footers. After a kill, any single table
      * may be one that the store has replaced, or has not yet adopted.
@@ -127,7 +135,8 @@ public enum Damage {
                                     (Path file) -> file.toFile().length())
                             .reversed())
                     .toList();
-        } catch (IOException e) {
+        } catch (IOException | UncheckedIOException e) {
+            // A running broker may delete a file during the walk.
             return List.of();
         }
     }
