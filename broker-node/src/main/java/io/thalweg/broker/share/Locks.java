@@ -12,8 +12,16 @@ final class Locks {
     private final UnfinishedRanges ranges;
     private final PageWrites writes;
     private final Failures failures;
+    private final PartitionLimits limits;
 
-    Locks(long stateEpoch, long ownerEpoch, UnfinishedRanges ranges, PageWrites writes, Failures failures) {
+    Locks(
+            long stateEpoch,
+            long ownerEpoch,
+            UnfinishedRanges ranges,
+            PageWrites writes,
+            Failures failures,
+            PartitionLimits limits) {
+        this.limits = limits;
         this.stateEpoch = stateEpoch;
         this.ownerEpoch = ownerEpoch;
         this.ranges = ranges;
@@ -24,7 +32,9 @@ final class Locks {
     LockGrant acquire(
             List<OffsetRange> wanted, int maxRecords, @Nullable String member, int lockMillis, ShareTime now) {
         List<UnfinishedRange> chosen = choose(wanted, maxRecords);
-        long ticket = chosen.stream().anyMatch(UnfinishedRange::isKeyed) ? writes.request() : writes.startTicket();
+        long ticket = chosen.stream().anyMatch(UnfinishedRange::isKeyed) && limits.keeps(ShareRule.DELIVER_AFTER_WRITE)
+                ? writes.request()
+                : writes.startTicket();
         List<LockGrant.Locked> granted = new ArrayList<>();
         for (UnfinishedRange range : chosen) {
             range.deliveries += range.deliveries < Integer.MAX_VALUE ? 1 : 0;
@@ -95,7 +105,7 @@ final class Locks {
                 }
             }
         }
-        return delivered;
+        return limits.keeps(ShareRule.DELIVER_WHILE_RESERVED) ? delivered : grant.ranges();
     }
 
     AckResult acknowledge(Acknowledgement ack, long readPosition, ShareSettings settings, ShareTime now) {
@@ -117,7 +127,9 @@ final class Locks {
             return AckResult.NO_DEAD_LETTER_TOPIC;
         }
         for (UnfinishedRange range : found) {
-            switch (ack.outcome()) {
+            switch (ack.outcome() != ShareOutcome.RELEASE || limits.keeps(ShareRule.BACK_OFF)
+                    ? ack.outcome()
+                    : ShareOutcome.UNLOCK) {
                 case ACCEPT -> ranges.remove(range, first, last);
                 case RELEASE -> failures.released(ranges.isolate(range, first, last), ack, now);
                 case REJECT -> failures.rejected(ranges.isolate(range, first, last), ack.message());
@@ -133,7 +145,7 @@ final class Locks {
 
     private boolean isOfThisState(LockClaim claim) {
         return !(claim instanceof LockClaim.Delivery delivery)
-                || (delivery.stateEpoch() == stateEpoch
+                || ((delivery.stateEpoch() == stateEpoch || !limits.keeps(ShareRule.CHECK_STATE_EPOCH))
                         && delivery.ownerEpoch() <= ownerEpoch
                         && delivery.deliveryCount() > 0);
     }
@@ -166,7 +178,7 @@ final class Locks {
             boolean locked = range.state == State.LOCKED || (range.state == State.RESERVED && givesUp);
             // The count of a keyed record is stored before each delivery, so it identifies the delivery of any owner.
             return locked
-                    && delivery.deliveryCount() == range.deliveries
+                    && (delivery.deliveryCount() == range.deliveries || !limits.keeps(ShareRule.CHECK_DELIVERY_COUNT))
                     && (range.isKeyed() || delivery.ownerEpoch() == ownerEpoch);
         }
         return range.state == State.LOCKED

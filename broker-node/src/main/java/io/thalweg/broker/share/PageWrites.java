@@ -28,7 +28,7 @@ final class PageWrites {
     private final long ownerEpoch;
     private final UnfinishedRanges ranges;
     private final ShareTotals totals;
-    private final int maxWriteBytes;
+    private final PartitionLimits limits;
     /** The pages that have a row once the snapshot is stored. */
     private final Set<Long> pagesWithRows;
 
@@ -48,11 +48,11 @@ final class PageWrites {
             long readPosition,
             UnfinishedRanges ranges,
             ShareTotals totals,
-            int maxWriteBytes) {
+            PartitionLimits limits) {
         this.key = key;
         this.ranges = ranges;
         this.totals = totals;
-        this.maxWriteBytes = maxWriteBytes;
+        this.limits = limits;
         stateEpoch = state.stateEpoch();
         ownerEpoch = state.ownerEpoch();
         pagesWithRows = new HashSet<>(state.pages().keySet());
@@ -102,13 +102,13 @@ final class PageWrites {
         long bytes = 0;
         for (Map.Entry<Long, byte[]> page : current.unstoredPages().entrySet()) {
             bytes += page.getValue().length + ROW_OVERHEAD_BYTES;
-            if (bytes > maxWriteBytes && !pages.isEmpty()) {
+            if (bytes > limits.maxWriteBytes() && !pages.isEmpty()) {
                 position = positionBefore(page.getKey(), position);
                 break;
             }
             pages.put(page.getKey(), page.getValue());
         }
-        sequence++;
+        sequence = limits.keeps(ShareRule.NUMBER_WRITES) ? sequence + 1 : 1;
         ShareWrite write = new ShareWrite(
                 key,
                 stateEpoch,

@@ -67,10 +67,12 @@ public final class SharePartition {
         settings = state.settings();
         shardFull = state.shardFull();
         readPosition = state.readPosition().orElse(startOffset);
-        ShareTotals totals = SharePages.restore(state, ranges, now);
-        writes = new PageWrites(key, state, readPosition, ranges, totals, limits.maxWriteBytes());
+        long skippedMillis = limits.keeps(ShareRule.TIME_FOR_RESERVATIONS) ? 0 : RESERVATION_MILLIS;
+        ShareTotals totals = SharePages.restore(
+                state, ranges, new ShareTime(now.monotonicMillis() - skippedMillis, now.wallMillis()));
+        writes = new PageWrites(key, state, readPosition, ranges, totals, limits);
         failures = new Failures(ranges, writes, totals, settings);
-        locks = new Locks(stateEpoch, ownerEpoch, ranges, writes, failures);
+        locks = new Locks(stateEpoch, ownerEpoch, ranges, writes, failures, limits);
     }
 
     public long stateEpoch() {
@@ -185,7 +187,7 @@ public final class SharePartition {
                 early || (settings.scheduled() && timestampMillis > appendMillis) ? timestampMillis : appendMillis;
         UnfinishedRange range = new UnfinishedRange(offset, offset, dueMillis);
         range.keyHash = settings.orderedByKey() ? keyHash : KeyHash.NONE;
-        if (!early) {
+        if (!early || !limits.keeps(ShareRule.WAIT_UNTIL_DUE)) {
             addWaiting(range);
             return true;
         }

@@ -8,6 +8,7 @@ import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareKey;
 import io.thalweg.broker.share.ShareOutcome;
 import io.thalweg.broker.share.SharePartition;
+import io.thalweg.broker.share.ShareRule;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +66,7 @@ final class Deliveries {
         this.source = source;
         this.writer = writer;
         this.leaderEpoch = leaderEpoch;
-        this.requiredTicket = partition.startTicket();
+        this.requiredTicket = context.keeps(ShareRule.STORE_START) ? partition.startTicket() : 0;
         this.undeliveredFrom = partition.readPosition();
     }
 

@@ -1,5 +1,7 @@
 package io.thalweg.broker.runtime.share;
 
+import io.thalweg.broker.share.PartitionLimits;
+
 /**
  * The bounds of all share groups on one broker.
  *
@@ -8,8 +10,13 @@ package io.thalweg.broker.runtime.share;
  *     unfinished records. At twice as much, each state can have one, and no further state is loaded
  * @param maxStates the number of loaded states
  * @param maxRequests the number of unanswered requests and waiting workers
+ * @param partition the bounds of each state
  */
-record LeaderLimits(long cacheBytes, long stateBytes, int maxStates, int maxRequests) {
+record LeaderLimits(long cacheBytes, long stateBytes, int maxStates, int maxRequests, PartitionLimits partition) {
+    LeaderLimits(long cacheBytes, long stateBytes, int maxStates, int maxRequests) {
+        this(cacheBytes, stateBytes, maxStates, maxRequests, PartitionLimits.DEFAULT);
+    }
+
     static LeaderLimits forHeap(long heapBytes) {
         return new LeaderLimits(64 << 20, Math.max(32 << 20, heapBytes / 8), 20_000, 100_000);
     }

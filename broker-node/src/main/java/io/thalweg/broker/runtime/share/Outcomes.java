@@ -6,6 +6,7 @@ import io.thalweg.broker.share.Acknowledgement;
 import io.thalweg.broker.share.LockClaim;
 import io.thalweg.broker.share.ShareOutcome;
 import io.thalweg.broker.share.SharePartition;
+import io.thalweg.broker.share.ShareRule;
 import java.util.ArrayDeque;
 import java.util.List;
 
@@ -40,7 +41,8 @@ final class Outcomes {
     }
 
     void add(ShareRequest.ReleaseMember request) {
-        long ticket = partition.releaseMember(request.member, request.orderly, context.now());
+        long ticket = partition.releaseMember(
+                request.member, request.orderly || !context.keeps(ShareRule.LOCKS_OUTLAST_CONNECTION), context.now());
         respondWhenStored(request, ticket, () -> request.complete(ticket != 0));
     }
 
@@ -78,8 +80,11 @@ final class Outcomes {
     }
 
     private void apply(ShareRequest.Acknowledge request) {
+        long unfinished = partition.unfinished();
         AckResults results = partition.acknowledge(request.acknowledgements, context.now());
-        respondWhenStored(request, results.ticket(), () -> {
+        ShareRule rule =
+                partition.unfinished() < unfinished ? ShareRule.ACK_AFTER_WRITE : ShareRule.EVERY_ACK_AFTER_WRITE;
+        respondWhenStored(request, context.keeps(rule) ? results.ticket() : 0, () -> {
             count(request.acknowledgements, results.results());
             request.complete(results.results());
         });

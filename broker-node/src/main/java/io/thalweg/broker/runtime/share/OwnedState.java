@@ -5,6 +5,7 @@ import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareFigures;
 import io.thalweg.broker.share.ShareKey;
 import io.thalweg.broker.share.SharePartition;
+import io.thalweg.broker.share.ShareRule;
 import io.thalweg.broker.share.ShareSettings;
 import java.util.ArrayDeque;
 import java.util.OptionalLong;
@@ -41,7 +42,8 @@ final class OwnedState {
             Runnable changed) {
         this.context = context;
         this.key = key;
-        partition = new SharePartition(key, loaded.state(), loaded.startOffset(), context.now());
+        partition = new SharePartition(
+                key, loaded.state(), loaded.startOffset(), context.now(), context.limits.partition());
         source = new RecordSource(context, key, partition, leaderEpoch, changed);
         writer = new StateWriter(context, commit, key, partition, changed);
         deliveries = new Deliveries(context, key, partition, source, writer, leaderEpoch);
@@ -81,7 +83,7 @@ final class OwnedState {
             add(arrived.remove());
         }
         outcomes.step();
-        ShareException refusal = Refusals.ofDelivery(positions);
+        ShareException refusal = context.keeps(ShareRule.DELIVER_WITH_LEASE) ? Refusals.ofDelivery(positions) : null;
         if (refusal == null && (deliveries.hasWaiting() || !waiters.isEmpty())) {
             refusal = deadLetters.refusalOfLoop();
         }

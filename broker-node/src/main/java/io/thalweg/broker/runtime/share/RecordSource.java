@@ -10,6 +10,7 @@ import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareKey;
 import io.thalweg.broker.share.SharePartition;
+import io.thalweg.broker.share.ShareRule;
 import io.thalweg.broker.share.ShareSettings;
 import io.thalweg.metadata.model.Topic;
 import java.nio.ByteBuffer;
@@ -95,6 +96,9 @@ final class RecordSource {
         }
         logStart = positions.earliest();
         end = mode.committed() ? positions.lastStableOffset() : positions.highWatermark();
+        if (!context.keeps(ShareRule.LOCKS_OUTLAST_TRIM)) {
+            partition.removeMissing(0, logStart - 1);
+        }
         partition.removeBelow(logStart);
     }
 
@@ -205,7 +209,7 @@ final class RecordSource {
     private void addRecords(Piece piece, long first, long limit) {
         long appendMillis = piece.batch().appendTimeMillis();
         long retainedUntil = retainedUntil(appendMillis);
-        boolean ordered = partition.settings().orderedByKey();
+        boolean ordered = partition.settings().orderedByKey() && context.keeps(ShareRule.ORDER_BY_KEY);
         for (long offset = first; offset < limit; offset++) {
             PlainRecord record = piece.damage() == null ? piece.recordAt(offset) : null;
             long hash = SharePartition.hashKey(ordered && record != null ? record.key() : null);

@@ -4,6 +4,7 @@ import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareKey;
 import io.thalweg.broker.share.SharePartition;
+import io.thalweg.broker.share.ShareRule;
 import io.thalweg.broker.share.ShareWrite;
 import io.thalweg.broker.share.ShareWriteResult;
 import org.jspecify.annotations.Nullable;
@@ -129,14 +130,20 @@ final class StateWriter {
             failure = null;
             retryMillis = MIN_RETRY_MILLIS;
             confirm();
-        } else {
+        } else if (context.keeps(ShareRule.STOP_WHEN_FENCED)) {
             fenced = true;
+        } else {
+            written(new ShareWriteResult.Stored(partition.settings(), false));
         }
         changed.run();
     }
 
     /** @param alone whether the write contained no other state */
     void failed(ShareException cause, boolean alone) {
+        if (!context.keeps(ShareRule.REPEAT_FAILED_WRITE)) {
+            written(new ShareWriteResult.Stored(partition.settings(), false));
+            return;
+        }
         submitted = false;
         partition.writeFailed();
         failure = cause;
