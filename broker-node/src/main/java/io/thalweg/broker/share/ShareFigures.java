@@ -22,9 +22,47 @@ public record ShareFigures(
         long deadLetters,
         long dropped,
         long expired,
-        boolean stalled) {
+        boolean stalled,
+        ShareDiagnosis diagnosis) {
 
     public static final ShareFigures NONE = new ShareFigures(0, 0, 0, 0, 0, 0, 0, 0, false);
+
+    public ShareFigures(
+            long startOffset,
+            long backlog,
+            long inFlight,
+            long scheduled,
+            long oldestDueAgeMillis,
+            long deadLetters,
+            long dropped,
+            long expired,
+            boolean stalled) {
+        this(
+                startOffset,
+                backlog,
+                inFlight,
+                scheduled,
+                oldestDueAgeMillis,
+                deadLetters,
+                dropped,
+                expired,
+                stalled,
+                ShareDiagnosis.NONE);
+    }
+
+    public ShareFigures with(ShareDiagnosis other) {
+        return new ShareFigures(
+                startOffset,
+                backlog,
+                inFlight,
+                scheduled,
+                oldestDueAgeMillis,
+                deadLetters,
+                dropped,
+                expired,
+                stalled,
+                other);
+    }
 
     /** Returns the figures of two partitions together, which have no start offset. */
     public ShareFigures plus(ShareFigures other) {
@@ -37,6 +75,7 @@ public record ShareFigures(
                 deadLetters + other.deadLetters,
                 dropped + other.dropped,
                 expired + other.expired,
-                stalled || other.stalled);
+                stalled || other.stalled,
+                diagnosis.plus(other.diagnosis));
     }
 }

@@ -136,7 +136,7 @@ final class SharePages {
                     totals.deadLetters = readVarint(in);
                     totals.dropped = readVarint(in);
                     totals.expired = readVarint(in);
-                } else {
+                } else if (page.getKey() != ResetFilter.PAGE) {
                     readPage(in, page.getKey(), state.readPosition().orElse(0), ranges, now);
                 }
             } catch (BufferUnderflowException e) {
@@ -246,7 +246,7 @@ final class SharePages {
         throw unreadable("a number is too long");
     }
 
-    private static void require(boolean condition, String problem) {
+    static void require(boolean condition, String problem) {
         if (!condition) {
             throw unreadable(problem);
         }

@@ -45,6 +45,7 @@ public final class SharePartition {
     private final PageWrites writes;
     private final Failures failures;
     private final Locks locks;
+    private final ResetFilter resetFilter;
     private ShareSettings settings;
     private long readPosition;
     private boolean shardFull;
@@ -66,6 +67,7 @@ public final class SharePartition {
         ownerEpoch = state.ownerEpoch();
         settings = state.settings();
         shardFull = state.shardFull();
+        resetFilter = ResetFilter.of(state);
         readPosition = state.readPosition().orElse(startOffset);
         long skippedMillis = limits.keeps(ShareRule.TIME_FOR_RESERVATIONS) ? 0 : RESERVATION_MILLIS;
         ShareTotals totals = SharePages.restore(
@@ -138,7 +140,9 @@ public final class SharePartition {
 
     /** Returns whether the records of a batch with this maximum timestamp must be passed to {@link #addRecord}. */
     public boolean mustUnpack(long maxTimestampMillis, ShareTime now) {
-        return settings.orderedByKey() || (settings.scheduled() && maxTimestampMillis > now.wallMillis());
+        return settings.orderedByKey()
+                || readPosition < resetFilter.endOffset()
+                || (settings.scheduled() && maxTimestampMillis > now.wallMillis());
     }
 
     /**
@@ -185,6 +189,9 @@ public final class SharePartition {
         boolean early = settings.scheduled() && timestampMillis > now.wallMillis();
         long dueMillis =
                 early || (settings.scheduled() && timestampMillis > appendMillis) ? timestampMillis : appendMillis;
+        if (resetFilter.skips(offset, dueMillis)) {
+            return true;
+        }
         UnfinishedRange range = new UnfinishedRange(offset, offset, dueMillis);
         range.keyHash = settings.orderedByKey() ? keyHash : KeyHash.NONE;
         if (!early || !limits.keeps(ShareRule.WAIT_UNTIL_DUE)) {

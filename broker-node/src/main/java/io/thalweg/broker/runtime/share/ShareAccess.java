@@ -3,6 +3,7 @@ package io.thalweg.broker.runtime.share;
 import io.thalweg.broker.runtime.access.Subscription;
 import io.thalweg.broker.share.AckResult;
 import io.thalweg.broker.share.Acknowledgement;
+import io.thalweg.broker.share.ScheduledRecords;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareFigures;
 import io.thalweg.broker.share.ShareKey;
@@ -43,4 +44,10 @@ public interface ShareAccess {
 
     /** Loads the state if necessary. Does not start the group in a partition that it has not read. */
     CompletableFuture<ShareFigures> figures(ShareKey key);
+
+    /** Lists records that are not due yet, whether or not the group has read them. Does not start the group. */
+    CompletableFuture<ScheduledRecords> scheduled(ShareKey key, long fromOffset, int maxRecords);
+
+    /** Finishes a scheduled record without a delivery. Completes when that is replicated; false if there is none. */
+    CompletableFuture<Boolean> cancel(ShareKey key, long offset);
 }

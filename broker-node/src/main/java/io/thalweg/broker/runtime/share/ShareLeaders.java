@@ -3,6 +3,7 @@ package io.thalweg.broker.runtime.share;
 import io.thalweg.broker.runtime.access.Subscription;
 import io.thalweg.broker.share.AckResult;
 import io.thalweg.broker.share.Acknowledgement;
+import io.thalweg.broker.share.ScheduledRecords;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareFigures;
@@ -64,6 +65,16 @@ public final class ShareLeaders implements ShareAccess, AutoCloseable {
     @Override
     public CompletableFuture<ShareFigures> figures(ShareKey key) {
         return submit(new ShareRequest.Figures(key));
+    }
+
+    @Override
+    public CompletableFuture<ScheduledRecords> scheduled(ShareKey key, long fromOffset, int maxRecords) {
+        return submit(new ShareRequest.ListScheduled(key, fromOffset, maxRecords));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> cancel(ShareKey key, long offset) {
+        return submit(new ShareRequest.Cancel(key, offset));
     }
 
     private <T> CompletableFuture<T> submit(ShareRequest<T> request) {

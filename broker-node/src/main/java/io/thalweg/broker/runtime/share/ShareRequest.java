@@ -2,6 +2,7 @@ package io.thalweg.broker.runtime.share;
 
 import io.thalweg.broker.share.AckResult;
 import io.thalweg.broker.share.Acknowledgement;
+import io.thalweg.broker.share.ScheduledRecords;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareFigures;
 import io.thalweg.broker.share.ShareKey;
@@ -89,6 +90,26 @@ abstract sealed class ShareRequest<T> {
     static final class Figures extends ShareRequest<ShareFigures> {
         Figures(ShareKey key) {
             super(key);
+        }
+    }
+
+    static final class ListScheduled extends ShareRequest<ScheduledRecords> {
+        final long fromOffset;
+        final int maxRecords;
+
+        ListScheduled(ShareKey key, long fromOffset, int maxRecords) {
+            super(key);
+            this.fromOffset = Math.max(0, fromOffset);
+            this.maxRecords = Math.max(1, Math.min(maxRecords, ScheduledRecords.MAX_RECORDS));
+        }
+    }
+
+    static final class Cancel extends ShareRequest<Boolean> {
+        final long offset;
+
+        Cancel(ShareKey key, long offset) {
+            super(key);
+            this.offset = offset;
         }
     }
 }

@@ -7,6 +7,7 @@ import io.thalweg.broker.runtime.share.Acquired;
 import io.thalweg.broker.runtime.share.ShareAccess;
 import io.thalweg.broker.share.AckResult;
 import io.thalweg.broker.share.Acknowledgement;
+import io.thalweg.broker.share.ScheduledRecords;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareFigures;
@@ -96,5 +97,15 @@ final class ScriptedLeader implements ShareAccess {
     @Override
     public CompletableFuture<ShareFigures> figures(ShareKey key) {
         throw new AssertionError("sessions do not ask for figures");
+    }
+
+    @Override
+    public CompletableFuture<ScheduledRecords> scheduled(ShareKey key, long fromOffset, int maxRecords) {
+        return CompletableFuture.completedFuture(new ScheduledRecords(List.of(), ScheduledRecords.END));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> cancel(ShareKey key, long offset) {
+        return CompletableFuture.completedFuture(false);
     }
 }

@@ -8,6 +8,7 @@ import io.thalweg.broker.runtime.share.ShareAccess;
 import io.thalweg.broker.runtime.share.ShareGroups;
 import io.thalweg.broker.share.AckResult;
 import io.thalweg.broker.share.Acknowledgement;
+import io.thalweg.broker.share.ScheduledRecords;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareFigures;
@@ -141,5 +142,15 @@ final class ScriptedShares implements ShareAccess {
         };
         return (ShareGroups)
                 Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ShareGroups.class}, calls);
+    }
+
+    @Override
+    public CompletableFuture<ScheduledRecords> scheduled(ShareKey key, long fromOffset, int maxRecords) {
+        return CompletableFuture.completedFuture(new ScheduledRecords(List.of(), ScheduledRecords.END));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> cancel(ShareKey key, long offset) {
+        return CompletableFuture.completedFuture(false);
     }
 }

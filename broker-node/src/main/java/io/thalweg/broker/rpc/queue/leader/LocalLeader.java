@@ -81,6 +81,15 @@ public final class LocalLeader {
             case WATCH -> watch(key(request, partition)).thenApply(response::setAvailable);
             case DESCRIBE ->
                 shares.figures(key(request, partition)).thenApply(figures -> response.setFigures(encode(figures)));
+            case LIST_SCHEDULED ->
+                shares.scheduled(
+                                key(request, partition),
+                                request.getListScheduled().getFromOffset(),
+                                request.getListScheduled().getMaxRecords())
+                        .thenApply(page -> response.setScheduled(ScheduledMessages.encode(page)));
+            case CANCEL_OFFSET ->
+                shares.cancel(key(request, partition), request.getCancelOffset())
+                        .thenApply(response::setCanceled);
             case PROBE -> CompletableFuture.completedFuture(response);
             case APPEND -> append(decode(partition, request.getAppend())).thenApply(response::setAppended);
             case CLUSTER_ID, REQUEST_NOT_SET -> throw new IllegalArgumentException("unknown kind of request");
@@ -137,6 +146,12 @@ public final class LocalLeader {
                 .setDropped(figures.dropped())
                 .setExpired(figures.expired())
                 .setStalled(figures.stalled())
+                .setAttempts(figures.diagnosis().attempts())
+                .setLastError(figures.diagnosis().lastError())
+                .setLastReceiveMillis(figures.diagnosis().lastReceiveMillis())
+                .setWaitingWorkers(figures.diagnosis().waitingWorkers())
+                .setProblem(figures.diagnosis().problem())
+                .setLongestDelayMillis(figures.diagnosis().longestDelayMillis())
                 .build();
     }
 

@@ -10,6 +10,8 @@ import io.thalweg.broker.rpc.exchange.PeerCall;
 import io.thalweg.broker.rpc.exchange.PeerCalls;
 import io.thalweg.broker.rpc.peer.PeerChannels;
 import io.thalweg.broker.runtime.access.AppendRequest;
+import io.thalweg.broker.share.ScheduledRecords;
+import io.thalweg.broker.share.ShareDiagnosis;
 import io.thalweg.broker.share.ShareFigures;
 import io.thalweg.broker.share.ShareKey;
 import io.thalweg.metadata.image.ClusterImage;
@@ -94,6 +96,21 @@ public final class PartitionLeaders implements AutoCloseable {
                 .thenApply(response -> decode(response.getFigures()));
     }
 
+    /** Lists records that are not due yet. Needs feature level 4. */
+    public CompletableFuture<ScheduledRecords> scheduled(ShareKey key, long fromOffset, int maxRecords) {
+        var list = PeerQueueRequest.ListScheduled.newBuilder()
+                .setFromOffset(fromOffset)
+                .setMaxRecords(maxRecords);
+        return call(key, PeerQueueRequest.newBuilder().setListScheduled(list))
+                .thenApply(response -> ScheduledMessages.decode(response.getScheduled()));
+    }
+
+    /** Completes with false if the record is not scheduled. Needs feature level 4. */
+    public CompletableFuture<Boolean> cancel(ShareKey key, long offset) {
+        return call(key, PeerQueueRequest.newBuilder().setCancelOffset(offset))
+                .thenApply(PeerQueueResponse::getCanceled);
+    }
+
     private static ShareFigures decode(PeerQueueResponse.Figures figures) {
         return new ShareFigures(
                 figures.getStartOffset(),
@@ -104,7 +121,14 @@ public final class PartitionLeaders implements AutoCloseable {
                 figures.getDeadLetters(),
                 figures.getDropped(),
                 figures.getExpired(),
-                figures.getStalled());
+                figures.getStalled(),
+                new ShareDiagnosis(
+                        figures.getAttempts(),
+                        figures.getLastError(),
+                        figures.getLastReceiveMillis(),
+                        figures.getWaitingWorkers(),
+                        figures.getProblem(),
+                        figures.getLongestDelayMillis()));
     }
 
     public boolean isLocal(ClusterImage image, PartitionId id) {
