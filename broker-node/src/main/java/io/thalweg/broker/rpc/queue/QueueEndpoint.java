@@ -16,7 +16,9 @@ import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.group.GroupRights;
 import io.thalweg.broker.rpc.queue.leader.CurrentImages;
 import io.thalweg.broker.rpc.queue.leader.QueueFailures;
+import io.thalweg.broker.runtime.group.GroupCoordinators;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.proto.v1.AcknowledgeRequest;
@@ -27,6 +29,7 @@ import io.thalweg.proto.v1.ReceiveRequest;
 import io.thalweg.proto.v1.ReceiveResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** The queue service: checks ACLs and requests, and passes them to the routers. Thread-safe, never blocks. */
 public final class QueueEndpoint extends QueueServiceGrpc.QueueServiceImplBase {
@@ -58,6 +61,7 @@ public final class QueueEndpoint extends QueueServiceGrpc.QueueServiceImplBase {
             RemoteWorker worker = new RemoteWorker(observer, caller, group, names, listener);
             worker.requireRights();
             images.with(image -> names.stream().allMatch(name -> image.topic(name) != null))
+                    .thenCompose(image -> awaitMissing(image, group, names))
                     .thenAccept(image -> {
                         try {
                             router.receive(group, topics(image, names), demand, worker);
@@ -82,6 +86,18 @@ public final class QueueEndpoint extends QueueServiceGrpc.QueueServiceImplBase {
         } catch (RejectedException e) {
             fail(client, e.failure());
         }
+    }
+
+    /** The call fails for a missing topic in any case, and the worker's next call repeats a failed attempt. */
+    private CompletableFuture<ClusterImage> awaitMissing(ClusterImage image, GroupId group, List<String> names) {
+        List<String> missing =
+                names.stream().filter(name -> image.topic(name) == null).toList();
+        if (missing.isEmpty()
+                || image.counters().featureLevel() < FeatureLevel.CLIENT_LIMITS
+                || image.topic(GroupCoordinators.TOPIC) == null) {
+            return CompletableFuture.completedFuture(image);
+        }
+        return router.parts().groups().awaitTopics(group, missing).handle((done, problem) -> image);
     }
 
     private GroupId group(Caller caller, String name) throws RejectedException {

@@ -51,6 +51,9 @@ public interface ShareGroups {
     /** Removes the state of a group without members in these topics. */
     CompletableFuture<Void> deleteOffsets(GroupId group, Set<TopicId> topics);
 
+    /** Makes the group read these missing topics from their start when they are created. Needs feature level 4. */
+    CompletableFuture<Void> awaitTopics(GroupId group, List<String> names);
+
     /** Deletes a group without members, with its settings and state. */
     CompletableFuture<Void> delete(GroupId group);
 }

@@ -2,24 +2,40 @@ package io.thalweg.broker.share.coordinator;
 
 import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.GroupId;
+import io.thalweg.broker.share.ShareError;
+import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareKey;
+import io.thalweg.broker.share.ShareSettingCatalogue;
+import io.thalweg.broker.share.ShareSettings;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
  * Starts a group at offset 0 in the partitions that were added to its topics, so that it skips none of their records.
  * Heads and members store the partition count that they have seen, so a new coordinator also finds the partitions that
  * were added during the failover.
+ *
+ * <p>Native workers have no subscription. A group that starts at the latest offset therefore stores the names of the
+ * topics that it has read or asked for. When such a topic is created, all its partitions count as added.
  */
 final class AddedPartitions {
+    /** As many as one Receive may name. Beyond that, the oldest names are forgotten. */
+    static final int MAX_FOLLOWED_TOPICS = 1_000;
+
+    BooleanSupplier mayFollow = () -> true;
+
     private final ShareTable table;
+    private final Map<TopicId, String> namesById = new HashMap<>();
     private final Map<String, TopicId> topicsByName = new HashMap<>();
 
     AddedPartitions(ShareTable table) {
@@ -29,9 +45,11 @@ final class AddedPartitions {
     void onCatalog(List<TopicShape> topics) {
         Map<TopicId, Integer> counts = new HashMap<>();
         topicsByName.clear();
+        namesById.clear();
         for (TopicShape topic : topics) {
             counts.put(topic.id(), topic.partitions());
             topicsByName.put(topic.name(), topic.id());
+            namesById.put(topic.id(), topic.name());
         }
         table.setPartitionCounts(counts);
         Map<GroupId, Integer> missing = new HashMap<>();
@@ -61,6 +79,53 @@ final class AddedPartitions {
         }
     }
 
+    /** Workers have asked for topics that did not exist. The catalog may have them by now. */
+    void await(ShareGroup group, Collection<String> names) {
+        if (follow(group, names)) {
+            startAdded(group);
+        }
+    }
+
+    /** Follows topics in which the group has a state. A group with Kafka's default keeps Kafka's behavior. */
+    void onRead(ShareGroup group, Collection<PartitionId> partitions) {
+        if (group.storedSettings().containsKey(ShareSettingCatalogue.AUTO_OFFSET_RESET)) {
+            follow(group, names(partitions.stream().map(PartitionId::topic).toList()));
+        }
+    }
+
+    void unfollow(ShareGroup group, Set<TopicId> topics) {
+        if (group.followedTopics.removeAll(names(topics))) {
+            table.put(group);
+        }
+    }
+
+    /** Keeps the records of the partitions that no worker has reached, before the group stops starting at 0. */
+    void startUnread(ShareGroup group) {
+        for (TopicId topic : topicsReadBy(group)) {
+            for (int index = 0; index < table.partitionCount(topic); index++) {
+                start(group, new PartitionId(topic, index));
+            }
+        }
+    }
+
+    private boolean follow(ShareGroup group, Collection<String> names) {
+        Set<String> followed = group.followedTopics;
+        if (group.settings().startAgeMillis() != ShareSettings.LATEST
+                || !mayFollow.getAsBoolean()
+                || !followed.addAll(names)) {
+            return false;
+        }
+        while (followed.size() > MAX_FOLLOWED_TOPICS) {
+            followed.remove(followed.iterator().next());
+        }
+        table.put(group);
+        return true;
+    }
+
+    private Set<String> names(Collection<TopicId> topics) {
+        return topics.stream().map(namesById::get).filter(Objects::nonNull).collect(Collectors.toSet());
+    }
+
     private void startAdded(ShareGroup group) {
         group.deferredTopics = Set.of();
         added(group).forEach(partition -> start(group, partition));
@@ -82,11 +147,19 @@ final class AddedPartitions {
     void beforeTakeOver(ShareKey key) {
         ShareGroup group = table.require(key.group());
         PartitionId partition = key.partition();
+        if (!group.followedTopics.isEmpty()
+                && !namesById.containsKey(partition.topic())
+                && !group.states.containsKey(partition)) {
+            // The topic's name decides where the group starts.
+            throw new ShareException(
+                    ShareError.COORDINATOR_UNAVAILABLE,
+                    "The group's coordinator does not know the new topic yet. Retry the request.");
+        }
         boolean deferred = group.deferredTopics.contains(partition.topic());
         int count = deferred
                 ? seenPartitionCounts(group).getOrDefault(partition.topic(), 0)
                 : table.partitionCount(partition.topic());
-        if (count > 0
+        if ((count > 0 || deferred)
                 && partition.index() >= count
                 && !group.states.containsKey(partition)
                 && topicsReadBy(group).contains(partition.topic())) {
@@ -102,7 +175,7 @@ final class AddedPartitions {
         }
     }
 
-    /** The topics in which the group has a position, or to which a member subscribes. */
+    /** The topics in which the group has a position, which it follows, or to which a member subscribes. */
     private Set<TopicId> topicsReadBy(ShareGroup group) {
         Set<TopicId> topics = new LinkedHashSet<>();
         for (StoredState state : group.states.values()) {
@@ -118,6 +191,10 @@ final class AddedPartitions {
                 }
             }
         }
+        group.followedTopics.stream()
+                .map(topicsByName::get)
+                .filter(Objects::nonNull)
+                .forEach(topics::add);
         return topics;
     }
 

@@ -9,6 +9,7 @@ import io.thalweg.metadata.model.TopicId;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -19,6 +20,9 @@ final class ShareGroup {
     final GroupId id;
     final SortedMap<String, ShareMember> members = new TreeMap<>();
     final Map<PartitionId, StoredState> states = new LinkedHashMap<>();
+    /** The names of the topics that are read from their start whenever they are created, oldest first. */
+    final Set<String> followedTopics = new LinkedHashSet<>();
+
     /** When each member was last heard. It is not stored; a missing entry means the start of the term. */
     final Map<String, Long> heardMillis = new HashMap<>();
 

@@ -40,7 +40,7 @@ final class ShareRows {
     interface Reader {
         void epoch(long lastIssued);
 
-        void group(GroupId group, int epoch, Map<String, String> settings);
+        void group(GroupId group, int epoch, Map<String, String> settings, List<String> followedTopics);
 
         void member(GroupId group, ShareMember member);
 
@@ -72,6 +72,12 @@ final class ShareRows {
             for (Map.Entry<String, String> setting : group.storedSettings().entrySet()) {
                 out.writeUTF(setting.getKey());
                 out.writeUTF(setting.getValue());
+            }
+            if (!group.followedTopics.isEmpty()) {
+                out.writeInt(group.followedTopics.size());
+                for (String topic : group.followedTopics) {
+                    out.writeUTF(topic);
+                }
             }
         }));
     }
@@ -161,7 +167,12 @@ final class ShareRows {
             }
             switch (RowKind.of(kind)) {
                 case SHARE_EPOCH -> reader.epoch(value.readLong());
-                case SHARE_GROUP -> reader.group(readGroup(key), value.readInt(), readSettings(value));
+                case SHARE_GROUP ->
+                    reader.group(
+                            readGroup(key),
+                            value.readInt(),
+                            readSettings(value),
+                            value.available() > 0 ? readNames(value) : List.of());
                 case SHARE_MEMBER -> reader.member(readGroup(key), readMember(key.readUTF(), value));
                 case SHARE_HEAD ->
                     reader.head(readGroup(key), readPartition(key), readHead(value), value.readInt(), value.readInt());
@@ -186,16 +197,21 @@ final class ShareRows {
         return settings;
     }
 
+    private static List<String> readNames(DataInputStream in) throws IOException {
+        List<String> names = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            names.add(in.readUTF());
+        }
+        return names;
+    }
+
     private static ShareMember readMember(String id, DataInputStream in) throws IOException {
         int epoch = in.readInt();
         int previousEpoch = in.readInt();
         String clientId = in.readUTF();
         String host = in.readUTF();
         String rack = in.readUTF();
-        List<String> topics = new ArrayList<>();
-        for (int left = in.readInt(); left > 0; left--) {
-            topics.add(in.readUTF());
-        }
+        List<String> topics = readNames(in);
         Map<TopicId, Integer> assignment = new LinkedHashMap<>();
         for (int left = in.readInt(); left > 0; left--) {
             assignment.put(readTopic(in), in.readInt());

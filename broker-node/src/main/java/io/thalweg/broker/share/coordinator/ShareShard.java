@@ -22,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -78,6 +79,11 @@ public final class ShareShard {
         table.memberBudget = memberBudget;
     }
 
+    /** Groups store the names of their topics only while this holds. */
+    public void followTopicsIf(BooleanSupplier supported) {
+        added.mayFollow = supported;
+    }
+
     /** Ends the restore. The decision has rows only if the table was incomplete. */
     public ShareDecision<Boolean> start() {
         restore.repair();
@@ -94,7 +100,19 @@ public final class ShareShard {
     public ShareDecision<ShareState> takeOver(ShareKey key, long leaderEpoch) {
         requireNotDeleted(key.partition());
         added.beforeTakeOver(key);
-        return table.decide(states.takeOver(key, leaderEpoch));
+        ShareState state = states.takeOver(key, leaderEpoch);
+        added.onRead(table.require(key.group()), List.of(key.partition()));
+        return table.decide(state);
+    }
+
+    /** Makes the group read these missing topics from their start when they are created. */
+    public ShareDecision<Boolean> awaitTopics(GroupId id, List<String> names) {
+        ShareGroup group = table.require(id);
+        if (!group.followedTopics.containsAll(names)) {
+            ShareTable.requireMemory(table.budget, id, StateBudget.Addition.GROWTH);
+            added.await(group, names);
+        }
+        return table.decide(true);
     }
 
     /** Returns a result for each write, in order. The shard keeps the page arrays, so nobody may modify them. */
@@ -165,8 +183,13 @@ public final class ShareShard {
                 // Owners may hold locks that they have not stored.
                 fenceOwners(group);
             }
+            if (group.settings().startAgeMillis() == ShareSettings.EARLIEST
+                    && settings.startAgeMillis() != ShareSettings.EARLIEST) {
+                added.startUnread(group);
+            }
             group.configure(next);
             table.put(group);
+            added.onRead(group, group.states.keySet());
         }
         return table.decide(next);
     }
@@ -193,6 +216,7 @@ public final class ShareShard {
         ShareGroup group = known == null ? add(id, Map.of(), nowMillis) : known;
         long epoch = table.nextEpoch();
         offsets.forEach((partition, offset) -> table.restart(group, partition, epoch, offset));
+        added.onRead(group, offsets.keySet());
         return table.decide(true);
     }
 
@@ -200,6 +224,7 @@ public final class ShareShard {
     public ShareDecision<Boolean> deleteOffsets(GroupId id, Set<TopicId> topics) {
         ShareGroup group = table.require(id);
         requireNoMembers(group);
+        added.unfollow(group, topics);
         removeStates(group, topics);
         return table.decide(true);
     }

@@ -38,9 +38,10 @@ final class TableRestore implements ShareRows.Reader {
     }
 
     @Override
-    public void group(GroupId id, int epoch, Map<String, String> settings) {
+    public void group(GroupId id, int epoch, Map<String, String> settings, List<String> followedTopics) {
         var group = new ShareGroup(id, settings);
         group.epoch = epoch;
+        group.followedTopics.addAll(followedTopics);
         table.put(group);
     }
 

@@ -17,9 +17,11 @@ import io.thalweg.broker.share.ShareSettingCatalogue;
 import io.thalweg.broker.share.ShareState;
 import io.thalweg.broker.share.ShareWriteResult;
 import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.TopicId;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** The settings and the lifetime of groups. */
@@ -191,6 +193,62 @@ final class ShareShardTest {
         assertRefused(ShareError.GROUP_NOT_EMPTY, () -> stored.shard.delete(MAIL));
         assertRefused(ShareError.GROUP_NOT_FOUND, () -> stored.shard.delete(OTHER));
         assertRefused(ShareError.INVALID_REQUEST, () -> stored.shard.reset(OTHER, Map.of(JOBS_0, -1L), 0));
+    }
+
+    @Test
+    void shouldStartAnAwaitedTopicAtZeroEvenIfItsLeaderIsAheadOfTheCatalog() {
+        stored.catalog = List.of();
+        stored.failOver();
+        stored.set("share.auto.offset.reset", "latest");
+        stored.create(OTHER, Map.of("share.auto.offset.reset", "latest"));
+        stored.commit(stored.shard.awaitTopics(MAIL, List.of("jobs")));
+
+        assertRefused(ShareError.COORDINATOR_UNAVAILABLE, () -> stored.takeOver(3));
+        stored.catalog = List.of(JOBS);
+        stored.failOver();
+
+        assertThat(stored.takeOver(3).readPosition()).hasValue(0);
+        assertThat(stored.shard.describe(OTHER).startOffsets()).isEmpty();
+    }
+
+    @Test
+    void shouldStartARecreatedTopicAtZeroUntilItsOffsetsAreDeleted() {
+        var again = new TopicShape(new TopicId(new UUID(1, 2)), "jobs", 1);
+        stored.set("share.auto.offset.reset", "latest");
+        assertThat(stored.takeOver(3).readPosition()).isEmpty();
+        stored.failOver();
+        assertThat(stored.shard.describe(MAIL).startOffsets()).isEmpty();
+
+        stored.catalog = List.of(again);
+        stored.failOver();
+        assertThat(stored.shard.describe(MAIL).startOffsets()).isEqualTo(Map.of(new PartitionId(again.id(), 0), 0L));
+
+        stored.commit(stored.shard.deleteOffsets(MAIL, Set.of(again.id())));
+        stored.failOver();
+        assertThat(stored.shard.describe(MAIL).startOffsets()).isEmpty();
+    }
+
+    @Test
+    void shouldFollowABoundedNumberOfTopicsAndNoneDuringAnUpgrade() {
+        stored.set("share.auto.offset.reset", "latest");
+        for (int day = 0; day < 2 * AddedPartitions.MAX_FOLLOWED_TOPICS; day++) {
+            stored.commit(stored.shard.awaitTopics(MAIL, List.of("day-" + day)));
+        }
+        assertThat(stored.rows.get(ShareRows.groupKey(MAIL))).hasSizeBetween(10_000, 10_100);
+
+        stored.shard.followTopicsIf(() -> false);
+        assertThat(stored.shard.awaitTopics(MAIL, List.of("new")).rows()).isEmpty();
+    }
+
+    @Test
+    void shouldKeepTheUnreadPartitionsOfAGroupThatChangesToLatest() {
+        stored.set("share.auto.offset.reset", "earliest");
+        stored.write(writeOf(stored.takeOver(3), 1, 10, page(0, 1)));
+
+        stored.set("share.auto.offset.reset", "latest");
+
+        assertThat(stored.shard.describe(MAIL).startOffsets())
+                .isEqualTo(Map.of(JOBS_0, 5L, new PartitionId(JOBS.id(), 1), 0L));
     }
 
     private void assertEveryCreationRefused(ShareError error) {

@@ -55,6 +55,11 @@ final class HostedShares {
             case ALTER -> alter(index, request.getAlter());
             case RESET -> reset(index, request.getReset());
             case DELETE_OFFSETS -> deleteOffsets(index, request.getDeleteOffsets());
+            case AWAIT_TOPICS -> {
+                var group = new GroupId(request.getAwaitTopics().getGroup());
+                List<String> names = request.getAwaitTopics().getNamesList();
+                yield withoutResult(coordinators.run(index, (shard, now) -> shard.awaitTopics(group, names)));
+            }
             case DELETE_GROUP -> {
                 var group = new GroupId(request.getDeleteGroup());
                 yield withoutResult(coordinators.run(index, (shard, now) -> shard.delete(group)));

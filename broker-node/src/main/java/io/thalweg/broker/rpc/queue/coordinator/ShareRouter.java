@@ -163,6 +163,14 @@ public final class ShareRouter implements ShareStates, ShareGroups, AutoCloseabl
         return change(group, PeerShareRequest.newBuilder().setDeleteGroup(group.value()));
     }
 
+    @Override
+    public CompletableFuture<Void> awaitTopics(GroupId group, List<String> names) {
+        var awaited = PeerShareRequest.AwaitTopics.newBuilder()
+                .setGroup(group.value())
+                .addAllNames(names);
+        return change(group, PeerShareRequest.newBuilder().setAwaitTopics(awaited));
+    }
+
     /** Fails the calls to brokers that have been fenced or have restarted, and repeats those that wait for a leader. */
     public void onImage(ClusterImage image) {
         calls.onImage(image);
