@@ -35,12 +35,13 @@ public final class AccessGate implements ServerInterceptor {
     private static final Metadata.Key<String> USER_AGENT =
             Metadata.Key.of("user-agent", Metadata.ASCII_STRING_MARSHALLER);
 
-    private final MethodTable table = new MethodTable();
+    private final MethodTable table;
     private final Authorizer authorizer;
     private final Quotas quotas;
     private final AuditLog audit;
 
     public AccessGate(Authorizer authorizer, Quotas quotas, AuditLog audit) {
+        this.table = new MethodTable(authorizer);
         this.authorizer = authorizer;
         this.quotas = quotas;
         this.audit = audit;
@@ -61,17 +62,17 @@ public final class AccessGate implements ServerInterceptor {
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         String fullName = call.getMethodDescriptor().getFullMethodName();
-        Need need = table.need(fullName);
-        if (need == Need.NOTHING) {
+        MethodRule<Q, A> rule = table.rule(call.getMethodDescriptor());
+        if (rule != null && rule.need() == Need.NOTHING) {
             return next.startCall(call, headers);
         }
         try {
-            if (need == null) {
+            if (rule == null) {
                 throw new RejectedException(Refusals.unlisted(fullName));
             }
-            Caller caller = admit(call, need);
+            Caller caller = admit(call, rule.need());
             caller.identify(clientId(headers));
-            return new GuardedCall<>(call, need, caller, authorizer, audit).start(headers, next);
+            return new GuardedCall<>(call, rule, caller, audit).start(headers, next);
         } catch (RejectedException e) {
             close(call, e.failure());
             return new ServerCall.Listener<>() {};

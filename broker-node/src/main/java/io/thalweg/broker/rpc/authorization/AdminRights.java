@@ -6,14 +6,10 @@ import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.metadata.model.access.ResourceType;
 import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.CreateTopicRequest;
-import io.thalweg.proto.v1.DeleteTopicRequest;
 import io.thalweg.proto.v1.DescribeClusterResponse;
-import io.thalweg.proto.v1.DescribePartitionsRequest;
 import io.thalweg.proto.v1.DescribeReplicasRequest;
-import io.thalweg.proto.v1.DescribeTopicRequest;
 import io.thalweg.proto.v1.ListReassignmentsResponse;
 import io.thalweg.proto.v1.PartitionName;
-import io.thalweg.proto.v1.TrimPartitionRequest;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -31,41 +27,21 @@ final class AdminRights {
 
     private AdminRights() {}
 
-    static void require(Caller caller, Object request) throws RejectedException {
-        switch (caller.method()) {
-            case "CreateTopic" ->
-                requireEither(
-                        caller, CREATE_ANY, Right.topic(Operation.CREATE, ((CreateTopicRequest) request).getName()));
-            case "AlterTopic" -> requireToAlter(caller, (AlterTopicRequest) request);
-            case "DeleteTopic" ->
-                caller.require(Right.topic(Operation.DELETE, ((DeleteTopicRequest) request).getName()));
-            case "TrimPartition" ->
-                caller.require(Right.topic(Operation.DELETE, ((TrimPartitionRequest) request).getTopic()));
-            case "DescribeTopic" ->
-                caller.require(Right.topic(Operation.DESCRIBE, ((DescribeTopicRequest) request).getName()));
-            case "DescribePartitions" ->
-                new TopicCheck(caller, Operation.DESCRIBE)
-                        .require(((DescribePartitionsRequest) request).getTopicId(), "");
-            case "DescribeReplicas" -> {
-                caller.require(DESCRIBE_CLUSTER);
-                requireEither(
-                        caller,
-                        ALTER_CLUSTER,
-                        Right.topic(Operation.DESCRIBE, ((DescribeReplicasRequest) request).getTopic()));
-            }
-            case "DescribeCluster", "DescribeVoters", "ListReassignments" -> caller.require(DESCRIBE_CLUSTER);
-            case "DrainBroker",
-                    "DemoteBroker",
-                    "DecommissionBroker",
-                    "ChangeVoters",
-                    "ReassignPartition",
-                    "ReassignPartitions",
-                    "PlanRebalance",
-                    "CancelReassignment",
-                    "RecoverPartition",
-                    "FinaliseFeatureLevel" -> caller.require(ALTER_CLUSTER);
-            default -> throw new RejectedException(Refusals.unlisted(caller.method()));
-        }
+    static void describeCluster(Caller caller, Object request) throws RejectedException {
+        caller.require(DESCRIBE_CLUSTER);
+    }
+
+    static void alterCluster(Caller caller, Object request) throws RejectedException {
+        caller.require(ALTER_CLUSTER);
+    }
+
+    static void createTopic(Caller caller, CreateTopicRequest request) throws RejectedException {
+        requireEither(caller, CREATE_ANY, Right.topic(Operation.CREATE, request.getName()));
+    }
+
+    static void describeReplicas(Caller caller, DescribeReplicasRequest request) throws RejectedException {
+        caller.require(DESCRIBE_CLUSTER);
+        requireEither(caller, ALTER_CLUSTER, Right.topic(Operation.DESCRIBE, request.getTopic()));
     }
 
     /** Who has neither is told of the narrow one. */
@@ -74,7 +50,7 @@ final class AdminRights {
     }
 
     /** A request that changes nothing still shows the settings, so it counts as a change of them. */
-    private static void requireToAlter(Caller caller, AlterTopicRequest request) throws RejectedException {
+    static void alterTopic(Caller caller, AlterTopicRequest request) throws RejectedException {
         if (request.getPartitions() != 0) {
             caller.require(Right.topic(Operation.ALTER, request.getName()));
         }

@@ -12,7 +12,6 @@ import io.grpc.Status;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.security.audit.AuditLog;
-import io.thalweg.broker.security.authorization.Authorizer;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,20 +25,18 @@ import org.slf4j.LoggerFactory;
 final class GuardedCall<Q, A> extends ForwardingServerCall.SimpleForwardingServerCall<Q, A> {
     private static final Logger LOG = LoggerFactory.getLogger(GuardedCall.class);
 
-    private final Need need;
+    private final MethodRule<Q, A> rule;
     private final Caller caller;
-    private final Authorizer authorizer;
     private final AuditLog audit;
     private final boolean unary;
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile boolean refused;
     private volatile @Nullable AdminChange change;
 
-    GuardedCall(ServerCall<Q, A> call, Need need, Caller caller, Authorizer authorizer, AuditLog audit) {
+    GuardedCall(ServerCall<Q, A> call, MethodRule<Q, A> rule, Caller caller, AuditLog audit) {
         super(call);
-        this.need = need;
+        this.rule = rule;
         this.caller = caller;
-        this.authorizer = authorizer;
         this.audit = audit;
         this.unary = call.getMethodDescriptor().getType() == MethodDescriptor.MethodType.UNARY;
     }
@@ -73,14 +70,14 @@ final class GuardedCall<Q, A> extends ForwardingServerCall.SimpleForwardingServe
         }
         AdminChange made = change;
         if (made != null) {
-            made.recordDone(audit, caller, answer);
+            made.recordDone(audit, caller, answer, rule.metadataIndex().applyAsLong(answer));
         }
-        if (need.isCheckedInCall() && !caller.wasChecked()) {
+        if (rule.need().isCheckedInCall() && !caller.wasChecked()) {
             Failure bug = Refusals.unchecked(caller.method());
             LOG.error(bug.message());
             refuse(bug);
         } else {
-            super.sendMessage(need == Need.RIGHTS_OF_REQUEST ? visiblePart(answer) : answer);
+            super.sendMessage(rule.need() == Need.RIGHTS_OF_REQUEST ? visiblePart(answer) : answer);
         }
     }
 
@@ -142,12 +139,11 @@ final class GuardedCall<Q, A> extends ForwardingServerCall.SimpleForwardingServe
 
         private void check(Q request) {
             try {
-                if (need == Need.SUPER_USER) {
+                if (rule.need() == Need.SUPER_USER) {
                     caller.requireSuperUser();
-                } else if (need == Need.RIGHTS_OF_REQUEST) {
-                    AdminRights.require(caller, request);
                 }
-                change = AdminChange.of(caller.method(), request, authorizer);
+                rule.check().require(caller, request);
+                change = rule.change().describe(request);
             } catch (RejectedException e) {
                 refuse(e.failure());
             }

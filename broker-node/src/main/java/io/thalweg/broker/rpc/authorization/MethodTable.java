@@ -1,78 +1,298 @@
 package io.thalweg.broker.rpc.authorization;
 
+import static io.thalweg.broker.rpc.authorization.AdminChange.CLUSTER;
+import static io.thalweg.broker.rpc.authorization.AdminChange.broker;
+import static io.thalweg.broker.rpc.authorization.AdminChange.group;
+import static io.thalweg.broker.rpc.authorization.AdminChange.topic;
+import static java.util.Map.entry;
+
 import io.grpc.MethodDescriptor;
-import java.util.HashMap;
+import io.thalweg.broker.security.authorization.Authorizer;
+import io.thalweg.broker.security.authorization.Right;
+import io.thalweg.metadata.model.access.Operation;
+import io.thalweg.proto.v1.AdminServiceGrpc;
+import io.thalweg.proto.v1.GroupServiceGrpc;
+import io.thalweg.proto.v1.ProduceServiceGrpc;
+import io.thalweg.proto.v1.QueueAdminServiceGrpc;
+import io.thalweg.proto.v1.TransactionServiceGrpc;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The access requirement of each method of the client port. A method that is missing from this table is denied in every
- * access mode. Methods are listed by name, so that a broker does not load their message classes at startup; a test
- * compares the names with the services.
+ * One row for each method of the client port: its access requirement, and what the audit log records. A method that is
+ * missing from this table is denied in every access mode; a test compares the rows with the services.
+ *
+ * <p>The rows of a service are added at its first call, so that a broker does not load their message classes at
+ * startup. Thread-safe.
  */
 final class MethodTable {
-    private static final String CLUSTER = "thalweg.v1.ClusterService";
-    private static final String PRODUCE = "thalweg.v1.ProduceService";
-    private static final String FETCH = "thalweg.v1.FetchService";
-    private static final String GROUP = "thalweg.v1.GroupService";
-    private static final String TRANSACTION = "thalweg.v1.TransactionService";
-    private static final String QUEUE_ADMIN = "thalweg.v1.QueueAdminService";
-    private static final String ADMIN = "thalweg.v1.AdminService";
-    private static final String ACCESS = "thalweg.v1.AccessService";
+    private final Map<String, Consumer<String>> services = Map.ofEntries(
+            entry("grpc.health.v1.Health", service -> add(Need.NOTHING, service, "Check", "Watch")),
+            entry("grpc.reflection.v1.ServerReflection", this::reflection),
+            entry("grpc.reflection.v1alpha.ServerReflection", this::reflection),
+            entry("thalweg.v1.AuthService", service -> add(Need.NOTHING, service, "Login")),
+            entry("thalweg.v1.ClusterService", service -> handled(service, "GetMetadata", "WatchMetadata")),
+            entry("thalweg.v1.FetchService", service -> handled(service, "Fetch", "FetchStream", "ListOffsets")),
+            entry("thalweg.v1.QueueService", service -> handled(service, "Receive", "Acknowledge")),
+            entry(
+                    "thalweg.v1.StatisticsService",
+                    service -> handled(service, "DescribeStatistics", "DescribeLag", "DescribeTopicUsage")),
+            entry("thalweg.v1.ProduceService", this::produce),
+            entry("thalweg.v1.GroupService", this::groups),
+            entry("thalweg.v1.TransactionService", this::transactions),
+            entry("thalweg.v1.QueueAdminService", this::queues),
+            entry("thalweg.v1.AccessService", this::access),
+            entry("thalweg.v1.AdminService", this::admin));
 
-    private final Map<String, Need> needs = new HashMap<>();
+    private final Map<String, MethodRule<?, ?>> rules = new ConcurrentHashMap<>();
+    private final Authorizer names;
 
-    MethodTable() {
-        add(Need.NOTHING, "grpc.health.v1.Health", "Check", "Watch");
-        add(Need.NOTHING, "thalweg.v1.AuthService", "Login");
+    MethodTable(Authorizer names) {
+        this.names = names;
+    }
 
-        add(Need.USER, "grpc.reflection.v1.ServerReflection", "ServerReflectionInfo");
-        add(Need.USER, PRODUCE, "InitProducer");
-        add(Need.USER, ADMIN, "DescribeFeatures");
-        // The service lets users see to their own password and tokens, and super users to everybody's.
-        add(Need.USER, ACCESS, "WhoAmI", "AlterUser", "CreateToken", "RevokeToken", "ListTokens");
+    /** Returns null for an unlisted method. Concurrent first calls may both add the same rows. */
+    @SuppressWarnings("unchecked") // A row that reads messages was added with the descriptor of the same name.
+    <Q, A> @Nullable MethodRule<Q, A> rule(MethodDescriptor<Q, A> method) {
+        String service = method.getServiceName();
+        if (service != null && !rules.containsKey(method.getFullMethodName())) {
+            services.getOrDefault(service, unlisted -> {}).accept(service);
+        }
+        return (MethodRule<Q, A>) rules.get(method.getFullMethodName());
+    }
 
-        add(Need.RIGHTS_IN_HANDLER, CLUSTER, "GetMetadata", "WatchMetadata");
-        add(Need.RIGHTS_IN_HANDLER, PRODUCE, "Produce", "ProduceStream", "CopyBatches");
-        add(Need.RIGHTS_IN_HANDLER, FETCH, "Fetch", "FetchStream", "ListOffsets");
-        add(Need.RIGHTS_IN_HANDLER, GROUP, "FindCoordinator", "Membership", "CommitOffsets", "FetchOffsets");
-        add(Need.RIGHTS_IN_HANDLER, GROUP, "ListGroups", "DescribeGroup", "ResetOffsets", "DeleteGroup");
-        add(Need.RIGHTS_IN_HANDLER, TRANSACTION, "FindTransactionCoordinator", "InitTransactions", "AddOffsets");
-        add(Need.RIGHTS_IN_HANDLER, TRANSACTION, "EndTransaction", "ListTransactions", "DescribeTransaction");
-        add(Need.RIGHTS_IN_HANDLER, TRANSACTION, "AbortTransaction");
-        add(Need.RIGHTS_IN_HANDLER, "thalweg.v1.QueueService", "Receive", "Acknowledge");
-        add(Need.RIGHTS_IN_HANDLER, QUEUE_ADMIN, "CreateQueue", "AlterQueue", "ListQueues", "DescribeQueue");
-        add(Need.RIGHTS_IN_HANDLER, QUEUE_ADMIN, "ResetQueue", "DeleteQueue");
-        add(Need.RIGHTS_IN_HANDLER, "thalweg.v1.StatisticsService", "DescribeStatistics", "DescribeLag");
-        add(Need.RIGHTS_IN_HANDLER, "thalweg.v1.StatisticsService", "DescribeTopicUsage");
+    Set<String> methods() {
+        services.forEach((service, rows) -> rows.accept(service));
+        return Set.copyOf(rules.keySet());
+    }
 
-        add(Need.RIGHTS_OF_REQUEST, ADMIN, "CreateTopic", "AlterTopic", "DeleteTopic", "DescribeTopic");
-        add(Need.RIGHTS_OF_REQUEST, ADMIN, "DescribePartitions", "DescribeReplicas", "DescribeCluster");
-        add(Need.RIGHTS_OF_REQUEST, ADMIN, "DescribeVoters", "ListReassignments", "DrainBroker", "ChangeVoters");
-        add(Need.RIGHTS_OF_REQUEST, ADMIN, "RecoverPartition", "ReassignPartition", "CancelReassignment");
-        add(Need.RIGHTS_OF_REQUEST, ADMIN, "ReassignPartitions", "PlanRebalance", "TrimPartition");
-        add(Need.RIGHTS_OF_REQUEST, ADMIN, "DecommissionBroker", "DemoteBroker", "FinaliseFeatureLevel");
+    private void reflection(String service) {
+        add(Need.USER, service, "ServerReflectionInfo");
+    }
 
-        add(Need.SUPER_USER, ACCESS, "CreateUser", "DeleteUser", "ListUsers", "SetQuota", "ListQuotas");
-        add(Need.SUPER_USER, ACCESS, "AddRules", "RemoveRules", "ListRules", "TestAccess");
-        add(Need.SUPER_USER, ACCESS, "SetAccessMode", "DescribeAccess", "ExportAccess");
+    private void produce(String service) {
+        add(Need.USER, service, "InitProducer");
+        handled(service, "Produce", "ProduceStream");
+        // Moving the log start deletes records; the other requests only append.
+        audited(
+                ProduceServiceGrpc.getCopyBatchesMethod(),
+                request -> request.getStartLog()
+                        ? topic(AdminChange.topicName(request.getTopicId(), names))
+                                .with("partition", request.getPartition())
+                                .with("start", request.getExpectedLogEnd())
+                        : null);
+    }
 
-        add(Need.BROKER, ADMIN, "ReportReplicas");
+    private void groups(String service) {
+        handled(service, "FindCoordinator", "Membership", "FetchOffsets", "ListGroups", "DescribeGroup");
+        audited(GroupServiceGrpc.getCommitOffsetsMethod(), request -> AdminChange.commit(request, names));
+        audited(
+                GroupServiceGrpc.getResetOffsetsMethod(),
+                request -> group(request.getGroup()).withOffsets(request.getOffsetsList(), names));
+        audited(GroupServiceGrpc.getDeleteGroupMethod(), request -> group(request.getGroup()));
+    }
+
+    private void transactions(String service) {
+        handled(service, "FindTransactionCoordinator", "InitTransactions", "EndTransaction");
+        handled(service, "ListTransactions", "DescribeTransaction");
+        audited(
+                TransactionServiceGrpc.getAddOffsetsMethod(),
+                request -> AdminChange.commit(request.getOffsets(), names));
+        audited(
+                TransactionServiceGrpc.getAbortTransactionMethod(),
+                request -> AdminChange.of("transactional-id:" + request.getTransactionalId())
+                        .with("number", request.getNumber()));
+    }
+
+    private void queues(String service) {
+        handled(service, "ListQueues", "DescribeQueue");
+        // Every listener of a queue repeats this request.
+        audited(
+                QueueAdminServiceGrpc.getCreateQueueMethod(),
+                request -> group(request.getGroup())
+                        .with("config", request.getSettingsMap())
+                        .asFrequent());
+        audited(
+                QueueAdminServiceGrpc.getAlterQueueMethod(),
+                request -> group(request.getGroup())
+                        .with("config", request.getSetMap())
+                        .with("reset", request.getUnsetList()));
+        audited(
+                QueueAdminServiceGrpc.getResetQueueMethod(),
+                request -> group(request.getGroup())
+                        .with("force", request.getForce())
+                        .with("partitions", request.getOffsetsCount())
+                        .with(
+                                "offsets",
+                                request.getOffsetsList(),
+                                each -> each.getTopic() + "-" + each.getPartition() + "=" + each.getOffset()));
+        audited(
+                QueueAdminServiceGrpc.getDeleteQueueMethod(),
+                request -> group(request.getGroup()).with("force", request.getForce()));
+    }
+
+    private void access(String service) {
+        // The service lets users manage their own password and tokens, and super users everybody's.
+        add(Need.USER, service, "WhoAmI", "AlterUser", "CreateToken", "RevokeToken", "ListTokens");
+        add(Need.SUPER_USER, service, "CreateUser", "DeleteUser", "ListUsers", "SetQuota", "ListQuotas");
+        add(Need.SUPER_USER, service, "AddRules", "RemoveRules", "ListRules", "TestAccess");
+        add(Need.SUPER_USER, service, "SetAccessMode", "DescribeAccess", "ExportAccess");
+    }
+
+    private void admin(String service) {
+        add(Need.USER, service, "DescribeFeatures");
+        add(Need.BROKER, service, "ReportReplicas");
+        topics();
+        replicas();
+        brokers();
+    }
+
+    private void topics() {
+        read(
+                AdminServiceGrpc.getDescribeTopicMethod(),
+                (caller, request) -> caller.require(Right.topic(Operation.DESCRIBE, request.getName())));
+        read(
+                AdminServiceGrpc.getDescribePartitionsMethod(),
+                (caller, request) -> new TopicCheck(caller, Operation.DESCRIBE).require(request.getTopicId(), ""));
+        change(
+                AdminServiceGrpc.getCreateTopicMethod(),
+                AdminRights::createTopic,
+                request -> topic(request.getName())
+                        .with("partitions", request.getPartitions())
+                        .with("replicas", request.getReplicas())
+                        .with("config", request.getConfigMap())
+                        .unless(request.getValidateOnly()),
+                response -> response.getMetadataIndex());
+        change(
+                AdminServiceGrpc.getAlterTopicMethod(),
+                AdminRights::alterTopic,
+                request -> topic(request.getName())
+                        .with("partitions", request.getPartitions())
+                        .with("config", request.getConfigMap())
+                        .with("reset", request.getResetConfigList())
+                        .unless(request.getValidateOnly()),
+                response -> response.getMetadataIndex());
+        change(
+                AdminServiceGrpc.getDeleteTopicMethod(),
+                (caller, request) -> caller.require(Right.topic(Operation.DELETE, request.getName())),
+                request -> topic(request.getName()),
+                response -> response.getMetadataIndex());
+        change(
+                AdminServiceGrpc.getTrimPartitionMethod(),
+                (caller, request) -> caller.require(Right.topic(Operation.DELETE, request.getTopic())),
+                request -> topic(request.getTopic())
+                        .with("partition", request.getPartition())
+                        .with("offset", request.getOffset())
+                        .unless(request.getDryRun()),
+                response -> 0);
+    }
+
+    private void replicas() {
+        read(AdminServiceGrpc.getDescribeReplicasMethod(), AdminRights::describeReplicas);
+        read(AdminServiceGrpc.getListReassignmentsMethod(), AdminRights::describeCluster);
+        read(AdminServiceGrpc.getPlanRebalanceMethod(), AdminRights::alterCluster);
+        change(
+                AdminServiceGrpc.getReassignPartitionMethod(),
+                AdminRights::alterCluster,
+                request -> topic(request.getTopic())
+                        .with("partition", request.getPartition())
+                        .with("replicas", request.getReplicasList())
+                        .unless(request.getDryRun()),
+                response -> response.getMetadataIndex());
+        change(
+                AdminServiceGrpc.getReassignPartitionsMethod(),
+                AdminRights::alterCluster,
+                request -> CLUSTER.with("moves", request.getMovesCount())
+                        .with("throttle", request.getThrottle())
+                        .with(
+                                "replicas",
+                                request.getMovesList(),
+                                move -> move.getTopic() + "-" + move.getPartition() + "="
+                                        + AdminChange.text(move.getToList()))
+                        .unless(request.getDryRun()),
+                response -> response.getMetadataIndex());
+        change(
+                AdminServiceGrpc.getCancelReassignmentMethod(),
+                AdminRights::alterCluster,
+                request -> topic(request.getTopic()).with("partition", request.getPartition()),
+                response -> response.getMetadataIndex());
+        change(
+                AdminServiceGrpc.getRecoverPartitionMethod(),
+                AdminRights::alterCluster,
+                request -> topic(request.getTopic())
+                        .with("partition", request.getPartition())
+                        .with("broker", request.getBrokerId())
+                        .with("force", request.getForce())
+                        .with("reason", request.getReason())
+                        .unless(request.getDryRun()),
+                response -> response.getMetadataIndex());
+    }
+
+    private void brokers() {
+        read(AdminServiceGrpc.getDescribeClusterMethod(), AdminRights::describeCluster);
+        read(AdminServiceGrpc.getDescribeVotersMethod(), AdminRights::describeCluster);
+        change(
+                AdminServiceGrpc.getDrainBrokerMethod(),
+                AdminRights::alterCluster,
+                request -> broker(request.getBrokerId()).with("drain", request.getDrain()),
+                response -> 0);
+        change(
+                AdminServiceGrpc.getDemoteBrokerMethod(),
+                AdminRights::alterCluster,
+                request -> broker(request.getBrokerId()).with("demote", request.getDemote()),
+                response -> 0);
+        change(
+                AdminServiceGrpc.getDecommissionBrokerMethod(),
+                AdminRights::alterCluster,
+                request -> broker(request.getBrokerId()).unless(request.getDryRun()),
+                response -> response.getMetadataIndex());
+        change(
+                AdminServiceGrpc.getChangeVotersMethod(),
+                AdminRights::alterCluster,
+                request -> CLUSTER.with("add", request.getAddBroker()).with("remove", request.getRemoveBroker()),
+                response -> response.getVoters().getIndex());
+        change(
+                AdminServiceGrpc.getFinaliseFeatureLevelMethod(),
+                AdminRights::alterCluster,
+                request -> CLUSTER.with("level", request.getLevel()),
+                response -> 0);
     }
 
     private void add(Need need, String service, String... methods) {
         for (String method : methods) {
-            needs.put(MethodDescriptor.generateFullMethodName(service, method), need);
+            rules.put(
+                    service + "/" + method,
+                    new MethodRule<>(need, (caller, request) -> {}, request -> null, response -> 0));
         }
     }
 
-    @Nullable
-    Need need(String fullMethodName) {
-        return needs.get(fullMethodName);
+    /** Methods whose handler checks the permissions. */
+    private void handled(String service, String... methods) {
+        add(Need.RIGHTS_IN_HANDLER, service, methods);
     }
 
-    Set<String> methods() {
-        return Set.copyOf(needs.keySet());
+    /** A change whose handler checks the permissions. */
+    private <Q, A> void audited(MethodDescriptor<Q, A> method, MethodRule.Audit<Q> audit) {
+        rules.put(
+                method.getFullMethodName(),
+                new MethodRule<Q, A>(Need.RIGHTS_IN_HANDLER, (caller, request) -> {}, audit, response -> 0));
+    }
+
+    /** A read whose permissions are checked before its handler runs. */
+    private <Q, A> void read(MethodDescriptor<Q, A> method, MethodRule.Check<Q> check) {
+        change(method, check, request -> null, response -> 0);
+    }
+
+    /** A change whose permissions are checked before its handler runs. */
+    private <Q, A> void change(
+            MethodDescriptor<Q, A> method,
+            MethodRule.Check<Q> check,
+            MethodRule.Audit<Q> audit,
+            ToLongFunction<A> index) {
+        rules.put(method.getFullMethodName(), new MethodRule<>(Need.RIGHTS_OF_REQUEST, check, audit, index));
     }
 }

@@ -7,7 +7,7 @@ enum Need {
     /** A valid credential. */
     USER,
 
-    /** A valid credential, and rights that {@link AdminRights} finds in the request before the handler sees it. */
+    /** A valid credential, and rights that a {@link MethodRule} finds in the request before the handler sees it. */
     RIGHTS_OF_REQUEST,
 
     /** A valid credential, and rights that the handler asks {@link Caller} for. If it does not, it cannot answer. */

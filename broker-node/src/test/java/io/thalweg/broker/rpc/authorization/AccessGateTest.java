@@ -62,7 +62,8 @@ final class AccessGateTest {
             AccessServiceGrpc.getServiceDescriptor(),
             AuthServiceGrpc.getServiceDescriptor(),
             HealthGrpc.getServiceDescriptor(),
-            ServerReflectionGrpc.getServiceDescriptor());
+            ServerReflectionGrpc.getServiceDescriptor(),
+            io.grpc.reflection.v1alpha.ServerReflectionGrpc.getServiceDescriptor());
 
     private final ScriptedAccess access = new ScriptedAccess();
     private final AccessGate gate = new AccessGate(access.authorizer, access.quotas, access.audited::add);
@@ -74,7 +75,7 @@ final class AccessGateTest {
 
     @Test
     void shouldListExactlyTheMethodsOfTheServices() {
-        assertThat(new MethodTable().methods())
+        assertThat(new MethodTable(access.authorizer).methods())
                 .containsExactlyInAnyOrderElementsOf(
                         methods().map(MethodDescriptor::getFullMethodName).toList());
     }
@@ -102,6 +103,7 @@ final class AccessGateTest {
                 .containsExactlyInAnyOrder(
                         "InitProducer",
                         "DescribeFeatures",
+                        "ServerReflectionInfo",
                         "ServerReflectionInfo",
                         "WhoAmI",
                         "AlterUser",
@@ -231,9 +233,9 @@ final class AccessGateTest {
 
     /** Leaves out the methods whose handlers have to check. */
     private List<String> answeredTo(String user) {
-        MethodTable table = new MethodTable();
+        MethodTable table = new MethodTable(access.authorizer);
         return methods()
-                .filter(method -> table.need(method.getFullMethodName()) != Need.RIGHTS_IN_HANDLER)
+                .filter(method -> Objects.requireNonNull(table.rule(method)).need() != Need.RIGHTS_IN_HANDLER)
                 .filter(method -> !call(user, method).answers.isEmpty())
                 .map(AccessGateTest::name)
                 .toList();

@@ -1,7 +1,7 @@
 package io.thalweg.cli.console;
 
+import com.google.protobuf.Internal;
 import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.client.ThalwegClient;
@@ -74,17 +74,21 @@ import io.thalweg.proto.v1.ReassignPartitionRequest;
 import io.thalweg.proto.v1.ReassignPartitionResponse;
 import io.thalweg.proto.v1.RevokeTokenRequest;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
  * The calls that a browser can make, by service and method. Most go to the cluster as they are. What is missing here
- * cannot be called. A row loads its messages when it is asked for, so that the first page is quick. Thread-safe.
+ * cannot be called. A row initializes its messages on first use, so that the first page is quick. Thread-safe.
  */
 final class CallTable {
     private static final String PACKAGE = "thalweg.v1.";
     private static final long HEAP_PER_LARGE_CALL = 256L << 20;
+
+    private final Map<String, Supplier<Call>> rows = new HashMap<>();
 
     /** For calls that unpack batches or ask every partition: one at a time in a small heap, two at most. */
     private final Bulkhead large =
@@ -100,229 +104,145 @@ final class CallTable {
      */
     record Call(boolean changes, Message request, BiFunction<ThalwegClient, Message, Supplier<Message>> work) {}
 
+    CallTable() {
+        addForwardedCalls();
+        addOwnCalls();
+    }
+
     Call find(String name) {
-        return switch (name) {
-            case "AdminService/DescribeCluster" ->
-                question(name, DescribeClusterRequest.getDefaultInstance(), DescribeClusterResponse.parser());
-            case "AdminService/DescribeVoters" ->
-                question(name, DescribeVotersRequest.getDefaultInstance(), DescribeVotersResponse.parser());
-            case "AdminService/DescribeTopic" ->
-                question(name, DescribeTopicRequest.getDefaultInstance(), DescribeTopicResponse.parser());
-            case "AdminService/ListReassignments" ->
-                question(name, ListReassignmentsRequest.getDefaultInstance(), ListReassignmentsResponse.parser());
-            case "StatisticsService/DescribeStatistics" ->
-                question(name, DescribeStatisticsRequest.getDefaultInstance(), DescribeStatisticsResponse.parser());
-            case "StatisticsService/DescribeLag" ->
-                question(name, DescribeLagRequest.getDefaultInstance(), DescribeLagResponse.parser());
-            case "StatisticsService/DescribeTopicUsage" ->
-                question(name, DescribeTopicUsageRequest.getDefaultInstance(), DescribeTopicUsageResponse.parser());
-            case "GroupService/DescribeGroup" ->
-                new Call(
-                        false,
-                        DescribeGroupRequest.getDefaultInstance(),
-                        (client, asked) -> parsed(
-                                DescribeGroupResponse.parser(),
-                                new WireCalls(client.admin())
-                                        .askCoordinator(
-                                                ((DescribeGroupRequest) asked).getGroup(),
-                                                PACKAGE + name,
-                                                asked.toByteArray())));
-            case "ConsoleService/ListTopics" ->
-                new Call(false, Nothing.getDefaultInstance(), (client, asked) -> ClientWork.listTopics(client));
-            case "ConsoleService/CheckHealth" ->
-                own(false, Nothing.getDefaultInstance(), (client, asked) -> ClientWork.checkHealth(client));
-            case "ConsoleService/ScanRecords" ->
-                own(
-                        false,
-                        ScanRequest.getDefaultInstance(),
-                        (client, asked) -> large.run(() -> ClientWork.scan(client, (ScanRequest) asked)));
-            default -> findAccessCall(name);
-        };
+        Supplier<Call> row = rows.get(name);
+        if (row == null) {
+            throw new CommandFailure(
+                    ExitCode.NOT_FOUND, "UNKNOWN_CALL", "unknown console API call " + name, "reload the page");
+        }
+        return row.get();
     }
 
-    private Call findAccessCall(String name) {
-        return switch (name) {
-            case "AccessService/ListUsers" ->
-                question(name, ListUsersRequest.getDefaultInstance(), ListUsersResponse.parser());
-            case "AccessService/ListRules" ->
-                question(name, ListRulesRequest.getDefaultInstance(), ListRulesResponse.parser());
-            case "AccessService/ListTokens" ->
-                question(name, ListTokensRequest.getDefaultInstance(), ListTokensResponse.parser());
-            case "AccessService/ListQuotas" ->
-                question(name, ListQuotasRequest.getDefaultInstance(), ListQuotasResponse.parser());
-            case "AccessService/RevokeToken" ->
-                change(name, RevokeTokenRequest.getDefaultInstance(), AccessChangeResponse.parser());
-            case "ConsoleService/IssueToken" ->
-                own(
-                        true,
-                        TokenOrder.getDefaultInstance(),
-                        (client, asked) -> ClientWork.issueToken(client, (TokenOrder) asked));
-            case "ConsoleService/SetLimits" ->
-                done(
-                        QuotaText.getDefaultInstance(),
-                        (client, asked) -> ClientWork.setLimits(client, (QuotaText) asked));
-            default -> findDeadLetterCall(name);
-        };
-    }
-
-    private Call findDeadLetterCall(String name) {
-        return switch (name) {
-            case "ConsoleService/ListDeadLetters" ->
-                own(
-                        false,
-                        LetterQuery.getDefaultInstance(),
-                        (client, asked) -> large.run(() -> DeadLetterWork.list(client, (LetterQuery) asked)));
-            case "ConsoleService/PlanLetters" ->
-                own(
-                        true,
-                        LetterOrder.getDefaultInstance(),
-                        (client, asked) -> large.run(() -> DeadLetterWork.resolve(client, (LetterOrder) asked, false)));
-            case "ConsoleService/ResolveLetters" ->
-                own(
-                        true,
-                        LetterOrder.getDefaultInstance(),
-                        (client, asked) -> resolving.run(
-                                () -> large.run(() -> DeadLetterWork.resolve(client, (LetterOrder) asked, true))));
-            default -> findTransactionCall(name);
-        };
-    }
-
-    private Call findTransactionCall(String name) {
-        return switch (name) {
-            case "TransactionService/ListTransactions" ->
-                own(
-                        false,
-                        ListTransactionsRequest.getDefaultInstance(),
-                        (client, asked) ->
-                                large.run(() -> TransactionWork.list(client, (ListTransactionsRequest) asked)));
-            case "TransactionService/DescribeTransaction" ->
-                new Call(
-                        false,
-                        DescribeTransactionRequest.getDefaultInstance(),
-                        (client, asked) -> parsed(
-                                DescribeTransactionResponse.parser(),
-                                new WireCalls(client.admin())
-                                        .askTransactionCoordinator(
-                                                ((DescribeTransactionRequest) asked).getTransactionalId(),
-                                                PACKAGE + name,
-                                                asked.toByteArray())));
-            case "TransactionService/AbortTransaction" ->
-                own(
-                        true,
-                        AbortTransactionRequest.getDefaultInstance(),
-                        (client, asked) -> TransactionWork.abort(client, (AbortTransactionRequest) asked));
-            default -> findQueueCall(name);
-        };
-    }
-
-    private Call findQueueCall(String name) {
-        return switch (name) {
-            case "QueueAdminService/ListQueues" ->
-                question(name, ListQueuesRequest.getDefaultInstance(), ListQueuesResponse.parser());
-            case "QueueAdminService/DescribeQueue" ->
-                question(name, DescribeQueueRequest.getDefaultInstance(), DescribeQueueResponse.parser());
-            case "QueueAdminService/AlterQueue" ->
-                change(name, AlterQueueRequest.getDefaultInstance(), AlterQueueResponse.parser());
-            case "QueueAdminService/DeleteQueue" ->
-                change(name, DeleteQueueRequest.getDefaultInstance(), DeleteQueueResponse.parser());
-            default -> findChange(name);
-        };
-    }
-
-    private Call findChange(String name) {
-        return switch (name) {
-            case "AdminService/CreateTopic" ->
-                change(name, CreateTopicRequest.getDefaultInstance(), CreateTopicResponse.parser());
-            case "AdminService/AlterTopic" ->
-                change(name, AlterTopicRequest.getDefaultInstance(), AlterTopicResponse.parser());
-            case "AdminService/DeleteTopic" ->
-                change(name, DeleteTopicRequest.getDefaultInstance(), DeleteTopicResponse.parser());
-            case "AdminService/DrainBroker" ->
-                change(name, DrainBrokerRequest.getDefaultInstance(), DrainBrokerResponse.parser());
-            case "AdminService/DemoteBroker" ->
-                change(name, DemoteBrokerRequest.getDefaultInstance(), DemoteBrokerResponse.parser());
-            case "AdminService/ReassignPartition" ->
-                change(name, ReassignPartitionRequest.getDefaultInstance(), ReassignPartitionResponse.parser());
-            case "AdminService/CancelReassignment" ->
-                change(name, CancelReassignmentRequest.getDefaultInstance(), CancelReassignmentResponse.parser());
-            case "AccessService/AddRules", "AccessService/RemoveRules" ->
-                change(name, ChangeRulesRequest.getDefaultInstance(), ChangeRulesResponse.parser());
-            case "AccessService/DeleteUser" ->
-                change(name, DeleteUserRequest.getDefaultInstance(), AccessChangeResponse.parser());
-            case "GroupService/DeleteGroup" ->
-                done(
-                        DeleteGroupRequest.getDefaultInstance(),
-                        (client, asked) -> client.admin().deleteGroup(((DeleteGroupRequest) asked).getGroup()));
-            default -> findOwnChange(name);
-        };
-    }
-
-    private Call findOwnChange(String name) {
-        return switch (name) {
-            case "ConsoleService/ProduceRecord" ->
-                own(
-                        true,
-                        NewRecord.getDefaultInstance(),
-                        (client, asked) -> ClientWork.produce(client, (NewRecord) asked));
-            case "ConsoleService/EmptyTopic" ->
-                own(
-                        true,
-                        TopicToEmpty.getDefaultInstance(),
-                        (client, asked) -> large.run(() -> ClientWork.empty(client, (TopicToEmpty) asked)));
-            case "ConsoleService/PlanReset" ->
-                own(
-                        true,
-                        ResetRequest.getDefaultInstance(),
-                        (client, asked) -> large.run(() -> ClientWork.planReset(client, (ResetRequest) asked)));
-            case "ConsoleService/ApplyReset" ->
-                own(
-                        true,
-                        ResetPlan.getDefaultInstance(),
-                        (client, asked) -> large.run(() -> ClientWork.applyReset(client, (ResetPlan) asked)));
-            case "ConsoleService/CreateUser" ->
-                done(
-                        UserCredential.getDefaultInstance(),
-                        (client, asked) -> ClientWork.createUser(client, (UserCredential) asked));
-            case "ConsoleService/SetPassword" ->
-                done(
-                        UserCredential.getDefaultInstance(),
-                        (client, asked) -> ClientWork.setPassword(client, (UserCredential) asked));
-            default ->
-                throw new CommandFailure(
-                        ExitCode.NOT_FOUND, "UNKNOWN_CALL", "unknown console API call " + name, "reload the page");
-        };
-    }
-
-    private static Call question(String name, Message request, Parser<? extends Message> answer) {
-        return new Call(
+    private void addForwardedCalls() {
+        change("AccessService/AddRules", ChangeRulesRequest.class, ChangeRulesResponse.class);
+        change("AccessService/RemoveRules", ChangeRulesRequest.class, ChangeRulesResponse.class);
+        change("AccessService/DeleteUser", DeleteUserRequest.class, AccessChangeResponse.class);
+        question("AccessService/ListQuotas", ListQuotasRequest.class, ListQuotasResponse.class);
+        question("AccessService/ListRules", ListRulesRequest.class, ListRulesResponse.class);
+        question("AccessService/ListTokens", ListTokensRequest.class, ListTokensResponse.class);
+        question("AccessService/ListUsers", ListUsersRequest.class, ListUsersResponse.class);
+        change("AccessService/RevokeToken", RevokeTokenRequest.class, AccessChangeResponse.class);
+        change("AdminService/AlterTopic", AlterTopicRequest.class, AlterTopicResponse.class);
+        change("AdminService/CancelReassignment", CancelReassignmentRequest.class, CancelReassignmentResponse.class);
+        change("AdminService/CreateTopic", CreateTopicRequest.class, CreateTopicResponse.class);
+        change("AdminService/DeleteTopic", DeleteTopicRequest.class, DeleteTopicResponse.class);
+        change("AdminService/DemoteBroker", DemoteBrokerRequest.class, DemoteBrokerResponse.class);
+        question("AdminService/DescribeCluster", DescribeClusterRequest.class, DescribeClusterResponse.class);
+        question("AdminService/DescribeTopic", DescribeTopicRequest.class, DescribeTopicResponse.class);
+        question("AdminService/DescribeVoters", DescribeVotersRequest.class, DescribeVotersResponse.class);
+        change("AdminService/DrainBroker", DrainBrokerRequest.class, DrainBrokerResponse.class);
+        question("AdminService/ListReassignments", ListReassignmentsRequest.class, ListReassignmentsResponse.class);
+        change("AdminService/ReassignPartition", ReassignPartitionRequest.class, ReassignPartitionResponse.class);
+        change("QueueAdminService/AlterQueue", AlterQueueRequest.class, AlterQueueResponse.class);
+        change("QueueAdminService/DeleteQueue", DeleteQueueRequest.class, DeleteQueueResponse.class);
+        question("QueueAdminService/DescribeQueue", DescribeQueueRequest.class, DescribeQueueResponse.class);
+        question("QueueAdminService/ListQueues", ListQueuesRequest.class, ListQueuesResponse.class);
+        question("StatisticsService/DescribeLag", DescribeLagRequest.class, DescribeLagResponse.class);
+        question(
+                "StatisticsService/DescribeStatistics",
+                DescribeStatisticsRequest.class,
+                DescribeStatisticsResponse.class);
+        question(
+                "StatisticsService/DescribeTopicUsage",
+                DescribeTopicUsageRequest.class,
+                DescribeTopicUsageResponse.class);
+        forward(
+                "GroupService/DescribeGroup",
                 false,
-                request,
-                (client, asked) ->
-                        parsed(answer, new WireCalls(client.admin()).ask(PACKAGE + name, asked.toByteArray())));
+                DescribeGroupRequest.class,
+                DescribeGroupResponse.class,
+                (wire, method, asked) -> wire.askCoordinator(asked.getGroup(), method, asked.toByteArray()));
+        forward(
+                "TransactionService/DescribeTransaction",
+                false,
+                DescribeTransactionRequest.class,
+                DescribeTransactionResponse.class,
+                (wire, method, asked) ->
+                        wire.askTransactionCoordinator(asked.getTransactionalId(), method, asked.toByteArray()));
     }
 
-    private static Call change(String name, Message request, Parser<? extends Message> answer) {
-        return new Call(
+    private void addOwnCalls() {
+        add("ConsoleService/ListTopics", false, Nothing.class, (client, asked) -> ClientWork.listTopics(client));
+        own("ConsoleService/CheckHealth", false, Nothing.class, (client, asked) -> ClientWork.checkHealth(client));
+        own("ConsoleService/ScanRecords", false, ScanRequest.class, large(ClientWork::scan));
+        own("ConsoleService/IssueToken", true, TokenOrder.class, ClientWork::issueToken);
+        done("ConsoleService/SetLimits", QuotaText.class, ClientWork::setLimits);
+        own("ConsoleService/ListDeadLetters", false, LetterQuery.class, large(DeadLetterWork::list));
+        own(
+                "ConsoleService/PlanLetters",
                 true,
-                request,
-                (client, asked) ->
-                        parsed(answer, new WireCalls(client.admin()).change(PACKAGE + name, asked.toByteArray())));
+                LetterOrder.class,
+                large((client, asked) -> DeadLetterWork.resolve(client, asked, false)));
+        own(
+                "ConsoleService/ResolveLetters",
+                true,
+                LetterOrder.class,
+                (client, asked) -> resolving.run(() -> large.run(() -> DeadLetterWork.resolve(client, asked, true))));
+        own("TransactionService/ListTransactions", false, ListTransactionsRequest.class, large(TransactionWork::list));
+        own("TransactionService/AbortTransaction", true, AbortTransactionRequest.class, TransactionWork::abort);
+        done(
+                "GroupService/DeleteGroup",
+                DeleteGroupRequest.class,
+                (client, asked) -> client.admin().deleteGroup(asked.getGroup()));
+        own("ConsoleService/ProduceRecord", true, NewRecord.class, ClientWork::produce);
+        own("ConsoleService/EmptyTopic", true, TopicToEmpty.class, large(ClientWork::empty));
+        own("ConsoleService/PlanReset", true, ResetRequest.class, large(ClientWork::planReset));
+        own("ConsoleService/ApplyReset", true, ResetPlan.class, large(ClientWork::applyReset));
+        done("ConsoleService/CreateUser", UserCredential.class, ClientWork::createUser);
+        done("ConsoleService/SetPassword", UserCredential.class, ClientWork::setPassword);
     }
 
-    private static Supplier<Message> parsed(Parser<? extends Message> parser, CompletableFuture<byte[]> answer) {
-        byte[] bytes = answer.join();
-        return () -> MessageJson.parse(parser, bytes);
+    private void question(String name, Class<? extends Message> request, Class<? extends Message> response) {
+        forward(name, false, request, response, (wire, method, asked) -> wire.ask(method, asked.toByteArray()));
     }
 
-    private static Call own(boolean changes, Message request, BiFunction<ThalwegClient, Message, Message> work) {
-        return new Call(changes, request, work.andThen(answer -> () -> answer));
+    private void change(String name, Class<? extends Message> request, Class<? extends Message> response) {
+        forward(name, true, request, response, (wire, method, asked) -> wire.change(method, asked.toByteArray()));
     }
 
-    /** A change whose answer is empty. */
-    private static Call done(Message request, BiFunction<ThalwegClient, Message, CompletableFuture<?>> work) {
-        return own(true, request, work.andThen(result -> {
+    private <Q extends Message> void forward(
+            String name, boolean changes, Class<Q> request, Class<? extends Message> response, Route<Q> route) {
+        add(name, changes, request, (client, asked) -> {
+            byte[] bytes = route.send(new WireCalls(client.admin()), PACKAGE + name, asked)
+                    .join();
+            return () -> MessageJson.parse(Internal.getDefaultInstance(response).getParserForType(), bytes);
+        });
+    }
+
+    private <Q extends Message> void own(
+            String name, boolean changes, Class<Q> request, BiFunction<ThalwegClient, Q, Message> work) {
+        add(name, changes, request, work.andThen(response -> () -> response));
+    }
+
+    /** A change whose response is empty. */
+    private <Q extends Message> void done(
+            String name, Class<Q> request, BiFunction<ThalwegClient, Q, CompletableFuture<?>> work) {
+        own(name, true, request, work.andThen(result -> {
             result.join();
             return Nothing.getDefaultInstance();
         }));
+    }
+
+    private <Q> BiFunction<ThalwegClient, Q, Message> large(BiFunction<ThalwegClient, Q, Message> work) {
+        return (client, asked) -> large.run(() -> work.apply(client, asked));
+    }
+
+    private <Q extends Message> void add(
+            String name, boolean changes, Class<Q> request, BiFunction<ThalwegClient, Q, Supplier<Message>> work) {
+        rows.put(
+                name,
+                () -> new Call(
+                        changes,
+                        Internal.getDefaultInstance(request),
+                        (client, asked) -> work.apply(client, request.cast(asked))));
+    }
+
+    private interface Route<Q> {
+        CompletableFuture<byte[]> send(WireCalls wire, String method, Q request);
     }
 }
