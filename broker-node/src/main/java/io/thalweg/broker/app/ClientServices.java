@@ -15,6 +15,7 @@ import io.thalweg.broker.rpc.admin.LocalSignals;
 import io.thalweg.broker.rpc.admin.MetadataChanges;
 import io.thalweg.broker.rpc.admin.PlacedTopics;
 import io.thalweg.broker.rpc.admin.SecurityCensus;
+import io.thalweg.broker.rpc.admin.TopicRules;
 import io.thalweg.broker.rpc.authorization.AccessGate;
 import io.thalweg.broker.rpc.cluster.ClusterEndpoint;
 import io.thalweg.broker.rpc.fetch.FetchEndpoint;
@@ -25,8 +26,10 @@ import io.thalweg.broker.rpc.produce.ProduceEndpoint;
 import io.thalweg.broker.rpc.produce.ProduceParts;
 import io.thalweg.broker.rpc.produce.ProducerIds;
 import io.thalweg.broker.rpc.produce.RewriteQueues;
+import io.thalweg.broker.rpc.queue.admin.GuardedGroups;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.link.TransactionCoordinators;
+import io.thalweg.broker.runtime.share.ShareGroups;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.stream.Payload;
 import java.security.SecureRandom;
@@ -123,6 +126,10 @@ final class ClientServices {
         return sources.view();
     }
 
+    ShareGroups shareGroupsForKafka() {
+        return new GuardedGroups(queues.groups(), NodeQueueAdmin.guard(sources, queues));
+    }
+
     NodeQueues queues() {
         return queues;
     }
@@ -194,7 +201,7 @@ final class ClientServices {
                 sources.partitions(),
                 sources.membership().proposer(),
                 sources.membership().voters(),
-                planning(),
+                new TopicRules(planning(), NodeQueueAdmin.guard(sources, queues)),
                 sources.membership().channels(),
                 new LocalSignals(sources.membership()::diskDelayMillis, authorization.activity()),
                 sources.metadataLeader(),

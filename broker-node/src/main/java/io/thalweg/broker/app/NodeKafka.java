@@ -44,7 +44,7 @@ final class NodeKafka {
         AccessGate gate = security.authorization().interceptor();
         KafkaParts parts = services.forKafka(gate, handlers);
         NodeQueues queues = services.queues();
-        ShareParts shares = new ShareParts(queues.shares(), queues.groups(), queues.leaders()::figures);
+        ShareParts shares = new ShareParts(queues.shares(), services.shareGroupsForKafka(), queues.leaders()::figures);
         ShareAudit shareAudit = new ShareAudit(security.authorization().audit());
         ApiTable table = new ApiTable();
         NewTopics newTopics = new NewTopics(settings.createsTopics(), settings.defaultPartitions());

@@ -8,6 +8,7 @@ import io.thalweg.broker.metrics.named.QueueSample;
 import io.thalweg.broker.metrics.named.SeriesLimit;
 import io.thalweg.broker.rpc.queue.admin.QueueAdminEndpoint;
 import io.thalweg.broker.rpc.queue.admin.QueueCensus;
+import io.thalweg.broker.rpc.queue.admin.QueueGuard;
 import io.thalweg.broker.rpc.queue.admin.QueueUpkeep;
 import io.thalweg.metadata.model.BrokerId;
 import java.time.Duration;
@@ -23,7 +24,16 @@ final class NodeQueueAdmin {
 
     static BindableService service(ClientServices.Sources sources, NodeQueues queues) {
         return new QueueAdminEndpoint(
-                sources.view(), sources.coordinatorTopic().images(), queues.groups(), census(sources, queues));
+                sources.view(),
+                sources.coordinatorTopic().images(),
+                queues.groups(),
+                census(sources, queues),
+                guard(sources, queues),
+                queues.leaders());
+    }
+
+    static QueueGuard guard(ClientServices.Sources sources, NodeQueues queues) {
+        return new QueueGuard(sources.view()::image, queues.groups(), census(sources, queues));
     }
 
     static void addMeters(

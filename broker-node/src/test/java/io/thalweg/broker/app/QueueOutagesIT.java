@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.thalweg.broker.share.ShareSettingCatalogue;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.proto.v1.AckOutcome;
-import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.DeleteQueueRequest;
 import io.thalweg.proto.v1.DescribeQueueRequest;
 import io.thalweg.proto.v1.QueueAdminServiceGrpc;
@@ -15,6 +14,7 @@ import io.thalweg.proto.v1.ResetQueueRequest;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -40,20 +40,26 @@ final class QueueOutagesIT {
     @Test
     void shouldWritePendingDeadLettersAfterARestartWithoutAWorker() {
         int leader = createTopic("mails");
-        RawWorker worker = besides(leader, "mails");
-        worker.client().createTopic("dead", 1, 3, Map.of(TopicConfig.DEAD_LETTERS, "true"));
-        soon(() -> worker.createGroup(Map.of(ShareSettingCatalogue.DEAD_LETTER_TOPIC, "dead")));
-        // Through the leader, so that its image has the change.
-        acceptDeadLetters(leader, false);
+        String dead = IntStream.range(0, 50)
+                .mapToObj(n -> "dead" + n)
+                .filter(name -> createTopic(name) != leader)
+                .findFirst()
+                .orElseThrow();
+        int holder = leaderOf(dead);
+        int third = other(leader) == holder ? other(holder) : other(leader);
+        RawWorker worker = new RawWorker(new RawClient(cluster.channel(third)), "mails");
+        soon(() -> worker.createGroup(Map.of(ShareSettingCatalogue.DEAD_LETTER_TOPIC, dead)));
         worker.send("mails", "a");
-        assertThat(worker.acknowledge(worker.take("mails"), AckOutcome.REJECT)).isEmpty();
+        var job = worker.take("mails");
+        cluster.stop(holder);
+        soon(() -> assertThat(worker.acknowledge(job, AckOutcome.REJECT)).isEmpty());
 
         cluster.stop(leader);
-        soon(() -> acceptDeadLetters(other(leader), true));
+        cluster.startAgain(holder);
         cluster.startAgain(leader);
 
         RawWorker operator = new RawWorker(worker.client(), "operator");
-        soon(() -> assertThat(operator.poll("dead")).hasSize(1));
+        soon(() -> assertThat(operator.poll(dead)).hasSize(1));
     }
 
     @Test
@@ -88,9 +94,17 @@ final class QueueOutagesIT {
     /** Returns the broker that has the topic's only replica. */
     private static int createTopic(String name) {
         RawClient client = new RawClient(cluster.channel(1));
-        client.createTopic(name, 1, 1);
+        client.createTopic(name, 1, 1, Map.of(TopicConfig.DEAD_LETTERS, "true"));
         cluster.awaitServed(name);
-        return client.metadata(name).getTopics(0).getPartitions(0).getLeader();
+        return leaderOf(name);
+    }
+
+    private static int leaderOf(String name) {
+        return new RawClient(cluster.channel(1))
+                .metadata(name)
+                .getTopics(0)
+                .getPartitions(0)
+                .getLeader();
     }
 
     private static RawWorker besides(int broker, String group) {
@@ -99,14 +113,5 @@ final class QueueOutagesIT {
 
     private static int other(int broker) {
         return broker % 3 + 1;
-    }
-
-    private static void acceptDeadLetters(int broker, boolean accepts) {
-        new RawClient(cluster.channel(broker))
-                .admin()
-                .alterTopic(AlterTopicRequest.newBuilder()
-                        .setName("dead")
-                        .putConfig(TopicConfig.DEAD_LETTERS, String.valueOf(accepts))
-                        .build());
     }
 }

@@ -108,7 +108,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
      * @param partitions positions of what this broker leads
      * @param metadata the way to the metadata leader
      * @param voters the metadata leader's voters
-     * @param planning places replicas of new topics
+     * @param rules plan and check the changes of topics
      * @param leaders asks other brokers for positions
      * @param signals what the health check reports of this broker
      * @param metadataLeader broker id of the metadata leader, 0 when unknown
@@ -120,7 +120,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
             PartitionAccess partitions,
             MetadataLink metadata,
             VoterGateway voters,
-            TopicPlanning planning,
+            TopicRules rules,
             LeaderAsker leaders,
             LocalSignals signals,
             IntSupplier metadataLeader,
@@ -135,7 +135,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         LeaderHints hints = new LeaderHints(view, listener);
         this.proposals = new MetadataChanges(metadata, view);
         FreshImages images = new FreshImages(proposals);
-        this.changes = new TopicChanges(planning, images, proposals);
+        this.changes = new TopicChanges(rules, images, proposals);
         this.trims = new PartitionTrims(partitions, hints, ForkJoinPool.commonPool());
         this.topics = new TopicDescriber(view, images, answers, hints, leaders);
         this.cluster = new ClusterDescriber(answers);

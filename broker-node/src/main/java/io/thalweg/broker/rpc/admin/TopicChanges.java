@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.PartitionLookup;
 import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.cluster.ImageAnswers;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
@@ -30,11 +31,13 @@ final class TopicChanges {
     private static final int ALTER_ATTEMPTS = 5;
 
     private final TopicPlanning planning;
+    private final TopicRules.Guard guard;
     private final FreshImages images;
     private final MetadataChanges proposals;
 
-    TopicChanges(TopicPlanning planning, FreshImages images, MetadataChanges proposals) {
-        this.planning = planning;
+    TopicChanges(TopicRules rules, FreshImages images, MetadataChanges proposals) {
+        this.planning = rules.planning();
+        this.guard = rules.guard();
         this.images = images;
         this.proposals = proposals;
     }
@@ -70,10 +73,10 @@ final class TopicChanges {
     }
 
     CompletableFuture<AlterTopicResponse> alter(AlterTopicRequest request) {
-        return alter(request, ALTER_ATTEMPTS);
+        return alter(Caller.current(), request, ALTER_ATTEMPTS);
     }
 
-    private CompletableFuture<AlterTopicResponse> alter(AlterTopicRequest request, int attempts) {
+    private CompletableFuture<AlterTopicResponse> alter(Caller caller, AlterTopicRequest request, int attempts) {
         return images.next().thenCompose(image -> {
             AlterationPlan.Planned plan;
             try {
@@ -81,13 +84,14 @@ final class TopicChanges {
             } catch (RejectedException e) {
                 return CompletableFuture.failedFuture(e);
             }
-            return alter(image, request, plan, attempts);
+            return guard.check(caller, plan.before(), plan.after())
+                    .thenCompose(allowed -> alter(caller, image, request, plan, attempts));
         });
     }
 
     /** Somebody may alter the topic between plan and proposal: then plan anew on what it is by now. */
     private CompletableFuture<AlterTopicResponse> alter(
-            ClusterImage image, AlterTopicRequest request, AlterationPlan.Planned plan, int attempts) {
+            Caller caller, ClusterImage image, AlterTopicRequest request, AlterationPlan.Planned plan, int attempts) {
         AlterTopicResponse.Builder response = response(plan);
         if (request.getValidateOnly() || !response.getChanged()) {
             return CompletableFuture.completedFuture(
@@ -97,7 +101,7 @@ final class TopicChanges {
             boolean stale = outcome.reply() instanceof CommandReply.Rejected rejected
                     && rejected.reason() == RejectionReason.STALE_VERSION;
             return stale && attempts > 1
-                    ? alter(request, attempts - 1)
+                    ? alter(caller, request, attempts - 1)
                     : proposals
                             .accepted(outcome)
                             .thenApply(index -> response.setMetadataIndex(index).build());
@@ -115,9 +119,10 @@ final class TopicChanges {
     }
 
     CompletableFuture<DeleteTopicResponse> delete(DeleteTopicRequest request) {
+        Caller caller = Caller.current();
         return images.next().thenCompose(image -> {
             try {
-                return delete(named(image, request.getName(), request.getTopicId()));
+                return delete(caller, named(image, request.getName(), request.getTopicId()));
             } catch (RejectedException e) {
                 return CompletableFuture.failedFuture(e);
             }
@@ -143,10 +148,10 @@ final class TopicChanges {
         }
     }
 
-    private CompletableFuture<DeleteTopicResponse> delete(Topic topic) throws RejectedException {
+    private CompletableFuture<DeleteTopicResponse> delete(Caller caller, Topic topic) throws RejectedException {
         requireOfClients(topic);
-        return proposals
-                .accepted(new Command.DeleteTopic(topic.id()), false)
+        return guard.check(caller, topic, null)
+                .thenCompose(allowed -> proposals.accepted(new Command.DeleteTopic(topic.id()), false))
                 .thenApply(index ->
                         DeleteTopicResponse.newBuilder().setMetadataIndex(index).build());
     }

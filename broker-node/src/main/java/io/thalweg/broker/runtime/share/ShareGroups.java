@@ -1,6 +1,7 @@
 package io.thalweg.broker.runtime.share;
 
 import io.thalweg.broker.group.GroupId;
+import io.thalweg.broker.share.ResetFilter;
 import io.thalweg.broker.share.ShareGroupDescription;
 import io.thalweg.broker.share.ShareHeartbeat;
 import io.thalweg.metadata.model.PartitionId;
@@ -46,7 +47,12 @@ public interface ShareGroups {
      * Makes a group without members continue at these offsets, and discards its unfinished records and locks in these
      * partitions. Creates the group if necessary.
      */
-    CompletableFuture<Void> reset(GroupId group, Map<PartitionId, Long> offsets);
+    default CompletableFuture<Void> reset(GroupId group, Map<PartitionId, Long> offsets) {
+        return reset(group, offsets, Map.of());
+    }
+
+    /** A reset after which the group also skips the records that the filters match. Filters need feature level 4. */
+    CompletableFuture<Void> reset(GroupId group, Map<PartitionId, Long> offsets, Map<PartitionId, ResetFilter> filters);
 
     /** Removes the state of a group without members in these topics. */
     CompletableFuture<Void> deleteOffsets(GroupId group, Set<TopicId> topics);

@@ -4,6 +4,7 @@ import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.StateBudget;
 import io.thalweg.broker.group.classic.ListeningClock;
+import io.thalweg.broker.share.ResetFilter;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareGroupDescription;
@@ -21,6 +22,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -196,6 +198,12 @@ public final class ShareShard {
 
     /** Makes a group without members continue at these offsets. Creates the group if necessary. */
     public ShareDecision<Boolean> reset(GroupId id, Map<PartitionId, Long> offsets, long nowMillis) {
+        return reset(id, offsets, Map.of(), nowMillis);
+    }
+
+    /** A reset after which the group also skips the records that the filters match. */
+    public ShareDecision<Boolean> reset(
+            GroupId id, Map<PartitionId, Long> offsets, Map<PartitionId, ResetFilter> filters, long nowMillis) {
         offsets.forEach((partition, offset) -> {
             requireNotDeleted(partition);
             if (offset < 0) {
@@ -215,7 +223,15 @@ public final class ShareShard {
                         .count());
         ShareGroup group = known == null ? add(id, Map.of(), nowMillis) : known;
         long epoch = table.nextEpoch();
-        offsets.forEach((partition, offset) -> table.restart(group, partition, epoch, offset));
+        offsets.forEach((partition, offset) -> {
+            table.restart(group, partition, epoch, offset);
+            ResetFilter filter = filters.get(partition);
+            if (filter != null) {
+                StoredState state = Objects.requireNonNull(group.states.get(partition));
+                filter.pages().forEach((number, page) -> table.putPage(state, number, page));
+                table.put(state, state.head);
+            }
+        });
         added.onRead(group, offsets.keySet());
         return table.decide(true);
     }

@@ -2,6 +2,8 @@ package io.thalweg.cli.broker;
 
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
+import io.thalweg.cli.queue.QueueHealth;
+import io.thalweg.cli.terminal.Amount;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Terminal;
@@ -51,8 +53,8 @@ public final class HealthCheck implements Callable<Integer> {
     @Override
     public Integer call() {
         try (var client = cluster.connect("cluster-health")) {
-            ClusterHealth health = cluster.await(client.admin().checkHealth());
-            Findings found = look(client.admin(), health);
+            Findings found = look(client.admin(), cluster.await(client.admin().checkHealth()));
+            ClusterHealth health = found.health();
             List<String> problems = found.problems();
             List<String> notes = found.notes();
             output.print(
@@ -77,12 +79,21 @@ public final class HealthCheck implements Callable<Integer> {
         }
         List<String> notes = new ArrayList<>(notes(health));
         notes.addAll(addresses.notes());
-        return new Findings(health, problems, notes);
+        List<String> warnings = new ArrayList<>(health.warnings());
+        // During an outage, the question would only delay the report of its cause.
+        if (description.metadataLeader() != 0
+                && description.offlinePartitions() == 0
+                && health.problems().isEmpty()
+                && addresses.problems().isEmpty()) {
+            warnings.addAll(QueueHealth.check(admin, notes));
+        }
+        return new Findings(
+                new ClusterHealth(description, health.problems(), health.brokersAsked(), warnings), problems, notes);
     }
 
     /** What holds when there are no problems. */
     public static String summary(ClusterDescription cluster) {
-        return active(cluster) + " brokers active, all partitions have a leader and are fully replicated";
+        return Amount.of(active(cluster), "broker") + " active, all partitions have a leader and are fully replicated";
     }
 
     /** Scripts wait for 0 between the steps of a rolling restart, also of the one that brings security. */

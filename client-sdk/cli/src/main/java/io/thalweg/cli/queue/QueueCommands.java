@@ -16,6 +16,8 @@ public final class QueueCommands {
                 DESCRIPTION,
                 new QueueList(terminal),
                 new QueueDescribe(terminal),
+                new QueueScheduled(terminal),
+                new QueueCancel(terminal),
                 new QueueAlter(terminal),
                 new QueueReset(terminal),
                 new QueueDelete(terminal));

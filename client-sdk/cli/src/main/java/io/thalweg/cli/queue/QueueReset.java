@@ -75,6 +75,9 @@ final class QueueReset implements Callable<Integer> {
                 cluster.await(queues.applyReset(plan, force));
             }
             output.print(terminal, () -> ResetView.json(plan, yes), () -> ResetView.table(plan));
+            if (plan.dueSince() != null && !output.json()) {
+                terminal.note("the queue also skips the records that were due before " + plan.dueSince());
+            }
             if (!yes && !output.json()) {
                 terminal.err().println("nothing was changed; --yes applies this");
             }

@@ -8,6 +8,7 @@ import io.thalweg.client.api.admin.queue.QueueDescription;
 import io.thalweg.client.api.admin.queue.QueueFigures;
 import io.thalweg.client.api.admin.queue.QueuePartition;
 import io.thalweg.client.api.admin.queue.QueueSummary;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -26,30 +27,39 @@ final class QueueView {
     static Object json(List<QueueSummary> queues) {
         return queues.stream()
                 .map(queue -> Json.object(
-                        "group", queue.group(),
-                        "topics", queue.topics(),
-                        "members", queue.members(),
-                        "figures", figuresJson(queue.figures()),
-                        "unknownPartitions", queue.unknownPartitions()))
+                        "group",
+                        queue.group(),
+                        "topics",
+                        queue.topics(),
+                        "members",
+                        queue.members(),
+                        "figures",
+                        figuresJson(queue.figures()),
+                        "unknownPartitions",
+                        queue.unknownPartitions(),
+                        "problems",
+                        queue.problems()))
                 .toList();
     }
 
     static Object json(QueueDescription queue) {
         return Json.object(
-                "group", queue.group(),
-                "config", new TreeMap<>(queue.settings()),
+                "group",
+                queue.group(),
+                "config",
+                new TreeMap<>(queue.settings()),
                 "members",
-                        queue.members().stream()
-                                .map(member -> Json.object(
-                                        "memberId", member.memberId(),
-                                        "clientId", member.clientId(),
-                                        "host", member.host(),
-                                        "topics", member.topics()))
-                                .toList(),
+                queue.members().stream()
+                        .map(member -> Json.object(
+                                "memberId", member.memberId(),
+                                "clientId", member.clientId(),
+                                "host", member.host(),
+                                "topics", member.topics()))
+                        .toList(),
                 "partitions",
-                        queue.partitions().stream()
-                                .map(QueueView::partitionJson)
-                                .toList());
+                queue.partitions().stream().map(QueueView::partitionJson).toList(),
+                "problems",
+                queue.problems());
     }
 
     private static Object partitionJson(QueuePartition each) {
@@ -62,15 +72,30 @@ final class QueueView {
     }
 
     private static Object figuresJson(QueueFigures figures) {
+        Instant lastReceive = figures.lastReceive();
         return Json.object(
-                "backlog", figures.backlog(),
-                "inFlight", figures.inFlight(),
-                "scheduled", figures.scheduled(),
-                "oldestDueAgeMillis", figures.oldestDueAge().toMillis(),
-                "deadLetters", figures.deadLetters(),
-                "dropped", figures.dropped(),
-                "expired", figures.expired(),
-                "stalled", figures.stalled());
+                "backlog",
+                figures.backlog(),
+                "inFlight",
+                figures.inFlight(),
+                "scheduled",
+                figures.scheduled(),
+                "oldestDueAgeMillis",
+                figures.oldestDueAge().toMillis(),
+                "deadLetters",
+                figures.deadLetters(),
+                "dropped",
+                figures.dropped(),
+                "expired",
+                figures.expired(),
+                "stalled",
+                figures.stalled(),
+                "attempts",
+                figures.attempts(),
+                "lastError",
+                figures.lastError(),
+                "lastReceiveMillis",
+                lastReceive == null ? null : lastReceive.toEpochMilli());
     }
 
     static String text(List<QueueSummary> queues) {
@@ -93,7 +118,33 @@ final class QueueView {
             TopicPartition partition = each.partition();
             addRow(table, each.figures(), partition.topic(), partition.partition(), startOffset(each));
         }
-        return text.append('\n').append(table.text()).toString();
+        text.append('\n').append(table.text()).append(deliveries(queue));
+        queue.problems()
+                .forEach(problem -> text.append("WARNING: ").append(problem).append('\n'));
+        return text.toString();
+    }
+
+    private static String deliveries(QueueDescription queue) {
+        Table table = Table.of("TOPIC", "PARTITION", "ATTEMPTS", "LAST RECEIVE", "LAST ERROR");
+        boolean any = false;
+        for (QueuePartition each : queue.partitions()) {
+            QueueFigures figures = each.figures();
+            if (figures != null && (figures.attempts() > 0 || figures.lastReceive() != null)) {
+                any = true;
+                table.row(
+                        each.partition().topic(),
+                        each.partition().partition(),
+                        figures.attempts(),
+                        figures.lastReceive(),
+                        figures.lastError().isEmpty() ? null : printable(figures.lastError()));
+            }
+        }
+        return any ? "\n" + table.text() : "";
+    }
+
+    /** Keys and error messages come from clients, and must not control the terminal. */
+    static String printable(String text) {
+        return text.replaceAll("\\p{Cc}", " ");
     }
 
     static String settings(Map<String, String> settings) {
@@ -126,6 +177,7 @@ final class QueueView {
     /** What the table has no column for. */
     static List<String> warnings(QueueSummary queue) {
         List<String> warnings = warnings("queue " + queue.group(), queue.figures());
+        queue.problems().forEach(problem -> warnings.add("queue " + queue.group() + ": " + problem));
         if (queue.unknownPartitions() > 0) {
             warnings.add("queue " + queue.group() + ": the figures omit " + queue.unknownPartitions()
                     + " of its partitions, whose leaders did not respond");

@@ -64,7 +64,7 @@ public final class DeadLetterTopics {
                 : ShareSettingCatalogue.normalize(settings);
     }
 
-    private static void requireSuitable(ClusterImage image, String name) {
+    static void requireSuitable(ClusterImage image, String name) {
         Topic topic = image.topic(name);
         String enable = " --config " + TopicConfig.DEAD_LETTERS + "=true`";
         if (topic == null) {

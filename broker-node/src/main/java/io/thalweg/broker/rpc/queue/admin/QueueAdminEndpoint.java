@@ -11,41 +11,48 @@ import io.thalweg.broker.rpc.admin.FreshImages;
 import io.thalweg.broker.rpc.admin.OperatorLog;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.group.GroupRights;
+import io.thalweg.broker.rpc.queue.leader.PartitionLeaders;
 import io.thalweg.broker.rpc.queue.leader.QueueFailures;
 import io.thalweg.broker.rpc.statistics.CallLimit;
 import io.thalweg.broker.runtime.group.GroupCoordinators;
 import io.thalweg.broker.runtime.share.ShareGroups;
 import io.thalweg.broker.security.authorization.Right;
 import io.thalweg.broker.security.quota.ClientEvent;
+import io.thalweg.broker.share.ResetFilter;
+import io.thalweg.broker.share.ScheduledRecords;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
-import io.thalweg.broker.share.ShareFigures;
 import io.thalweg.broker.share.ShareGroupDescription;
 import io.thalweg.broker.share.ShareKey;
 import io.thalweg.broker.share.ShareSettingCatalogue;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.metadata.model.access.ResourceType;
 import io.thalweg.proto.v1.AlterQueueRequest;
 import io.thalweg.proto.v1.AlterQueueResponse;
+import io.thalweg.proto.v1.CancelScheduledJobRequest;
+import io.thalweg.proto.v1.CancelScheduledJobResponse;
 import io.thalweg.proto.v1.CreateQueueRequest;
 import io.thalweg.proto.v1.CreateQueueResponse;
 import io.thalweg.proto.v1.DeleteQueueRequest;
 import io.thalweg.proto.v1.DeleteQueueResponse;
 import io.thalweg.proto.v1.DescribeQueueRequest;
 import io.thalweg.proto.v1.DescribeQueueResponse;
-import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.ListQueuesRequest;
 import io.thalweg.proto.v1.ListQueuesResponse;
+import io.thalweg.proto.v1.ListScheduledJobsRequest;
+import io.thalweg.proto.v1.ListScheduledJobsResponse;
 import io.thalweg.proto.v1.QueueAdminServiceGrpc;
 import io.thalweg.proto.v1.QueueOffset;
 import io.thalweg.proto.v1.ResetQueueRequest;
 import io.thalweg.proto.v1.ResetQueueResponse;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -63,12 +70,22 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
     private final FreshImages images;
     private final ShareGroups groups;
     private final QueueCensus census;
+    private final QueueGuard guard;
+    private final PartitionLeaders leaders;
 
-    public QueueAdminEndpoint(ImageView view, FreshImages images, ShareGroups groups, QueueCensus census) {
+    public QueueAdminEndpoint(
+            ImageView view,
+            FreshImages images,
+            ShareGroups groups,
+            QueueCensus census,
+            QueueGuard guard,
+            PartitionLeaders leaders) {
         this.view = view;
         this.images = images;
         this.groups = groups;
         this.census = census;
+        this.guard = guard;
+        this.leaders = leaders;
     }
 
     @Override
@@ -95,7 +112,7 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
         stored.putAll(DeadLetterTopics.attributed(caller, Map.of(ShareSettingCatalogue.DEAD_LETTER_TOPIC, topic)));
         return groups.describe(group)
                 .thenApply(found -> new ShareGroups.Creation(false, found.storedSettings()))
-                .exceptionallyCompose(problem -> isMissing(problem)
+                .exceptionallyCompose(problem -> QueueGuard.isMissing(problem)
                         ? DeadLetterTopics.check(caller, view.image(), images::next, settings)
                                 .thenCompose(allowed -> groups.create(group, stored))
                         : CompletableFuture.failedFuture(problem));
@@ -122,37 +139,13 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
             }
             Map<String, String> attributed = DeadLetterTopics.attributed(caller, set);
             var altered = DeadLetterTopics.check(caller, view.image(), images::next, set)
-                    .thenCompose(allowed -> requireUnread(group, DeadLetterTopics.namedIn(set)))
-                    .thenCompose(unread -> groups.alter(group, defaults, attributed, unset, false));
+                    .thenCompose(allowed -> guard.checkChange(group, set, unset))
+                    .thenCompose(safe -> groups.alter(group, defaults, attributed, unset, false));
             return log.tell(altered, stored -> "Queue " + group + ": settings changed to " + stored)
                     .thenApply(stored -> AlterQueueResponse.newBuilder()
                             .putAllSettings(ShareSettingCatalogue.effective(stored))
                             .build());
         });
-    }
-
-    /** A group that read its own dead letters would fail on them again, and write new ones without end. */
-    private CompletableFuture<Void> requireUnread(GroupId group, String deadLetterTopic) {
-        Topic topic = view.image().topic(deadLetterTopic);
-        if (topic == null) {
-            return CompletableFuture.allOf();
-        }
-        return groups.describe(group)
-                .thenAccept(found -> {
-                    if (found.startOffsets().keySet().stream()
-                            .anyMatch(read -> read.topic().equals(topic.id()))) {
-                        throw new ShareException(
-                                ShareError.INVALID_SETTING,
-                                "Queue " + group + " reads topic " + deadLetterTopic
-                                        + ", so it needs another topic for its dead letters.");
-                    }
-                })
-                .exceptionallyCompose(problem ->
-                        isMissing(problem) ? CompletableFuture.allOf() : CompletableFuture.failedFuture(problem));
-    }
-
-    private static boolean isMissing(Throwable problem) {
-        return QueueFailures.of(problem).reason() == ErrorReason.ERROR_REASON_GROUP_NOT_FOUND;
     }
 
     @Override
@@ -169,7 +162,8 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
                                 .toList();
                         List<ShareGroupDescription> page = rest.subList(0, Math.min(rest.size(), PAGE_SIZE));
                         return census.progress(page, visibleTopic, !request.getSkipFigures())
-                                .thenApply(topics -> QueueAdminMessages.page(page, topics, rest.size() > PAGE_SIZE));
+                                .thenApply(topics -> new QueueAdminMessages(view.image(), caller)
+                                        .page(page, topics, rest.size() > PAGE_SIZE));
                     }));
         });
     }
@@ -180,7 +174,8 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
             Predicate<String> visibleTopic = caller.visible(ResourceType.TOPIC);
             return censuses.run(() -> groups.describe(group)
                     .thenCompose(found -> census.progress(List.of(found), visibleTopic, !request.getSkipFigures())
-                            .thenApply(topics -> QueueAdminMessages.description(found, topics, visibleTopic))));
+                            .thenApply(topics -> new QueueAdminMessages(view.image(), caller)
+                                    .description(found, topics, visibleTopic))));
         });
     }
 
@@ -197,19 +192,34 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
             for (String topic : topics) {
                 caller.require(Right.topic(Operation.READ, topic));
             }
+            if (request.hasDueSinceMillis()) {
+                requireControlLevel("A reset of a scheduled queue to a time needs");
+            }
             CompletableFuture<Void> reset = resolve(view.image(), request)
                     .exceptionallyCompose(
                             perhapsOutdated -> images.next().thenCompose(image -> resolve(image, request)))
                     .thenCompose(offsets -> groups.create(group, ShareSettingCatalogue.NATIVE_DEFAULTS)
-                            .thenCompose(exists -> requireNoLocks(group, offsets::containsKey, request.getForce()))
-                            .thenCompose(idle -> groups.reset(group, offsets)));
+                            .thenCompose(
+                                    exists -> guard.requireNoLocks(group, offsets::containsKey, request.getForce()))
+                            .thenCompose(idle -> groups.reset(group, offsets, filters(request, offsets.keySet()))));
             return log.tell(reset, done -> "Queue " + group + ": offsets of " + topics + " reset")
                     .thenApply(done -> ResetQueueResponse.getDefaultInstance());
         });
     }
 
+    /** @param partitions in the order of the request */
+    private static Map<PartitionId, ResetFilter> filters(ResetQueueRequest request, Set<PartitionId> partitions) {
+        Map<PartitionId, ResetFilter> filters = new HashMap<>();
+        if (request.hasDueSinceMillis()) {
+            Iterator<QueueOffset> offsets = request.getOffsetsList().iterator();
+            partitions.forEach(
+                    id -> filters.put(id, new ResetFilter(offsets.next().getEndOffset(), request.getDueSinceMillis())));
+        }
+        return filters;
+    }
+
     private static CompletableFuture<Map<PartitionId, Long>> resolve(ClusterImage image, ResetQueueRequest request) {
-        Map<PartitionId, Long> offsets = new HashMap<>();
+        Map<PartitionId, Long> offsets = new LinkedHashMap<>();
         try {
             for (QueueOffset offset : request.getOffsetsList()) {
                 Topic topic = image.topic(offset.getTopic());
@@ -237,44 +247,57 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
     @Override
     public void deleteQueue(DeleteQueueRequest request, StreamObserver<DeleteQueueResponse> client) {
         respond(client, Operation.DELETE, request.getGroup(), (caller, group) -> {
-            CompletableFuture<Void> deleted = requireNoLocks(group, partition -> true, request.getForce())
+            CompletableFuture<Void> deleted = guard.requireNoLocks(group, partition -> true, request.getForce())
                     .thenCompose(idle -> groups.delete(group));
             return log.tell(deleted, done -> "Queue " + group + " deleted")
                     .thenApply(done -> DeleteQueueResponse.getDefaultInstance());
         });
     }
 
-    /**
-     * Native workers are not members, so their locks are the only sign that a group is in use. A partition without a
-     * stored start offset has delivered nothing.
-     */
-    private CompletableFuture<Void> requireNoLocks(GroupId group, Predicate<PartitionId> affected, boolean force) {
-        if (force) {
-            return CompletableFuture.allOf();
-        }
-        return groups.describe(group).thenCompose(found -> {
-            List<ShareKey> keys = found.startOffsets().keySet().stream()
-                    .filter(affected)
-                    .map(partition -> new ShareKey(group, partition))
-                    .toList();
-            return census.figures(keys)
-                    .thenAccept(figures -> requireNoLocks(group, figures.values(), keys.size() - figures.size()));
+    @Override
+    public void listScheduledJobs(ListScheduledJobsRequest request, StreamObserver<ListScheduledJobsResponse> client) {
+        respond(client, Operation.DESCRIBE, request.getGroup(), (caller, group) -> {
+            long from = request.getFromOffset();
+            var key = new ShareKey(group, readable(caller, request.getTopic(), request.getPartition(), from));
+            int max = request.getMaxJobs() == 0 ? ScheduledRecords.MAX_RECORDS : request.getMaxJobs();
+            if (max < 0 || max > ScheduledRecords.MAX_RECORDS) {
+                throw new RejectedException(
+                        Failure.invalid("max_jobs must be between 0 and " + ScheduledRecords.MAX_RECORDS + "."));
+            }
+            return censuses.run(() -> leaders.scheduled(key, from, max).thenApply(QueueAdminMessages::jobs));
         });
     }
 
-    private static void requireNoLocks(GroupId group, Collection<ShareFigures> figures, int unknownPartitions) {
-        long locked = figures.stream().mapToLong(ShareFigures::inFlight).sum();
-        if (locked > 0) {
-            throw new ShareException(
-                    ShareError.GROUP_NOT_EMPTY,
-                    "Workers of queue " + group + " hold locks on " + locked + " of its records; stop them"
-                            + " and wait for the locks to end, or force the change (--force).");
+    @Override
+    public void cancelScheduledJob(
+            CancelScheduledJobRequest request, StreamObserver<CancelScheduledJobResponse> client) {
+        respond(client, Operation.READ, request.getGroup(), (caller, group) -> {
+            long offset = request.getOffset();
+            var key = new ShareKey(group, readable(caller, request.getTopic(), request.getPartition(), offset));
+            return leaders.cancel(key, offset)
+                    .thenApply(done -> CancelScheduledJobResponse.newBuilder()
+                            .setCanceled(done)
+                            .build());
+        });
+    }
+
+    private PartitionId readable(Caller caller, String name, int index, long offset) throws RejectedException {
+        caller.require(Right.topic(Operation.READ, name));
+        requireControlLevel("Listing and canceling scheduled jobs need");
+        ClusterImage image = view.image();
+        Topic topic = image.topic(name);
+        if (topic == null || topic.internal()) {
+            throw new RejectedException(PartitionLookup.unknownTopic(name));
         }
-        if (unknownPartitions > 0) {
-            throw new ShareException(
-                    ShareError.NOT_LEADER,
-                    "Workers of queue " + group + " may hold locks, because no leader responded for "
-                            + unknownPartitions + " of its partitions; retry, or force the change (--force).");
+        if (offset < 0) {
+            throw new RejectedException(Failure.invalid("The offset must not be negative."));
+        }
+        return PartitionLookup.partition(image, topic, index).id();
+    }
+
+    private void requireControlLevel(String subject) throws RejectedException {
+        if (view.image().counters().featureLevel() < FeatureLevel.CLIENT_LIMITS) {
+            throw new RejectedException(Failure.needsLevel(subject, FeatureLevel.CLIENT_LIMITS));
         }
     }
 

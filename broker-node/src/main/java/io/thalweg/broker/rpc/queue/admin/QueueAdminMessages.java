@@ -1,24 +1,42 @@
 package io.thalweg.broker.rpc.queue.admin;
 
+import com.google.protobuf.ByteString;
+import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.queue.admin.QueueCensus.TopicProgress;
+import io.thalweg.broker.security.authorization.Right;
+import io.thalweg.broker.share.ScheduledRecords;
 import io.thalweg.broker.share.ShareFigures;
 import io.thalweg.broker.share.ShareGroupDescription;
 import io.thalweg.broker.share.ShareSettingCatalogue;
+import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.proto.v1.DescribeQueueResponse;
 import io.thalweg.proto.v1.ListQueuesResponse;
+import io.thalweg.proto.v1.ListScheduledJobsResponse;
 import io.thalweg.proto.v1.QueueFigures;
 import io.thalweg.proto.v1.QueuePartition;
 import io.thalweg.proto.v1.QueueSummary;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Builds the responses that describe share groups. Pure. */
-final class QueueAdminMessages {
-    private QueueAdminMessages() {}
+/** Builds the responses that describe share groups to one caller. */
+record QueueAdminMessages(ClusterImage image, Caller caller) {
+    static ListScheduledJobsResponse jobs(ScheduledRecords page) {
+        var response = ListScheduledJobsResponse.newBuilder().setNextOffset(page.nextOffset());
+        for (ScheduledRecords.Entry entry : page.records()) {
+            var job = response.addJobsBuilder().setOffset(entry.offset()).setDueMillis(entry.dueMillis());
+            ByteBuffer key = entry.key();
+            if (key != null) {
+                job.setKey(ByteString.copyFrom(key.duplicate()));
+            }
+        }
+        return response.build();
+    }
 
-    static ListQueuesResponse page(List<ShareGroupDescription> groups, List<TopicProgress> topics, boolean more) {
+    ListQueuesResponse page(List<ShareGroupDescription> groups, List<TopicProgress> topics, boolean more) {
         var byGroup = topics.stream()
                 .collect(Collectors.groupingBy(each -> each.group().group()));
         var page = ListQueuesResponse.newBuilder().setMore(more);
@@ -26,22 +44,25 @@ final class QueueAdminMessages {
         return page.build();
     }
 
-    private static QueueSummary summary(ShareGroupDescription group, List<TopicProgress> topics) {
+    private QueueSummary summary(ShareGroupDescription group, List<TopicProgress> topics) {
         return QueueSummary.newBuilder()
                 .setGroup(group.group().value())
                 .addAllTopics(topics.stream().map(each -> each.topic().name()).toList())
                 .setMembers(group.members().size())
                 .setFigures(figures(
-                        topics.stream().map(TopicProgress::total).reduce(ShareFigures.NONE, ShareFigures::plus)))
+                        topics.stream().map(TopicProgress::total).reduce(ShareFigures.NONE, ShareFigures::plus),
+                        topics))
+                .addAllProblems(QueueConditions.problems(image, group, topics))
                 .setUnknownPartitions(topics.stream()
                         .mapToInt(TopicProgress::unknownPartitions)
                         .sum())
                 .build();
     }
 
-    static DescribeQueueResponse description(
+    DescribeQueueResponse description(
             ShareGroupDescription group, List<TopicProgress> topics, Predicate<String> visibleTopic) {
         var response = DescribeQueueResponse.newBuilder()
+                .addAllProblems(QueueConditions.problems(image, group, topics))
                 .putAllSettings(ShareSettingCatalogue.effective(group.storedSettings()))
                 .putAllStoredSettings(ShareSettingCatalogue.withoutInternal(group.storedSettings()));
         group.members()
@@ -59,7 +80,7 @@ final class QueueAdminMessages {
         return response.build();
     }
 
-    private static QueuePartition partition(TopicProgress topic, int index) {
+    private QueuePartition partition(TopicProgress topic, int index) {
         Long stored =
                 topic.group().startOffsets().get(new PartitionId(topic.topic().id(), index));
         var partition = QueuePartition.newBuilder()
@@ -68,12 +89,16 @@ final class QueueAdminMessages {
                 .setStartOffset(stored == null ? -1 : stored);
         ShareFigures figures = topic.figures().get(index);
         if (figures != null) {
-            partition.setFigures(figures(figures));
+            partition.setFigures(figures(figures, List.of(topic)));
         }
         return partition.build();
     }
 
-    private static QueueFigures figures(ShareFigures figures) {
+    private QueueFigures figures(ShareFigures figures, List<TopicProgress> topics) {
+        // A worker's error message often quotes its record.
+        boolean mayRead = topics.stream()
+                .allMatch(each ->
+                        caller.may(Right.topic(Operation.READ, each.topic().name())));
         return QueueFigures.newBuilder()
                 .setBacklog(figures.backlog())
                 .setInFlight(figures.inFlight())
@@ -83,6 +108,9 @@ final class QueueAdminMessages {
                 .setDropped(figures.dropped())
                 .setExpired(figures.expired())
                 .setStalled(figures.stalled())
+                .setAttempts(figures.diagnosis().attempts())
+                .setLastError(mayRead ? figures.diagnosis().lastError() : "")
+                .setLastReceiveMillis(figures.diagnosis().lastReceiveMillis())
                 .build();
     }
 }

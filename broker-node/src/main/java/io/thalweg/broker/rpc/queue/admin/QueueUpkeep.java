@@ -30,12 +30,16 @@ public final class QueueUpkeep {
 
     private static final long MAX_ROUND_SECONDS = 60;
 
+    /** A leader may discard a state without losing its partition, so every so many rounds visit all states. */
+    static final int ROUNDS_PER_SWEEP = 6;
+
     private final BrokerId self;
     private final Supplier<ClusterImage> image;
     private final Supplier<CompletableFuture<ClusterImage>> freshImage;
     private final ShareCoordinators coordinators;
     private final QueueCensus census;
 
+    private long rounds;
     private CompletableFuture<?> round = CompletableFuture.allOf();
 
     /** @param freshImage returns an image with every change that was committed before the call */
@@ -59,13 +63,16 @@ public final class QueueUpkeep {
         if (topic == null || !round.isDone()) {
             return;
         }
+        boolean sweep = ++rounds % ROUNDS_PER_SWEEP == 0;
         List<CompletableFuture<?>> steps = new ArrayList<>();
         List<CompletableFuture<List<ShareKey>>> unattended = new ArrayList<>();
         for (int shard = 0; shard < topic.partitions().size(); shard++) {
             Partition partition = known.partition(new PartitionId(topic.id(), shard));
             if (partition != null && partition.ledBy(self)) {
                 steps.add(forgetDeletedTopics(shard));
-                unattended.add(query(shard, groups -> groups.unattended(id -> leaderEpoch(known, id)))
+                unattended.add(query(
+                                shard,
+                                groups -> groups.unattended(id -> sweep ? Long.MAX_VALUE : leaderEpoch(known, id)))
                         .exceptionally(unavailable -> List.of()));
             }
         }

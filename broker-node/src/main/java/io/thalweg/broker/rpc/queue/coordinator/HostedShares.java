@@ -2,6 +2,7 @@ package io.thalweg.broker.rpc.queue.coordinator;
 
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.runtime.group.ShareCoordinators;
+import io.thalweg.broker.share.ResetFilter;
 import io.thalweg.broker.share.ShareGroupDescription;
 import io.thalweg.broker.share.ShareHeartbeat;
 import io.thalweg.broker.share.ShareKey;
@@ -14,6 +15,7 @@ import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.proto.v1.PeerShareRequest;
 import io.thalweg.proto.v1.PeerShareResponse;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -98,7 +100,13 @@ final class HostedShares {
     private CompletableFuture<PeerShareResponse.Builder> reset(int index, PeerShareRequest.Reset request) {
         var group = new GroupId(request.getGroup());
         Map<PartitionId, Long> offsets = ShareGroupMessages.decodeOffsets(request.getOffsetsList());
-        return withoutResult(coordinators.commit(index, (shard, now) -> shard.reset(group, offsets, now)));
+        Map<PartitionId, ResetFilter> filters = new HashMap<>();
+        for (PeerShareRequest.Filter filter : request.getFiltersList()) {
+            filters.put(
+                    StateMessages.decode(filter.getEnd()),
+                    new ResetFilter(filter.getEnd().getOffset(), filter.getTimeMillis()));
+        }
+        return withoutResult(coordinators.commit(index, (shard, now) -> shard.reset(group, offsets, filters, now)));
     }
 
     private CompletableFuture<PeerShareResponse.Builder> deleteOffsets(

@@ -9,6 +9,7 @@ import io.thalweg.broker.runtime.group.GroupCoordinators;
 import io.thalweg.broker.runtime.group.ShareCoordinators;
 import io.thalweg.broker.runtime.share.ShareGroups;
 import io.thalweg.broker.runtime.share.ShareStates;
+import io.thalweg.broker.share.ResetFilter;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareGroupDescription;
@@ -144,10 +145,14 @@ public final class ShareRouter implements ShareStates, ShareGroups, AutoCloseabl
     }
 
     @Override
-    public CompletableFuture<Void> reset(GroupId group, Map<PartitionId, Long> offsets) {
+    public CompletableFuture<Void> reset(
+            GroupId group, Map<PartitionId, Long> offsets, Map<PartitionId, ResetFilter> filters) {
         var reset = PeerShareRequest.Reset.newBuilder()
                 .setGroup(group.value())
                 .addAllOffsets(ShareGroupMessages.encodeOffsets(offsets));
+        filters.forEach((partition, filter) -> reset.addFiltersBuilder()
+                .setEnd(StateMessages.encode(partition).setOffset(filter.endOffset()))
+                .setTimeMillis(filter.timeMillis()));
         return change(group, PeerShareRequest.newBuilder().setReset(reset));
     }
 

@@ -54,7 +54,10 @@ public final class ForwardedDeadLetters implements DeadLetterWriter {
     }
 
     private static boolean accepts(@Nullable Topic topic) {
-        return topic != null && !topic.internal() && topic.config().acceptsDeadLetters();
+        return topic != null
+                && !topic.internal()
+                && topic.config().acceptsDeadLetters()
+                && !topic.config().cleanupPolicy().compacts();
     }
 
     private static Topic target(ClusterImage image, String name) {
@@ -62,7 +65,8 @@ public final class ForwardedDeadLetters implements DeadLetterWriter {
         if (topic == null || !accepts(topic)) {
             throw new ShareException(
                     ShareError.INVALID_SETTING,
-                    "The dead-letter topic " + name + " must exist and have " + TopicConfig.DEAD_LETTERS + "=true.");
+                    "The dead-letter topic " + name + " must exist and have " + TopicConfig.DEAD_LETTERS
+                            + "=true and cleanup.policy=delete.");
         }
         return topic;
     }

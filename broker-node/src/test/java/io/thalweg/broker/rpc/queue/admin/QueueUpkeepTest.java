@@ -140,6 +140,20 @@ final class QueueUpkeepTest {
         assertThat(shard.topics()).containsExactly(jobs.topic());
     }
 
+    @Test
+    void shouldMakeALeaderLoadAStateThatItMayHaveDiscarded() {
+        PartitionId jobs = createTopic("jobs");
+        ShareKey pending = store("pending", DEAD_LETTERS, jobs, 1);
+        store("finished", DEAD_LETTERS, jobs, 0);
+        metadata.catchUp();
+
+        for (int round = 0; round < QueueUpkeep.ROUNDS_PER_SWEEP; round++) {
+            upkeep.run();
+        }
+
+        assertThat(loaded).containsExactly(pending);
+    }
+
     private ClusterImage image() {
         return metadata.changes.view().image();
     }

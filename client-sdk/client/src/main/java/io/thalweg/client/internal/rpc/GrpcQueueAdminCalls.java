@@ -11,18 +11,24 @@ import io.thalweg.client.api.admin.queue.QueueFigures;
 import io.thalweg.client.api.admin.queue.QueueMember;
 import io.thalweg.client.api.admin.queue.QueuePartition;
 import io.thalweg.client.api.admin.queue.QueueSummary;
+import io.thalweg.client.api.admin.queue.ScheduledJob;
 import io.thalweg.client.internal.runtime.port.QueueAdminCalls;
 import io.thalweg.proto.v1.AlterQueueRequest;
 import io.thalweg.proto.v1.AlterQueueResponse;
+import io.thalweg.proto.v1.CancelScheduledJobRequest;
+import io.thalweg.proto.v1.CancelScheduledJobResponse;
 import io.thalweg.proto.v1.CreateQueueRequest;
 import io.thalweg.proto.v1.CreateQueueResponse;
 import io.thalweg.proto.v1.DeleteQueueRequest;
 import io.thalweg.proto.v1.DescribeQueueRequest;
 import io.thalweg.proto.v1.DescribeQueueResponse;
 import io.thalweg.proto.v1.ListQueuesRequest;
+import io.thalweg.proto.v1.ListScheduledJobsRequest;
+import io.thalweg.proto.v1.ListScheduledJobsResponse;
 import io.thalweg.proto.v1.QueueAdminServiceGrpc;
 import io.thalweg.proto.v1.ResetQueueRequest;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -79,13 +85,19 @@ record GrpcQueueAdminCalls(Channels channels, long attemptMillis) implements Que
     }
 
     @Override
-    public CompletableFuture<Void> reset(BrokerAddress broker, OffsetPlan plan, boolean force) {
+    public CompletableFuture<Void> reset(
+            BrokerAddress broker, OffsetPlan plan, Map<TopicPartition, Long> ends, boolean force) {
         var request = ResetQueueRequest.newBuilder().setGroup(plan.group()).setForce(force);
         plan.to()
                 .forEach((partition, offset) -> request.addOffsetsBuilder()
                         .setTopic(partition.topic())
                         .setPartition(partition.partition())
-                        .setOffset(offset));
+                        .setOffset(offset)
+                        .setEndOffset(ends.getOrDefault(partition, 0L)));
+        Instant dueSince = plan.dueSince();
+        if (dueSince != null) {
+            request.setDueSinceMillis(dueSince.toEpochMilli());
+        }
         return call(broker, QueueAdminServiceGrpc.getResetQueueMethod(), request.build(), done -> done)
                 .thenAccept(done -> {});
     }
@@ -96,6 +108,51 @@ record GrpcQueueAdminCalls(Channels channels, long attemptMillis) implements Que
                 DeleteQueueRequest.newBuilder().setGroup(group).setForce(force).build();
         return call(broker, QueueAdminServiceGrpc.getDeleteQueueMethod(), request, done -> done)
                 .thenAccept(done -> {});
+    }
+
+    @Override
+    public CompletableFuture<JobPage> listScheduled(
+            BrokerAddress broker, String group, TopicPartition partition, long fromOffset, int limit) {
+        var request = ListScheduledJobsRequest.newBuilder()
+                .setGroup(group)
+                .setTopic(partition.topic())
+                .setPartition(partition.partition())
+                .setFromOffset(fromOffset)
+                .setMaxJobs(limit)
+                .build();
+        return call(
+                broker,
+                QueueAdminServiceGrpc.getListScheduledJobsMethod(),
+                request,
+                page -> new JobPage(
+                        page.getJobsList().stream()
+                                .map(job -> toJob(partition, job))
+                                .toList(),
+                        page.getNextOffset()));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> cancelScheduled(
+            BrokerAddress broker, String group, TopicPartition partition, long offset) {
+        var request = CancelScheduledJobRequest.newBuilder()
+                .setGroup(group)
+                .setTopic(partition.topic())
+                .setPartition(partition.partition())
+                .setOffset(offset)
+                .build();
+        return call(
+                broker,
+                QueueAdminServiceGrpc.getCancelScheduledJobMethod(),
+                request,
+                CancelScheduledJobResponse::getCanceled);
+    }
+
+    private static ScheduledJob toJob(TopicPartition partition, ListScheduledJobsResponse.Job job) {
+        return new ScheduledJob(
+                partition,
+                job.getOffset(),
+                Instant.ofEpochMilli(job.getDueMillis()),
+                job.hasKey() ? job.getKey().asReadOnlyByteBuffer() : null);
     }
 
     private <Q, A, T> CompletableFuture<T> call(
@@ -112,7 +169,8 @@ record GrpcQueueAdminCalls(Channels channels, long attemptMillis) implements Que
                 queue.getTopicsList(),
                 queue.getMembers(),
                 toFigures(queue.getFigures()),
-                queue.getUnknownPartitions());
+                queue.getUnknownPartitions(),
+                queue.getProblemsList());
     }
 
     private static QueueDescription toDescription(String group, DescribeQueueResponse queue) {
@@ -129,7 +187,8 @@ record GrpcQueueAdminCalls(Channels channels, long attemptMillis) implements Que
                                 new TopicPartition(each.getTopic(), each.getPartition()),
                                 each.getStartOffset(),
                                 each.hasFigures() ? toFigures(each.getFigures()) : null))
-                        .toList());
+                        .toList(),
+                queue.getProblemsList());
     }
 
     private static QueueFigures toFigures(io.thalweg.proto.v1.QueueFigures figures) {
@@ -141,6 +200,9 @@ record GrpcQueueAdminCalls(Channels channels, long attemptMillis) implements Que
                 figures.getDeadLetters(),
                 figures.getDropped(),
                 figures.getExpired(),
-                figures.getStalled());
+                figures.getStalled(),
+                figures.getAttempts(),
+                figures.getLastError(),
+                figures.getLastReceiveMillis() == 0 ? null : Instant.ofEpochMilli(figures.getLastReceiveMillis()));
     }
 }

@@ -1,6 +1,7 @@
 package io.thalweg.client.api.admin.queue;
 
 import io.thalweg.client.api.Position;
+import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.group.OffsetPlan;
 import java.util.Collection;
 import java.util.List;
@@ -48,8 +49,8 @@ public interface QueueAdmin {
     CompletableFuture<QueueDescription> describeStored(String group);
 
     /**
-     * Plans a reset of an existing queue, without applying it. If {@code topics} is empty, the plan covers all topics
-     * that the queue has read.
+     * Plans a reset without applying it. If {@code topics} is empty, the queue must exist, and the plan covers all
+     * topics that it has read. A time selects the records of a scheduled queue by their due time (feature level 4).
      */
     CompletableFuture<OffsetPlan> planReset(String group, Collection<String> topics, Position position);
 
@@ -68,4 +69,21 @@ public interface QueueAdmin {
      * @param force if false, the call also fails while workers hold records
      */
     CompletableFuture<Void> delete(String group, boolean force);
+
+    /**
+     * Lists the records of a partition that are not due yet, in offset order. Requires feature level 4,
+     * {@code DESCRIBE} on the group, and {@code READ} on the topic.
+     *
+     * @param limit a shorter result is complete; otherwise, continue after its last offset
+     */
+    CompletableFuture<List<ScheduledJob>> listScheduled(
+            String group, TopicPartition partition, long fromOffset, int limit);
+
+    /**
+     * Finishes a record that is not due yet, for this queue only. Requires feature level 4, and {@code READ} on the
+     * group and on the topic.
+     *
+     * @return false if the record does not exist, is due, or is finished
+     */
+    CompletableFuture<Boolean> cancelScheduled(String group, TopicPartition partition, long offset);
 }

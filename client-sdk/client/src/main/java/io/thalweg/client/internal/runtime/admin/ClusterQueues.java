@@ -1,11 +1,15 @@
 package io.thalweg.client.internal.runtime.admin;
 
 import io.thalweg.client.api.BrokerAddress;
+import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.Position;
+import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.group.OffsetPlan;
 import io.thalweg.client.api.admin.queue.QueueAdmin;
 import io.thalweg.client.api.admin.queue.QueueDescription;
 import io.thalweg.client.api.admin.queue.QueueSummary;
+import io.thalweg.client.api.admin.queue.ScheduledJob;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.port.QueueAdminCalls;
 import java.util.ArrayList;
@@ -19,6 +23,9 @@ import java.util.function.Function;
 
 /** The part of the admin service that deals with queues. */
 record ClusterQueues(ClientCore core, GroupAdmin groups) implements QueueAdmin {
+    private static final int MAX_PAGE_JOBS = 1_000;
+    private static final int RESET_TO_TIME_LEVEL = 4;
+
     @Override
     public CompletableFuture<Boolean> create(String group, Map<String, String> settings) {
         requireName(group);
@@ -77,19 +84,79 @@ record ClusterQueues(ClientCore core, GroupAdmin groups) implements QueueAdmin {
         List<String> chosen = List.copyOf(topics);
         return core.callbacks()
                 .handOver(find(group, false)
-                        .thenCompose(queue -> groups.planReset(group, queue.startOffsets(), chosen, position)));
+                        .thenCompose(queue -> plan(queue, chosen, position))
+                        .exceptionallyCompose(problem -> !chosen.isEmpty()
+                                        && ThalwegException.from(problem).reason() == ErrorReason.GROUP_NOT_FOUND
+                                ? groups.planReset(group, Map.of(), chosen, position)
+                                : CompletableFuture.failedFuture(problem)));
+    }
+
+    private CompletableFuture<OffsetPlan> plan(QueueDescription queue, List<String> topics, Position position) {
+        var offsets = groups.planReset(queue.group(), queue.startOffsets(), topics, position);
+        if (!(position instanceof Position.AtTime at)
+                || !"timestamp".equals(queue.settings().get("schedule"))) {
+            return offsets;
+        }
+        // An older broker would ignore the time, and repeat every record after the first scheduled one.
+        return offsets.thenCombine(core.onAny(core.network().admin()::describeFeatures), (plan, levels) -> {
+            if (levels.finalised() < RESET_TO_TIME_LEVEL) {
+                throw ThalwegException.of(
+                        ErrorReason.FEATURE_LEVEL_UNSUPPORTED,
+                        "a reset of a scheduled queue to a time needs feature level " + RESET_TO_TIME_LEVEL
+                                + "; finish the upgrade, or specify an offset",
+                        Map.of("level", Integer.toString(RESET_TO_TIME_LEVEL)),
+                        null);
+            }
+            return new OffsetPlan(plan.group(), plan.from(), plan.to(), at.time());
+        });
     }
 
     @Override
     public CompletableFuture<Void> applyReset(OffsetPlan plan, boolean force) {
         Objects.requireNonNull(plan, "the plan must not be null");
-        return change(broker -> calls().reset(broker, plan, force));
+        if (plan.dueSince() == null) {
+            return change(broker -> calls().reset(broker, plan, Map.of(), force));
+        }
+        return core.callbacks()
+                .handOver(groups.planReset(plan.group(), plan.to(), List.of(), Position.latest())
+                        .thenCompose(
+                                ends -> core.changeOnAny(broker -> calls().reset(broker, plan, ends.to(), force))));
     }
 
     @Override
     public CompletableFuture<Void> delete(String group, boolean force) {
         requireName(group);
         return change(broker -> calls().delete(broker, group, force));
+    }
+
+    @Override
+    public CompletableFuture<List<ScheduledJob>> listScheduled(
+            String group, TopicPartition partition, long fromOffset, int limit) {
+        requireName(group);
+        Objects.requireNonNull(partition, "the partition must not be null");
+        if (limit < 1) {
+            throw new IllegalArgumentException("the limit must be positive, but is " + limit);
+        }
+        return core.callbacks().handOver(jobs(group, partition, fromOffset, limit, new ArrayList<>()));
+    }
+
+    private CompletableFuture<List<ScheduledJob>> jobs(
+            String group, TopicPartition partition, long fromOffset, int limit, List<ScheduledJob> listed) {
+        int wanted = Math.min(MAX_PAGE_JOBS, limit - listed.size());
+        return core.onAny(broker -> calls().listScheduled(broker, group, partition, fromOffset, wanted))
+                .thenCompose(page -> {
+                    listed.addAll(page.jobs());
+                    return page.nextOffset() < 0 || listed.size() >= limit
+                            ? CompletableFuture.completedFuture(List.copyOf(listed))
+                            : jobs(group, partition, page.nextOffset(), limit, listed);
+                });
+    }
+
+    @Override
+    public CompletableFuture<Boolean> cancelScheduled(String group, TopicPartition partition, long offset) {
+        requireName(group);
+        Objects.requireNonNull(partition, "the partition must not be null");
+        return change(broker -> calls().cancelScheduled(broker, group, partition, offset));
     }
 
     private <T> CompletableFuture<T> change(Function<BrokerAddress, CompletableFuture<T>> call) {

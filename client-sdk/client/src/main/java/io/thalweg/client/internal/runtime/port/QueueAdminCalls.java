@@ -1,9 +1,11 @@
 package io.thalweg.client.internal.runtime.port;
 
 import io.thalweg.client.api.BrokerAddress;
+import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.group.OffsetPlan;
 import io.thalweg.client.api.admin.queue.QueueDescription;
 import io.thalweg.client.api.admin.queue.QueueSummary;
+import io.thalweg.client.api.admin.queue.ScheduledJob;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,9 +25,19 @@ public interface QueueAdminCalls {
 
     CompletableFuture<QueueDescription> describe(BrokerAddress broker, String group, boolean withFigures);
 
-    CompletableFuture<Void> reset(BrokerAddress broker, OffsetPlan plan, boolean force);
+    /** @param ends the end offsets, if the plan has a time */
+    CompletableFuture<Void> reset(BrokerAddress broker, OffsetPlan plan, Map<TopicPartition, Long> ends, boolean force);
 
     CompletableFuture<Void> delete(BrokerAddress broker, String group, boolean force);
+
+    CompletableFuture<JobPage> listScheduled(
+            BrokerAddress broker, String group, TopicPartition partition, long fromOffset, int limit);
+
+    CompletableFuture<Boolean> cancelScheduled(
+            BrokerAddress broker, String group, TopicPartition partition, long offset);
+
+    /** @param nextOffset negative after the last page */
+    record JobPage(List<ScheduledJob> jobs, long nextOffset) {}
 
     /** @param more whether another page follows */
     record Page(List<QueueSummary> queues, boolean more) {}

@@ -1,0 +1,71 @@
+package io.thalweg.broker.rpc.queue.admin;
+
+import io.thalweg.broker.group.GroupId;
+import io.thalweg.broker.runtime.share.ShareGroups;
+import io.thalweg.broker.share.ResetFilter;
+import io.thalweg.broker.share.ShareGroupDescription;
+import io.thalweg.broker.share.ShareHeartbeat;
+import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.TopicId;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** The share groups for the Kafka port, whose changes get the checks of the native API. Thread-safe. */
+public record GuardedGroups(ShareGroups groups, QueueGuard guard) implements ShareGroups {
+    @Override
+    public CompletableFuture<Map<String, String>> alter(
+            GroupId group,
+            Map<String, String> initial,
+            Map<String, String> set,
+            Set<String> unset,
+            boolean validateOnly) {
+        return guard.checkChange(group, set, unset)
+                .thenCompose(allowed -> groups.alter(group, initial, set, unset, validateOnly));
+    }
+
+    @Override
+    public CompletableFuture<Void> reset(
+            GroupId group, Map<PartitionId, Long> offsets, Map<PartitionId, ResetFilter> filters) {
+        return guard.ifNative(group, () -> guard.requireNoLocks(group, offsets::containsKey, false))
+                .thenCompose(idle -> groups.reset(group, offsets, filters));
+    }
+
+    @Override
+    public CompletableFuture<Void> deleteOffsets(GroupId group, Set<TopicId> topics) {
+        return guard.ifNative(group, () -> guard.requireNoLocks(group, id -> topics.contains(id.topic()), false))
+                .thenCompose(idle -> groups.deleteOffsets(group, topics));
+    }
+
+    @Override
+    public CompletableFuture<Void> delete(GroupId group) {
+        return guard.ifNative(group, () -> guard.requireNoLocks(group, id -> true, false))
+                .thenCompose(idle -> groups.delete(group));
+    }
+
+    @Override
+    public CompletableFuture<Creation> create(GroupId group, Map<String, String> settings) {
+        return groups.create(group, settings);
+    }
+
+    @Override
+    public CompletableFuture<ShareGroupDescription> describe(GroupId group) {
+        return groups.describe(group);
+    }
+
+    @Override
+    public CompletableFuture<List<ShareGroupDescription>> list(int shard) {
+        return groups.list(shard);
+    }
+
+    @Override
+    public CompletableFuture<ShareHeartbeat.Response> heartbeat(ShareHeartbeat heartbeat) {
+        return groups.heartbeat(heartbeat);
+    }
+
+    @Override
+    public CompletableFuture<Void> awaitTopics(GroupId group, List<String> names) {
+        return groups.awaitTopics(group, names);
+    }
+}

@@ -1,0 +1,142 @@
+package io.thalweg.broker.rpc.queue.admin;
+
+import io.thalweg.broker.group.GroupId;
+import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.broker.rpc.admin.TopicRules;
+import io.thalweg.broker.rpc.authorization.Caller;
+import io.thalweg.broker.rpc.queue.leader.QueueFailures;
+import io.thalweg.broker.runtime.share.ShareGroups;
+import io.thalweg.broker.share.ShareError;
+import io.thalweg.broker.share.ShareException;
+import io.thalweg.broker.share.ShareFigures;
+import io.thalweg.broker.share.ShareGroupDescription;
+import io.thalweg.broker.share.ShareKey;
+import io.thalweg.broker.share.ShareSettingCatalogue;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.Topic;
+import io.thalweg.metadata.model.access.ResourceType;
+import io.thalweg.proto.v1.ErrorReason;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Checks changes of topics and queues against the {@link QueueConditions}, for both protocols. Thread-safe. */
+public final class QueueGuard implements TopicRules.Guard {
+    private final Supplier<ClusterImage> image;
+    private final ShareGroups groups;
+    private final QueueCensus census;
+
+    public QueueGuard(Supplier<ClusterImage> image, ShareGroups groups, QueueCensus census) {
+        this.image = image;
+        this.groups = groups;
+        this.census = census;
+    }
+
+    @Override
+    public CompletableFuture<Void> check(Caller caller, Topic before, @Nullable Topic after) {
+        if (!QueueConditions.concernsQueues(before, after)) {
+            return CompletableFuture.allOf();
+        }
+        boolean needsFigures = after != null && QueueConditions.removesMore(before, after);
+        return census.allGroups(image.get())
+                .exceptionally(problem -> {
+                    throw unchecked(before, QueueFailures.of(problem).message());
+                })
+                .thenCompose(all -> census.progress(needsFigures ? all : List.of(), before.name()::equals, true)
+                        .thenAccept(readers -> decide(caller, before, after, all, readers)))
+                .exceptionallyCompose(
+                        problem -> CompletableFuture.failedFuture(new RejectedException(QueueFailures.of(problem))));
+    }
+
+    private static void decide(
+            Caller caller,
+            Topic before,
+            @Nullable Topic after,
+            List<ShareGroupDescription> queues,
+            List<QueueCensus.TopicProgress> readers) {
+        Map<GroupId, ShareFigures> figures = new HashMap<>();
+        readers.forEach(reader -> figures.put(reader.group().group(), reader.total()));
+        for (ShareGroupDescription queue : queues) {
+            Optional<String> conflict = QueueConditions.conflict(
+                    queue, before, after, figures.getOrDefault(queue.group(), ShareFigures.NONE));
+            if (conflict.isPresent()) {
+                String name = queue.group().value();
+                String subject = caller.visible(ResourceType.GROUP).test(name) ? "queue " + name : "a queue";
+                throw new ShareException(
+                        ShareError.INVALID_SETTING,
+                        "Topic " + before.name() + " cannot be " + (after == null ? "deleted" : "changed in this way")
+                                + ", because " + subject + " " + conflict.get() + ".");
+            }
+        }
+        if (readers.stream().anyMatch(reader -> reader.unknownPartitions() > 0)) {
+            throw unchecked(before, "A leader did not respond. Retry the request.");
+        }
+    }
+
+    private static ShareException unchecked(Topic topic, String cause) {
+        return new ShareException(
+                ShareError.COORDINATOR_UNAVAILABLE,
+                "Topic " + topic.name() + " is unchanged, because its queues cannot be checked. " + cause);
+    }
+
+    CompletableFuture<Void> checkChange(GroupId group, Map<String, String> set, Set<String> unset) {
+        return ifExists(groups.describe(group)
+                .thenAccept(found -> QueueConditions.checkChange(image.get(), found, set, unset)));
+    }
+
+    /** Runs a check only for a group that the native API has created, so that Kafka's groups keep Kafka's rules. */
+    CompletableFuture<Void> ifNative(GroupId group, Supplier<CompletableFuture<Void>> check) {
+        Set<String> names = ShareSettingCatalogue.NATIVE_DEFAULTS.keySet();
+        return ifExists(groups.describe(group)
+                .thenCompose(found ->
+                        found.storedSettings().keySet().containsAll(names) ? check.get() : CompletableFuture.allOf()));
+    }
+
+    private static CompletableFuture<Void> ifExists(CompletableFuture<Void> check) {
+        return check.exceptionallyCompose(
+                problem -> isMissing(problem) ? CompletableFuture.allOf() : CompletableFuture.failedFuture(problem));
+    }
+
+    static boolean isMissing(Throwable problem) {
+        return QueueFailures.of(problem).reason() == ErrorReason.ERROR_REASON_GROUP_NOT_FOUND;
+    }
+
+    /** A partition without a stored start offset has delivered nothing. */
+    CompletableFuture<Void> requireNoLocks(GroupId group, Predicate<PartitionId> affected, boolean force) {
+        if (force) {
+            return CompletableFuture.allOf();
+        }
+        return groups.describe(group).thenCompose(found -> {
+            List<ShareKey> keys = found.startOffsets().keySet().stream()
+                    .filter(affected)
+                    .map(partition -> new ShareKey(group, partition))
+                    .toList();
+            return census.figures(keys)
+                    .thenAccept(figures -> requireNoLocks(group, figures.values(), keys.size() - figures.size()));
+        });
+    }
+
+    private static void requireNoLocks(GroupId group, Collection<ShareFigures> figures, int unknownPartitions) {
+        long locked = figures.stream().mapToLong(ShareFigures::inFlight).sum();
+        if (locked > 0) {
+            throw new ShareException(
+                    ShareError.GROUP_NOT_EMPTY,
+                    "Workers of queue " + group + " hold locks on " + locked + " of its records; stop them"
+                            + " and wait for the locks to end, or force the change (--force).");
+        }
+        if (unknownPartitions > 0) {
+            throw new ShareException(
+                    ShareError.NOT_LEADER,
+                    "Workers of queue " + group + " may hold locks, because no leader responded for "
+                            + unknownPartitions + " of its partitions; retry, or force the change (--force).");
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package io.thalweg.cli.queue;
+
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.admin.Admin;
+import io.thalweg.client.api.admin.queue.QueueFigures;
+import io.thalweg.client.api.admin.queue.QueueSummary;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** The warnings of the health check about queues. They are not problems, so they do not stop a rolling restart. */
+public final class QueueHealth {
+    private static final int TIMEOUT_SECONDS = 10;
+    private static final int MAX_QUEUES = 10;
+
+    private QueueHealth() {}
+
+    /** Returns the warnings, and adds a note if the queues could not be checked. */
+    public static List<String> check(Admin admin, List<String> notes) {
+        try {
+            return warnings(admin.queues()
+                    .list()
+                    .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                    .join());
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof TimeoutException
+                    || ThalwegException.from(e).reason() != ErrorReason.FEATURE_LEVEL_UNSUPPORTED) {
+                notes.add("the queues could not be checked; `thalweg queue list` shows the cause");
+            }
+            return List.of();
+        }
+    }
+
+    static List<String> warnings(List<QueueSummary> queues) {
+        List<QueueSummary> troubled =
+                queues.stream().filter(queue -> !queue.problems().isEmpty()).toList();
+        List<String> warnings = new ArrayList<>();
+        troubled.stream().limit(MAX_QUEUES).map(QueueHealth::warning).forEach(warnings::add);
+        if (troubled.size() > MAX_QUEUES) {
+            warnings.add(troubled.size() + " queues have problems; `thalweg queue list` shows all");
+        }
+        return warnings;
+    }
+
+    private static String warning(QueueSummary queue) {
+        QueueFigures figures = queue.figures();
+        return "queue " + queue.group() + ": " + String.join(" ", queue.problems()) + " Attempts: " + figures.attempts()
+                + "; last Receive: " + Objects.toString(figures.lastReceive(), "unknown")
+                + (figures.lastError().isEmpty() ? "" : "; last error: " + QueueView.printable(figures.lastError()));
+    }
+}
