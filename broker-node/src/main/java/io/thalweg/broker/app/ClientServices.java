@@ -201,7 +201,7 @@ final class ClientServices {
                 sources.partitions(),
                 sources.membership().proposer(),
                 sources.membership().voters(),
-                new TopicRules(planning(), NodeQueueAdmin.guard(sources, queues)),
+                new TopicRules(planning(), NodeQueueAdmin.guard(sources, queues)::forCaller),
                 sources.membership().channels(),
                 new LocalSignals(sources.membership()::diskDelayMillis, authorization.activity()),
                 sources.metadataLeader(),

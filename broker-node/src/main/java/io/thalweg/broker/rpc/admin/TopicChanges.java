@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.PartitionLookup;
 import io.thalweg.broker.rpc.RejectedException;
-import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.cluster.ImageAnswers;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
@@ -21,6 +20,7 @@ import io.thalweg.proto.v1.DeleteTopicResponse;
 import io.thalweg.proto.v1.ErrorReason;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Creates, alters and deletes topics by name. Each looks at an image that holds all that was committed before, so that
@@ -31,13 +31,13 @@ final class TopicChanges {
     private static final int ALTER_ATTEMPTS = 5;
 
     private final TopicPlanning planning;
-    private final TopicRules.Guard guard;
+    private final Supplier<TopicRules.Guard> guards;
     private final FreshImages images;
     private final MetadataChanges proposals;
 
     TopicChanges(TopicRules rules, FreshImages images, MetadataChanges proposals) {
         this.planning = rules.planning();
-        this.guard = rules.guard();
+        this.guards = rules.guards();
         this.images = images;
         this.proposals = proposals;
     }
@@ -73,10 +73,11 @@ final class TopicChanges {
     }
 
     CompletableFuture<AlterTopicResponse> alter(AlterTopicRequest request) {
-        return alter(Caller.current(), request, ALTER_ATTEMPTS);
+        return alter(guards.get(), request, ALTER_ATTEMPTS);
     }
 
-    private CompletableFuture<AlterTopicResponse> alter(Caller caller, AlterTopicRequest request, int attempts) {
+    private CompletableFuture<AlterTopicResponse> alter(
+            TopicRules.Guard guard, AlterTopicRequest request, int attempts) {
         return images.next().thenCompose(image -> {
             AlterationPlan.Planned plan;
             try {
@@ -84,14 +85,18 @@ final class TopicChanges {
             } catch (RejectedException e) {
                 return CompletableFuture.failedFuture(e);
             }
-            return guard.check(caller, plan.before(), plan.after())
-                    .thenCompose(allowed -> alter(caller, image, request, plan, attempts));
+            return guard.check(plan.before(), plan.after())
+                    .thenCompose(allowed -> alter(guard, image, request, plan, attempts));
         });
     }
 
     /** Somebody may alter the topic between plan and proposal: then plan anew on what it is by now. */
     private CompletableFuture<AlterTopicResponse> alter(
-            Caller caller, ClusterImage image, AlterTopicRequest request, AlterationPlan.Planned plan, int attempts) {
+            TopicRules.Guard guard,
+            ClusterImage image,
+            AlterTopicRequest request,
+            AlterationPlan.Planned plan,
+            int attempts) {
         AlterTopicResponse.Builder response = response(plan);
         if (request.getValidateOnly() || !response.getChanged()) {
             return CompletableFuture.completedFuture(
@@ -101,7 +106,7 @@ final class TopicChanges {
             boolean stale = outcome.reply() instanceof CommandReply.Rejected rejected
                     && rejected.reason() == RejectionReason.STALE_VERSION;
             return stale && attempts > 1
-                    ? alter(caller, request, attempts - 1)
+                    ? alter(guard, request, attempts - 1)
                     : proposals
                             .accepted(outcome)
                             .thenApply(index -> response.setMetadataIndex(index).build());
@@ -119,10 +124,10 @@ final class TopicChanges {
     }
 
     CompletableFuture<DeleteTopicResponse> delete(DeleteTopicRequest request) {
-        Caller caller = Caller.current();
+        TopicRules.Guard guard = guards.get();
         return images.next().thenCompose(image -> {
             try {
-                return delete(caller, named(image, request.getName(), request.getTopicId()));
+                return delete(guard, named(image, request.getName(), request.getTopicId()));
             } catch (RejectedException e) {
                 return CompletableFuture.failedFuture(e);
             }
@@ -148,9 +153,10 @@ final class TopicChanges {
         }
     }
 
-    private CompletableFuture<DeleteTopicResponse> delete(Caller caller, Topic topic) throws RejectedException {
+    private CompletableFuture<DeleteTopicResponse> delete(TopicRules.Guard guard, Topic topic)
+            throws RejectedException {
         requireOfClients(topic);
-        return guard.check(caller, topic, null)
+        return guard.check(topic, null)
                 .thenCompose(allowed -> proposals.accepted(new Command.DeleteTopic(topic.id()), false))
                 .thenApply(index ->
                         DeleteTopicResponse.newBuilder().setMetadataIndex(index).build());

@@ -31,8 +31,7 @@ final class TopicChangesTest {
     private final LaggingMetadata metadata = new LaggingMetadata();
     private final FreshImages images = new FreshImages(metadata.changes);
     private final TopicChanges changes = new TopicChanges(
-            new TopicRules(
-                    new PlacedTopics(() -> NEW_ID, () -> 1), (caller, before, after) -> CompletableFuture.allOf()),
+            new TopicRules(new PlacedTopics(() -> NEW_ID, () -> 1), () -> (before, after) -> CompletableFuture.allOf()),
             images,
             metadata.changes);
     private final TopicDescriber describer = new TopicDescriber(

@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Checks changes of topics and queues against the {@link QueueConditions}, for both protocols. Thread-safe. */
-public final class QueueGuard implements TopicRules.Guard {
+public final class QueueGuard {
     private final Supplier<ClusterImage> image;
     private final ShareGroups groups;
     private final QueueCensus census;
@@ -40,8 +40,12 @@ public final class QueueGuard implements TopicRules.Guard {
         this.census = census;
     }
 
-    @Override
-    public CompletableFuture<Void> check(Caller caller, Topic before, @Nullable Topic after) {
+    public TopicRules.Guard forCaller() {
+        Caller caller = Caller.current();
+        return (before, after) -> check(caller, before, after);
+    }
+
+    private CompletableFuture<Void> check(Caller caller, Topic before, @Nullable Topic after) {
         if (!QueueConditions.concernsQueues(before, after)) {
             return CompletableFuture.allOf();
         }
