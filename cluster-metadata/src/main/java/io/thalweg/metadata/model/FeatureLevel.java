@@ -64,6 +64,9 @@ public final class FeatureLevel {
     /** Limits on the state that clients can create. */
     public static final int CLIENT_LIMITS = 4;
 
+    /** Queues await topics that do not exist yet, and operators list and cancel scheduled records. */
+    public static final int QUEUE_CONTROL = 4;
+
     /** The highest level that this software supports. A new cluster starts at it. */
     public static final int SUPPORTED = 4;
 

@@ -39,6 +39,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -82,10 +83,9 @@ public final class GroupCoordinators implements GroupAccess {
             long heapBytes,
             CoordinatorRules rules,
             ShardLimits limits) {
+        IntSupplier level = () -> image.get().counters().featureLevel();
         this.memory = new CoordinatorMemory(
-                heapBytes,
-                this::hostedCount,
-                () -> image.get().counters().featureLevel() >= FeatureLevel.CLIENT_LIMITS);
+                heapBytes, this::hostedCount, () -> level.getAsInt() >= FeatureLevel.CLIENT_LIMITS);
         NewestPolicy policy = new NewestPolicy(image);
         ReadRights rights = (user, topic) -> policy.get().permits(user, Right.topic(Operation.READ, topic));
         this.context = new TransactionContext(id -> {
@@ -94,7 +94,7 @@ public final class GroupCoordinators implements GroupAccess {
         });
         this.hosted = new HostedCoordinators<>(
                 image,
-                term -> new Drivers(term, rights, memory, context, rules, limits),
+                term -> new Drivers(term, rights, memory, context, rules, limits, level),
                 memory::onRow,
                 clockMillis,
                 rules);
@@ -102,11 +102,7 @@ public final class GroupCoordinators implements GroupAccess {
         this.classic = new ClassicRequests(route, image);
         this.heartbeats = new HeartbeatRequests(route, image);
         this.shares = new ShareRequests(route);
-        this.transactions = new TransactionRequests(
-                route,
-                hosted.partitions(),
-                context,
-                () -> image.get().counters().featureLevel());
+        this.transactions = new TransactionRequests(route, hosted.partitions(), context, level);
     }
 
     private int hostedCount() {

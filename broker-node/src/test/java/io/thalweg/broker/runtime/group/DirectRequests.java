@@ -11,6 +11,7 @@ import io.thalweg.broker.runtime.coordinator.CoordinatorPartition;
 import io.thalweg.broker.runtime.coordinator.DiskUse;
 import io.thalweg.broker.runtime.group.memory.CoordinatorMemory;
 import io.thalweg.broker.share.coordinator.ShardLimits;
+import io.thalweg.metadata.model.FeatureLevel;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -30,7 +31,13 @@ final class DirectRequests {
         var transactions = new TransactionContext(id -> recoveryEpoch.getAsLong());
         var context = new CoordinatorContext<>(
                 term -> new Drivers(
-                        term, ReadRights.ALL, memory, transactions, CoordinatorRules.ALL, ShardLimits.DEFAULT),
+                        term,
+                        ReadRights.ALL,
+                        memory,
+                        transactions,
+                        CoordinatorRules.ALL,
+                        ShardLimits.DEFAULT,
+                        () -> FeatureLevel.QUEUE_CONTROL),
                 memory::onRow,
                 clockMillis,
                 CoordinatorRules.ALL,

@@ -9,20 +9,17 @@ import io.thalweg.broker.replication.action.Appended;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.runtime.access.AppendListener;
 import io.thalweg.broker.runtime.access.AppendRequest;
-import io.thalweg.broker.runtime.access.CommittedBatches;
+import io.thalweg.broker.runtime.access.FakePartitionAccess;
 import io.thalweg.broker.runtime.access.Outcome;
-import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.access.ReplicaReport;
-import io.thalweg.broker.runtime.access.Subscription;
 import io.thalweg.broker.runtime.link.CommittedApplier;
 import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.broker.runtime.link.TableReader;
 import io.thalweg.broker.runtime.link.TableWriter;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.PartitionUid;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -30,11 +27,10 @@ import java.util.NavigableMap;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** A coordinator partition whose log does what the test says: appends wait until they are committed or refused. */
-final class ScriptedPartition implements PartitionAccess {
+final class ScriptedPartition extends FakePartitionAccess {
     private static final long EPOCH = 5;
 
     /** The stored rows, as a replica has them after its last write. */
@@ -262,26 +258,6 @@ final class ScriptedPartition implements PartitionAccess {
     public Outcome<PartitionPositions> positions(PartitionId partition) {
         return new Outcome.Found<>(
                 new PartitionPositions(id, true, EPOCH, logStart, logEnd, logEnd, logEnd, true, leased));
-    }
-
-    @Override
-    public Outcome<CommittedBatches> read(
-            PartitionId partition,
-            long offset,
-            OptionalLong positionEpoch,
-            int maxBytes,
-            IntFunction<ByteBuffer> memory) {
-        throw new UnsupportedOperationException("coordinators read nothing");
-    }
-
-    @Override
-    public Outcome<Long> offsetForTime(PartitionId partition, long timeMillis) {
-        throw new UnsupportedOperationException("coordinators read nothing");
-    }
-
-    @Override
-    public Subscription onCommitted(PartitionId partition, Runnable wakeUp) {
-        throw new UnsupportedOperationException("coordinators wait for nothing");
     }
 
     private static final class Deaf implements AppendListener {
