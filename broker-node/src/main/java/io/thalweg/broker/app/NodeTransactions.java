@@ -22,7 +22,6 @@ import io.thalweg.metadata.model.Partition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /** Connects transaction coordinators with the partitions that take part in their transactions, on all brokers. */
 final class NodeTransactions implements AutoCloseable {
@@ -53,9 +52,7 @@ final class NodeTransactions implements AutoCloseable {
         TransactionLimits limits =
                 TransactionLimits.DEFAULT.withMaxTimeoutMillis(settings.node().transactionMaxTimeoutMillis());
         groups.connect(new TransactionPorts(router, router, producerIds::next, clock.wallMillis(), limits));
-        view.subscribe((image, changes) -> router.onImage(image));
-        long interval = TransactionRouter.EXPIRY_INTERVAL_MILLIS;
-        timer.scheduleWithFixedDelay(router::expire, interval, interval, TimeUnit.MILLISECONDS);
+        router.start(view, timer);
         groups.addMeters(metrics);
         metrics.bind(new TransactionMeters(groups.access().transactions()::figures, this::led, clock.wallMillis()));
     }

@@ -53,8 +53,9 @@ final class CallStream<Q, R> {
         return closed.get();
     }
 
-    void send(PeerCall<Q, R> call, PendingCalls.Target target) {
-        calls.add(call, target, nanoClock.getAsLong()).ifPresent(number -> requests.send(call.request(number)));
+    void send(LeaderCall<Q, R> call, PendingCalls.Target target) {
+        calls.add(call, target, nanoClock.getAsLong())
+                .ifPresent(number -> requests.send(call.encode().apply(number)));
         if (closed.get()) {
             call.fail("is not reachable");
         }
@@ -87,9 +88,9 @@ final class CallStream<Q, R> {
         @Override
         public void onNext(R response) {
             heardNanos = nanoClock.getAsLong();
-            PeerCall<Q, R> call = calls.get(protocol.callNumber().applyAsLong(response));
+            LeaderCall<Q, R> call = calls.get(protocol.callNumber().applyAsLong(response));
             if (call != null) {
-                call.onResponse(response);
+                call.responses().accept(response);
             }
         }
 

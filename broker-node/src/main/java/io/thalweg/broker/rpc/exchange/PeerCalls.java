@@ -1,5 +1,6 @@
 package io.thalweg.broker.rpc.exchange;
 
+import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.peer.PeerChannels;
 import io.thalweg.broker.rpc.peer.PeerSettings;
 import io.thalweg.metadata.image.ClusterImage;
@@ -11,14 +12,17 @@ import io.thalweg.metadata.model.PartitionId;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
  * Sends the calls of one protocol to the leader of a partition: by a method call if that is this broker, and otherwise
  * on one stream for each broker. No request waits for a timer or another thread. A call fails when its stream breaks,
- * when its receiver is fenced, demoted or restarted, or after the protocol's timeout. Thread-safe.
+ * when its receiver is fenced, demoted or restarted, or after the protocol's timeout. Each protocol has a subclass,
+ * which only builds its {@link LeaderCall}s. Thread-safe.
  */
-public final class PeerCalls<Q, R> implements AutoCloseable {
+public class PeerCalls<Q, R> implements AutoCloseable {
     /** How often {@link #expire} is to be called. */
     public static final long EXPIRY_INTERVAL_MILLIS = 250;
 
@@ -43,13 +47,33 @@ public final class PeerCalls<Q, R> implements AutoCloseable {
 
     /** @param runLocally starts the call on this broker, if it leads the partition */
     public void send(ClusterImage image, PartitionId receiver, PeerCall<Q, R> call, Runnable runLocally) {
+        forward(
+                image,
+                receiver,
+                new LeaderCall<>(call.decided(), runLocally, call::request, call::onResponse, call::fail));
+    }
+
+    /** Starts following the metadata and timing out calls. To be called before the first image arrives. */
+    public final void start(ImageView images, ScheduledExecutorService timer) {
+        images.subscribe((image, changes) -> onImage(image));
+        timer.scheduleWithFixedDelay(
+                this::expire, EXPIRY_INTERVAL_MILLIS, EXPIRY_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    protected final boolean isClosed() {
+        return closed;
+    }
+
+    protected final void forward(ClusterImage image, PartitionId receiver, LeaderCall<Q, R> call) {
         Partition partition = image.partition(receiver);
         BrokerId leaderId = partition == null ? null : partition.leader();
         Broker leader = leaderId == null ? null : image.broker(leaderId);
         Endpoint endpoint = leader == null ? null : leader.listener(PeerSettings.LISTENER);
         var target = new PendingCalls.Target(receiver, image.index());
         if (self.equals(leaderId)) {
-            localCalls.add(call, target, nanoClock.getAsLong()).ifPresent(number -> runLocally.run());
+            localCalls
+                    .add(call, target, nanoClock.getAsLong())
+                    .ifPresent(number -> call.local().run());
         } else if (leader == null || endpoint == null || closed) {
             call.fail("currently has no leader");
         } else {

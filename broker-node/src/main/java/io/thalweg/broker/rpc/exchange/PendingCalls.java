@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The undecided calls to one broker, by call number. Bounded in size and age. Thread-safe. */
 final class PendingCalls<Q, R> {
-    private record Pending<Q, R>(PeerCall<Q, R> call, Target target, long sentNanos) {}
+    private record Pending<Q, R>(LeaderCall<Q, R> call, Target target, long sentNanos) {}
 
     /** The partition whose leader is called, and the index of the image that named the leader. */
     record Target(PartitionId partition, long imageIndex) {}
@@ -28,7 +28,7 @@ final class PendingCalls<Q, R> {
     }
 
     /** Returns the call's number, or fails the call if too many are pending. */
-    OptionalLong add(PeerCall<Q, R> call, Target target, long nowNanos) {
+    OptionalLong add(LeaderCall<Q, R> call, Target target, long nowNanos) {
         if (calls.size() >= PeerCalls.MAX_CALLS) {
             call.fail("has too many pending requests");
             return OptionalLong.empty();
@@ -40,7 +40,7 @@ final class PendingCalls<Q, R> {
     }
 
     @Nullable
-    PeerCall<Q, R> get(long number) {
+    LeaderCall<Q, R> get(long number) {
         Pending<Q, R> pending = calls.get(number);
         return pending == null ? null : pending.call();
     }

@@ -1,6 +1,7 @@
 package io.thalweg.broker.rpc.queue.coordinator;
 
 import io.thalweg.broker.rpc.ImageView;
+import io.thalweg.broker.rpc.exchange.Attempts;
 import io.thalweg.broker.rpc.exchange.CallProtocol;
 import io.thalweg.broker.rpc.exchange.PeerCalls;
 import io.thalweg.broker.rpc.peer.PeerChannels;
@@ -21,21 +22,22 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.IntUnaryOperator;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests to the leader of a coordinator partition. While the partition has no leader, or its leader is not yet
  * serving, a request is repeated for up to {@link #RETRY_SECONDS}. A request that may have taken effect is never
  * repeated. Thread-safe.
  */
-final class CoordinatorCalls implements AutoCloseable {
+class CoordinatorCalls extends PeerCalls<PeerShareRequest, PeerShareResponse> {
     static final long RETRY_SECONDS = 4;
     static final long TIMEOUT_SECONDS = 5;
 
     private static final int MAX_WAITING = 10_000;
+    private static final String NO_LEADER = "currently has no leader";
 
     private static final CallProtocol<PeerShareRequest, PeerShareResponse> PROTOCOL = new CallProtocol<>(
             "share group",
@@ -46,10 +48,8 @@ final class CoordinatorCalls implements AutoCloseable {
 
     private final ImageView view;
     private final Supplier<CompletableFuture<Topic>> coordinatorTopic;
-    private final PeerCalls<PeerShareRequest, PeerShareResponse> calls;
     private final LongSupplier nanoClock;
-    private final BlockingQueue<Delivery<?>> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
-    private volatile boolean closed;
+    private final BlockingQueue<Runnable> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
 
     CoordinatorCalls(
             BrokerId self,
@@ -57,9 +57,9 @@ final class CoordinatorCalls implements AutoCloseable {
             Supplier<CompletableFuture<Topic>> coordinatorTopic,
             PeerChannels channels,
             LongSupplier nanoClock) {
+        super(self, PROTOCOL, channels, nanoClock);
         this.view = view;
         this.coordinatorTopic = coordinatorTopic;
-        this.calls = new PeerCalls<>(self, PROTOCOL, channels, nanoClock);
         this.nanoClock = nanoClock;
     }
 
@@ -69,103 +69,73 @@ final class CoordinatorCalls implements AutoCloseable {
      * @param shard returns the index of the coordinator partition, given their number
      */
     <T> CompletableFuture<T> send(IntUnaryOperator shard, ShareCall.Request<T> request) {
-        var delivery = new Delivery<>(shard, request);
-        if (view.image().topic(GroupCoordinators.TOPIC) != null) {
-            delivery.attempt();
-        } else {
-            coordinatorTopic.get().orTimeout(RETRY_SECONDS, TimeUnit.SECONDS).whenComplete((topic, failure) -> {
-                if (failure == null) {
-                    delivery.attempt();
-                } else {
-                    delivery.result.completeExceptionally(ShareCall.refusal(failure));
-                }
-            });
+        long endNanos = nanoClock.getAsLong() + TimeUnit.SECONDS.toNanos(RETRY_SECONDS);
+        var result = new CompletableFuture<T>();
+        BiConsumer<Throwable, Runnable> onFailure = (failure, again) -> {
+            ShareException refusal = ShareCall.refusal(failure);
+            if (refusal.error() != ShareError.NOT_COORDINATOR) {
+                result.completeExceptionally(refusal);
+            } else if (nanoClock.getAsLong() - endNanos >= 0 || !waiting.offer(again)) {
+                result.completeExceptionally(
+                        ShareCall.unavailable(NO_LEADER.equals(refusal.getMessage()) ? NO_LEADER : "is not ready"));
+            } else if (isClosed()) {
+                retryWaiting();
+            }
+        };
+        Topic known = view.image().topic(GroupCoordinators.TOPIC);
+        CompletableFuture<Topic> created = known != null
+                ? CompletableFuture.completedFuture(known)
+                : coordinatorTopic.get().orTimeout(RETRY_SECONDS, TimeUnit.SECONDS);
+        created.whenComplete((topic, failure) -> {
+            if (failure == null) {
+                Attempts.run(result, () -> attempt(shard, request), onFailure);
+            } else {
+                result.completeExceptionally(ShareCall.refusal(failure));
+            }
+        });
+        return result;
+    }
+
+    private <T> CompletableFuture<T> attempt(IntUnaryOperator shard, ShareCall.Request<T> request) {
+        if (isClosed()) {
+            return CompletableFuture.failedFuture(
+                    ShareCall.unavailable("is not reachable, because this broker is shutting down"));
         }
-        return delivery.result;
+        ClusterImage image = view.image();
+        Topic topic = image.topic(GroupCoordinators.TOPIC);
+        Partition partition = topic == null
+                ? null
+                : image.partition(new PartitionId(
+                        topic.id(), shard.applyAsInt(topic.partitions().size())));
+        if (partition == null || partition.leader() == null) {
+            return CompletableFuture.failedFuture(new ShareException(ShareError.NOT_COORDINATOR, NO_LEADER));
+        }
+        var call = new ShareCall<>(request, partition.id().index());
+        forward(image, partition.id(), call.toLeader());
+        return call.outcome;
     }
 
-    void onImage(ClusterImage image) {
-        calls.onImage(image);
+    @Override
+    public void onImage(ClusterImage image) {
+        super.onImage(image);
         retryWaiting();
     }
 
-    void expire() {
-        calls.expire();
+    @Override
+    public void expire() {
+        super.expire();
         retryWaiting();
-    }
-
-    private void retryWaiting() {
-        List<Delivery<?>> due = new ArrayList<>();
-        waiting.drainTo(due);
-        due.forEach(Delivery::attempt);
     }
 
     @Override
     public void close() {
-        closed = true;
-        calls.close();
+        super.close();
         retryWaiting();
     }
 
-    /** A request across its attempts. */
-    private final class Delivery<T> {
-        final CompletableFuture<T> result = new CompletableFuture<>();
-
-        private final IntUnaryOperator shard;
-        private final ShareCall.Request<T> request;
-        private final long startNanos = nanoClock.getAsLong();
-
-        Delivery(IntUnaryOperator shard, ShareCall.Request<T> request) {
-            this.shard = shard;
-            this.request = request;
-        }
-
-        void attempt() {
-            if (closed) {
-                result.completeExceptionally(
-                        ShareCall.unavailable("is not reachable, because this broker is shutting down"));
-                return;
-            }
-            ClusterImage image = view.image();
-            Partition partition = coordinatorPartition(image);
-            if (partition == null || partition.leader() == null) {
-                retryLater("currently has no leader");
-                return;
-            }
-            var call = new ShareCall<>(request, partition.id().index());
-            call.decided().whenComplete((value, failure) -> {
-                if (failure == null) {
-                    result.complete(value);
-                } else {
-                    onRefused(ShareCall.refusal(failure));
-                }
-            });
-            calls.send(image, partition.id(), call, call::runLocally);
-        }
-
-        private @Nullable Partition coordinatorPartition(ClusterImage image) {
-            Topic topic = image.topic(GroupCoordinators.TOPIC);
-            return topic == null
-                    ? null
-                    : image.partition(new PartitionId(
-                            topic.id(), shard.applyAsInt(topic.partitions().size())));
-        }
-
-        private void onRefused(ShareException refusal) {
-            if (refusal.error() == ShareError.NOT_COORDINATOR) {
-                retryLater("is not ready");
-            } else {
-                result.completeExceptionally(refusal);
-            }
-        }
-
-        private void retryLater(String cause) {
-            boolean timedOut = nanoClock.getAsLong() - startNanos >= TimeUnit.SECONDS.toNanos(RETRY_SECONDS);
-            if (timedOut || !waiting.offer(this)) {
-                result.completeExceptionally(ShareCall.unavailable(cause));
-            } else if (closed) {
-                retryWaiting();
-            }
-        }
+    private void retryWaiting() {
+        List<Runnable> due = new ArrayList<>();
+        waiting.drainTo(due);
+        due.forEach(Runnable::run);
     }
 }

@@ -1,6 +1,6 @@
 package io.thalweg.broker.rpc.queue.coordinator;
 
-import io.thalweg.broker.rpc.exchange.PeerCall;
+import io.thalweg.broker.rpc.exchange.LeaderCall;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.proto.v1.PeerShareRequest;
@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One attempt to reach a coordinator. Thread-safe. */
-final class ShareCall<T> implements PeerCall<PeerShareRequest, PeerShareResponse> {
+final class ShareCall<T> {
     /**
      * What is asked of a coordinator.
      *
@@ -27,7 +27,7 @@ final class ShareCall<T> implements PeerCall<PeerShareRequest, PeerShareResponse
 
     private final Request<T> request;
     private final int shard;
-    private final CompletableFuture<T> outcome = new CompletableFuture<>();
+    final CompletableFuture<T> outcome = new CompletableFuture<>();
     /** The partial responses so far. Responses arrive one at a time. */
     private PeerShareResponse.@Nullable Builder parts;
 
@@ -52,7 +52,17 @@ final class ShareCall<T> implements PeerCall<PeerShareRequest, PeerShareResponse
                 ShareError.COORDINATOR_UNAVAILABLE, "The group's coordinator " + cause + ". Retry the request.");
     }
 
-    void runLocally() {
+    LeaderCall<PeerShareRequest, PeerShareResponse> toLeader() {
+        return new LeaderCall<>(
+                outcome,
+                this::runLocally,
+                number ->
+                        request.message().get().setCall(number).setShard(shard).build(),
+                this::onResponse,
+                cause -> outcome.completeExceptionally(unavailable(cause)));
+    }
+
+    private void runLocally() {
         request.local().apply(shard).whenComplete((result, failure) -> {
             if (failure == null) {
                 outcome.complete(result);
@@ -62,13 +72,7 @@ final class ShareCall<T> implements PeerCall<PeerShareRequest, PeerShareResponse
         });
     }
 
-    @Override
-    public PeerShareRequest request(long number) {
-        return request.message().get().setCall(number).setShard(shard).build();
-    }
-
-    @Override
-    public void onResponse(PeerShareResponse response) {
+    private void onResponse(PeerShareResponse response) {
         PeerShareResponse.Builder earlier = parts;
         if (response.getPartial()) {
             parts = earlier == null ? response.toBuilder() : earlier.mergeFrom(response);
@@ -79,15 +83,5 @@ final class ShareCall<T> implements PeerCall<PeerShareRequest, PeerShareResponse
                     earlier == null ? response : earlier.mergeFrom(response).build();
             outcome.complete(request.decode().apply(whole));
         }
-    }
-
-    @Override
-    public void fail(String cause) {
-        outcome.completeExceptionally(unavailable(cause));
-    }
-
-    @Override
-    public CompletableFuture<T> decided() {
-        return outcome;
     }
 }

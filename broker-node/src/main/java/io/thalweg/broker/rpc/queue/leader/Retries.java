@@ -2,9 +2,11 @@ package io.thalweg.broker.rpc.queue.leader;
 
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.broker.rpc.exchange.Attempts;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -29,43 +31,18 @@ public final class Retries {
      */
     public <T> CompletableFuture<T> run(
             long patienceNanos, Predicate<Failure> retriable, LongFunction<CompletableFuture<T>> attempt) {
-        Series<T> series = new Series<>(nanos.getAsLong() + patienceNanos, retriable, attempt);
-        series.start(FIRST_PAUSE_NANOS);
-        return series.result;
-    }
-
-    private final class Series<T> {
-        private final long endNanos;
-        private final Predicate<Failure> retriable;
-        private final LongFunction<CompletableFuture<T>> attempt;
-        private final CompletableFuture<T> result = new CompletableFuture<>();
-
-        Series(long endNanos, Predicate<Failure> retriable, LongFunction<CompletableFuture<T>> attempt) {
-            this.endNanos = endNanos;
-            this.retriable = retriable;
-            this.attempt = attempt;
-        }
-
-        void start(long pauseNanos) {
-            // What an attempt throws fails the call, and not the timer.
-            CompletableFuture.completedFuture(Math.max(0, endNanos - nanos.getAsLong()))
-                    .thenCompose(attempt::apply)
-                    .whenComplete((value, problem) -> {
-                        if (problem == null) {
-                            result.complete(value);
-                        } else {
-                            onFailure(QueueFailures.of(problem), pauseNanos);
-                        }
-                    });
-        }
-
-        private void onFailure(Failure failure, long pauseNanos) {
+        long endNanos = nanos.getAsLong() + patienceNanos;
+        var nextPauseNanos = new AtomicLong(FIRST_PAUSE_NANOS);
+        var result = new CompletableFuture<T>();
+        Attempts.run(result, () -> attempt.apply(Math.max(0, endNanos - nanos.getAsLong())), (problem, again) -> {
+            Failure failure = QueueFailures.of(problem);
+            long pauseNanos = nextPauseNanos.getAndUpdate(pause -> Math.min(2 * pause, MAX_PAUSE_NANOS));
             if (endNanos - nanos.getAsLong() > pauseNanos && retriable.test(failure)) {
-                timer.schedule(
-                        () -> start(Math.min(2 * pauseNanos, MAX_PAUSE_NANOS)), pauseNanos, TimeUnit.NANOSECONDS);
+                timer.schedule(again, pauseNanos, TimeUnit.NANOSECONDS);
             } else {
                 result.completeExceptionally(new RejectedException(failure));
             }
-        }
+        });
+        return result;
     }
 }

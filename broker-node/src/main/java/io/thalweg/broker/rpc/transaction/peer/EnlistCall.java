@@ -1,5 +1,6 @@
 package io.thalweg.broker.rpc.transaction.peer;
 
+import io.thalweg.broker.rpc.exchange.LeaderCall;
 import io.thalweg.broker.transaction.EnlistResponse;
 import io.thalweg.broker.transaction.Enlistment;
 import io.thalweg.broker.transaction.TransactionError;
@@ -13,8 +14,7 @@ import java.util.function.Consumer;
  * An enlistment. Its caller receives at most one {@link EnlistResponse.Accepted} and then one final response, in that
  * order even if a timeout on another thread overtakes the first.
  */
-final class EnlistCall implements TransactionCall {
-    private final Enlistment enlistment;
+final class EnlistCall {
     private final Consumer<EnlistResponse> caller;
     private final CompletableFuture<EnlistResponse> outcome = new CompletableFuture<>();
 
@@ -24,38 +24,23 @@ final class EnlistCall implements TransactionCall {
     /** Completes when the caller has processed {@code Accepted}. */
     private final CompletableFuture<Boolean> accepted = new CompletableFuture<>();
 
-    EnlistCall(Enlistment enlistment, Consumer<EnlistResponse> caller) {
-        this.enlistment = enlistment;
+    private EnlistCall(Consumer<EnlistResponse> caller) {
         this.caller = caller;
     }
 
-    @Override
-    public void runOn(LocalTransactions local) {
-        local.enlist(enlistment, this::respond);
-    }
-
-    @Override
-    public PeerTransactionRequest request(long number) {
-        return PeerTransactionRequest.newBuilder()
-                .setCall(number)
-                .setEnlistment(PeerTransactionMessages.encode(enlistment))
-                .build();
-    }
-
-    @Override
-    public void onResponse(PeerTransactionResponse response) {
-        respond(PeerTransactionMessages.decode(response));
-    }
-
-    @Override
-    public void fail(String cause) {
-        respond(new EnlistResponse.Refused(
-                TransactionError.COORDINATOR_UNAVAILABLE, "The transaction's coordinator " + cause + "."));
-    }
-
-    @Override
-    public CompletableFuture<?> decided() {
-        return outcome;
+    static LeaderCall<PeerTransactionRequest, PeerTransactionResponse> of(
+            Enlistment enlistment, LocalTransactions local, Consumer<EnlistResponse> caller) {
+        var call = new EnlistCall(caller);
+        return new LeaderCall<>(
+                call.outcome,
+                () -> local.enlist(enlistment, call::respond),
+                number -> PeerTransactionRequest.newBuilder()
+                        .setCall(number)
+                        .setEnlistment(PeerTransactionMessages.encode(enlistment))
+                        .build(),
+                response -> call.respond(PeerTransactionMessages.decode(response)),
+                cause -> call.respond(new EnlistResponse.Refused(
+                        TransactionError.COORDINATOR_UNAVAILABLE, "The transaction's coordinator " + cause + ".")));
     }
 
     private void respond(EnlistResponse response) {

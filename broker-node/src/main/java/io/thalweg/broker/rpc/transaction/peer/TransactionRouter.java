@@ -3,6 +3,7 @@ package io.thalweg.broker.rpc.transaction.peer;
 import io.thalweg.broker.record.TransactionMarker;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.exchange.CallProtocol;
+import io.thalweg.broker.rpc.exchange.LeaderCall;
 import io.thalweg.broker.rpc.exchange.PeerCalls;
 import io.thalweg.broker.rpc.peer.PeerChannels;
 import io.thalweg.broker.runtime.group.GroupCoordinators;
@@ -24,11 +25,9 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Sends enlistments and markers to the leader of their partition, as {@link PeerCalls}. Thread-safe. */
-public final class TransactionRouter implements TransactionCoordinators, TransactionParticipants, AutoCloseable {
-    /** How often {@link #expire} is to be called. */
-    public static final long EXPIRY_INTERVAL_MILLIS = PeerCalls.EXPIRY_INTERVAL_MILLIS;
-
+/** Sends enlistments and markers to the leader of their partition. Thread-safe. */
+public final class TransactionRouter extends PeerCalls<PeerTransactionRequest, PeerTransactionResponse>
+        implements TransactionCoordinators, TransactionParticipants {
     static final long TIMEOUT_SECONDS = 5;
 
     private static final CallProtocol<PeerTransactionRequest, PeerTransactionResponse> PROTOCOL = new CallProtocol<>(
@@ -41,7 +40,6 @@ public final class TransactionRouter implements TransactionCoordinators, Transac
     private final ImageView view;
     private final Supplier<CompletableFuture<ClusterImage>> freshImages;
     private final LocalTransactions local;
-    private final PeerCalls<PeerTransactionRequest, PeerTransactionResponse> calls;
 
     /** @param freshImages returns an image with every metadata change that was committed before the call */
     public TransactionRouter(
@@ -51,17 +49,17 @@ public final class TransactionRouter implements TransactionCoordinators, Transac
             LocalTransactions local,
             PeerChannels channels,
             LongSupplier nanoClock) {
+        super(self, PROTOCOL, channels, nanoClock);
         this.view = view;
         this.freshImages = freshImages;
         this.local = local;
-        this.calls = new PeerCalls<>(self, PROTOCOL, channels, nanoClock);
     }
 
     @Override
     public void enlist(Enlistment enlistment, Consumer<EnlistResponse> responses) {
         ClusterImage image = view.image();
         Topic coordinators = image.topic(GroupCoordinators.TOPIC);
-        EnlistCall call = new EnlistCall(enlistment, responses);
+        var call = EnlistCall.of(enlistment, local, responses);
         if (coordinators == null) {
             call.fail("does not exist yet");
         } else if (enlistment.shard() < 0
@@ -69,7 +67,7 @@ public final class TransactionRouter implements TransactionCoordinators, Transac
             responses.accept(new EnlistResponse.Refused(
                     TransactionError.UNKNOWN_PRODUCER, "No coordinator has issued this transaction number."));
         } else {
-            send(image, new PartitionId(coordinators.id(), enlistment.shard()), call);
+            forward(image, new PartitionId(coordinators.id(), enlistment.shard()), call);
         }
     }
 
@@ -79,9 +77,18 @@ public final class TransactionRouter implements TransactionCoordinators, Transac
         if (image.topic(participant.topic()) == null) {
             return isDeleted(image, participant);
         }
-        MarkerCall call = new MarkerCall(participant, marker, new CompletableFuture<>());
-        send(image, participant, call);
-        return call.decided();
+        var replicated = new CompletableFuture<Boolean>();
+        var call = new LeaderCall<PeerTransactionRequest, PeerTransactionResponse>(
+                replicated,
+                () -> local.writeMarker(participant, marker, replicated::complete),
+                number -> PeerTransactionRequest.newBuilder()
+                        .setCall(number)
+                        .setMarker(PeerTransactionMessages.encode(participant, marker))
+                        .build(),
+                response -> replicated.complete(response.getMarkerWritten()),
+                cause -> replicated.complete(false));
+        forward(image, participant, call);
+        return replicated;
     }
 
     /**
@@ -96,24 +103,5 @@ public final class TransactionRouter implements TransactionCoordinators, Transac
                 .get()
                 .handle((fresh, problem) -> problem == null && fresh.topic(participant.topic()) == null)
                 .completeOnTimeout(false, TIMEOUT_SECONDS, TimeUnit.SECONDS);
-    }
-
-    private void send(ClusterImage image, PartitionId receiver, TransactionCall call) {
-        calls.send(image, receiver, call, () -> call.runOn(local));
-    }
-
-    /** Fails the calls to brokers that have been fenced or have restarted, so that they go to the new leaders. */
-    public void onImage(ClusterImage image) {
-        calls.onImage(image);
-    }
-
-    /** Fails the calls that have timed out. */
-    public void expire() {
-        calls.expire();
-    }
-
-    @Override
-    public void close() {
-        calls.close();
     }
 }
