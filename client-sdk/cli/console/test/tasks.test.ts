@@ -185,6 +185,7 @@ test("a record is readable, stays text, and has a permanent link", async () => {
 test("Protobuf and Avro are read by the schemas that one gives", async () => {
   const openSecond = () => user.region("Records").getByRole("link").nth(1).click();
   await user.open("topics/odd?order=Oldest");
+  await user.sees("paste their schema");
   await openSecond();
   await user.sees("This is Avro");
   await user.press("Protobuf");
@@ -350,6 +351,13 @@ test("a queue shows its backlog, takes new settings and is deleted", async () =>
   await user.press("Edit settings");
   await user.seesIn("Settings", "share.record.lock.duration.ms5m");
   await user.seesIn("Settings", "share.delivery.count.limit5");
+  await user.seesIn("Deliveries", "Last Receive");
+  await user.press("Show all");
+  await user.seesIn("Settings", "share.session.timeout.ms");
+  await create("stamped", 1, { config: { "message.timestamp.type": "LogAppendTime" } });
+  await cluster.call("QueueAdminService/AlterQueue", { group: "mailer", set: { schedule: "timestamp" } });
+  await cluster.run("queue reset mailer --topic stamped --to earliest --yes");
+  await user.sees("every record is due at once");
   await user.findsAccessible();
 
   await user.submit("Delete queue");

@@ -97,7 +97,7 @@ export function Brokers({ loads, statistics }: { loads: BrokerLoad[]; statistics
       : [],
   );
   return (
-    <Card title="Brokers">
+    <Card title="Brokers" actions={<small>Counts include internal topics</small>}>
       <Table label="Brokers" rows={rows} columns={BROKERS} name={(row) => String(row.brokerId)} />
     </Card>
   );

@@ -46,7 +46,10 @@ export function OverviewPage() {
     <>
       <Heading
         title="Overview"
-        about={known && `${plural(known.brokers.length, "broker")} · cluster ${known.clusterId}`}
+        about={
+          known &&
+          `${plural(known.brokers.length, "broker")} · cluster ${known.clusterId} · charts start when this page opens`
+        }
       />
       <Health health={health} />
       <div class="columns">

@@ -9,6 +9,7 @@ import type { Column } from "../ui/table";
 interface Row {
   figures?: QueueFigures;
   unknownPartitions?: number;
+  problems?: string[];
 }
 
 export const listQueues = (signal: AbortSignal, skipFigures = false) =>
@@ -28,9 +29,11 @@ function figure(title: string, kind: string, of: (figures: QueueFigures) => stri
   };
 }
 
-function state({ figures, unknownPartitions }: Row) {
+function state({ figures, unknownPartitions, problems }: Row) {
   if (!figures || unknownPartitions) return <Badge tone="warn">leader missing</Badge>;
   if (figures.stalled) return <Badge tone="bad">stalled</Badge>;
+  if (figures.attempts > 0) return <Badge tone="warn">failing</Badge>;
+  if (problems?.length) return <Badge tone="warn">needs attention</Badge>;
   if (figures.expired !== "0") return <Badge tone="warn">{count(figures.expired)} expired</Badge>;
   if (figures.dropped !== "0") return <Badge tone="warn">{count(figures.dropped)} dropped</Badge>;
   return <Badge tone="good">ok</Badge>;

@@ -1,4 +1,5 @@
 // One queue: its progress in each partition, its settings and its members.
+import { useState } from "preact/hooks";
 import { call } from "../core/api";
 import { count, plural, sum, withUnit } from "../core/format";
 import { usePoll } from "../core/poll";
@@ -6,7 +7,7 @@ import { go, link } from "../core/route";
 import type { DescribeQueueResponse, QueueMember, QueuePartition } from "../protos";
 import { Change } from "../ui/change";
 import { Field, type Values } from "../ui/fields";
-import { Card, Empty, Heading, Loaded, Name } from "../ui/parts";
+import { Card, Empty, Heading, Loaded, Name, Note, Time } from "../ui/parts";
 import { type Column, Table } from "../ui/table";
 import { FIGURES } from "./figures";
 
@@ -20,6 +21,8 @@ const EDITABLE = Object.entries({
   "retry.backoff.max.ms": "Longest back-off",
   [DEAD_LETTER_TOPIC]: "Dead-letter topic",
 });
+
+const MAIN_SETTINGS = ["order", "schedule", ...EDITABLE.map(([name]) => name)];
 
 const nameOf = (row: QueuePartition) => `${row.topic}-${row.partition}`;
 
@@ -41,6 +44,17 @@ const PARTITIONS: Column<QueuePartition>[] = [
     cell: (row) => (row.startOffset === "-1" ? "–" : count(row.startOffset)),
   },
   ...FIGURES,
+];
+
+const DELIVERIES: Column<QueuePartition>[] = [
+  { title: "Partition", kind: "name", value: nameOf },
+  { title: "Attempts", kind: "number", value: (row) => row.figures?.attempts ?? 0 },
+  {
+    title: "Last Receive",
+    cell: ({ figures }) =>
+      figures && figures.lastReceiveMillis !== "0" ? <Time millis={figures.lastReceiveMillis} /> : "–",
+  },
+  { title: "Last error", kind: "name", value: (row) => row.figures?.lastError || "–" },
 ];
 
 const SETTINGS: Column<[string, string]>[] = [
@@ -80,30 +94,51 @@ export function QueuePage({ name }: { name: string }) {
         {data && <DeleteQueue group={name} />}
       </Heading>
       <Loaded from={reading}>
-        {({ partitions, settings, members }) => (
+        {({ partitions, settings, members, problems }) => (
           <>
+            {problems.map((text) => (
+              <Note key={text} text={text} />
+            ))}
             <Card title="Partitions">
               <Table
                 label="Partitions"
-                rows={partitions}
+                rows={partitions.map((row) => (row.figures?.backlog === "0" ? row : { ...row, problems }))}
                 columns={PARTITIONS}
                 name={nameOf}
                 filter={partitions.length > 50}
                 empty={<Empty title="No partitions to show">They appear when a worker asks for records.</Empty>}
               />
             </Card>
+            {partitions.length > 0 && (
+              <Card title="Deliveries">
+                <Table label="Deliveries" rows={partitions} columns={DELIVERIES} name={nameOf} />
+              </Card>
+            )}
             {members.length > 0 && (
               <Card title="Kafka share consumers">
                 <Table label="Members" rows={members} columns={MEMBERS} name={(row) => row.memberId} />
               </Card>
             )}
-            <Card title="Settings">
-              <Table label="Settings" rows={Object.entries(settings)} columns={SETTINGS} name={([key]) => key} />
-            </Card>
+            <Settings settings={settings} />
           </>
         )}
       </Loaded>
     </>
+  );
+}
+
+function Settings({ settings }: { settings: Record<string, string> }) {
+  const [all, setAll] = useState(false);
+  const rows = Object.entries(settings).filter(([name]) => all || MAIN_SETTINGS.includes(name));
+  const toggle = (
+    <button type="button" aria-expanded={all} onClick={() => setAll(!all)}>
+      {all ? "Show fewer" : "Show all"}
+    </button>
+  );
+  return (
+    <Card title="Settings" actions={toggle}>
+      <Table label="Settings" rows={rows} columns={SETTINGS} name={([key]) => key} />
+    </Card>
   );
 }
 

@@ -1,13 +1,14 @@
 // The records that a search has found.
 import { useMemo, useState } from "preact/hooks";
 import { localTime, size } from "../core/format";
+import { isSingleObject } from "../decode/avro";
 import type { FoundRecord } from "../protos";
 import type { Topic } from "../topics/topic";
 import { Dialog } from "../ui/dialog";
-import { Time } from "../ui/parts";
+import { Note, Time } from "../ui/parts";
 import { type Column, Table } from "../ui/table";
 import { fromBase64 } from "./bytes";
-import { type Reading, textOf } from "./decoding";
+import { PARTS, type Reading, textOf } from "./decoding";
 import { completed } from "./export";
 import { Preview } from "./payload";
 import { permanentLink, RecordView } from "./record";
@@ -36,6 +37,12 @@ export function RecordTable({ topic, records }: { topic: Topic; records: FoundRe
   const { decoding } = useDecoding();
   const [opened, setOpened] = useState<FoundRecord>();
   const width = useMemo(() => keyWidth(records, decoding.key), [records, decoding]);
+  const needsSchema = PARTS.some(
+    (part) =>
+      !decoding[part].schema &&
+      !decoding[part].format &&
+      records.some((record) => isSingleObject(fromBase64(record[part]?.slice(0, 16) ?? ""))),
+  );
   const open = (event: MouseEvent, record: FoundRecord) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
@@ -62,6 +69,7 @@ export function RecordTable({ topic, records }: { topic: Topic; records: FoundRe
   ];
   return (
     <>
+      {needsSchema && <Note text="These records are in Avro. To read them, paste their schema under Schemas." />}
       <div class="records" style={{ "--key-characters": String(width) }}>
         <Table
           label="Records"
