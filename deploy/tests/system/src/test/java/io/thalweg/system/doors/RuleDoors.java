@@ -66,6 +66,8 @@ abstract class RuleDoors {
             "DescribeLag topic: $",
             "DescribeTopicUsage topic: $",
             "Receive group: 'shop.jobs' topics: $",
+            "ListScheduledJobs group: 'shop.jobs' topic: $",
+            "CancelScheduledJob group: 'shop.jobs' topic: $",
             "ResetQueue group: 'shop.jobs' offsets {topic: $}",
             "AlterQueue group: 'shop.jobs' set {key: 'errors.deadletterqueue.topic.name' value: $}",
             "CreateQueue group: 'shop.new' settings {key: 'errors.deadletterqueue.topic.name' value: $}",
@@ -103,6 +105,8 @@ abstract class RuleDoors {
             "CreateQueue group: $",
             "AlterQueue group: $",
             "DescribeQueue group: $",
+            "ListScheduledJobs group: $ topic: 'shop.orders'",
+            "CancelScheduledJob group: $ topic: 'shop.orders'",
             "ResetQueue group: $",
             "DeleteQueue group: $");
 
