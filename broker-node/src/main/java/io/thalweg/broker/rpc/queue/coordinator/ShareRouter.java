@@ -3,7 +3,6 @@ package io.thalweg.broker.rpc.queue.coordinator;
 import com.google.protobuf.ByteString;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.rpc.ImageView;
-import io.thalweg.broker.rpc.exchange.PeerCalls;
 import io.thalweg.broker.rpc.peer.PeerChannels;
 import io.thalweg.broker.runtime.group.GroupCoordinators;
 import io.thalweg.broker.runtime.group.ShareCoordinators;
@@ -18,7 +17,6 @@ import io.thalweg.broker.share.ShareKey;
 import io.thalweg.broker.share.ShareState;
 import io.thalweg.broker.share.ShareWrite;
 import io.thalweg.broker.share.ShareWriteResult;
-import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
@@ -38,10 +36,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** The share groups of the cluster and their states, from any broker. Thread-safe. */
-public final class ShareRouter implements ShareStates, ShareGroups, AutoCloseable {
+public final class ShareRouter extends CoordinatorCalls implements ShareStates, ShareGroups {
     private final ImageView view;
     private final HostedShares hosted;
-    private final CoordinatorCalls calls;
 
     /** @param coordinatorTopic creates the coordinator topic, and completes when the view has it */
     public ShareRouter(
@@ -51,9 +48,9 @@ public final class ShareRouter implements ShareStates, ShareGroups, AutoCloseabl
             ShareCoordinators coordinators,
             PeerChannels channels,
             LongSupplier nanoClock) {
+        super(self, view, coordinatorTopic, channels, nanoClock);
         this.view = view;
         this.hosted = new HostedShares(coordinators);
-        this.calls = new CoordinatorCalls(self, view, coordinatorTopic, channels, nanoClock);
     }
 
     @Override
@@ -176,21 +173,6 @@ public final class ShareRouter implements ShareStates, ShareGroups, AutoCloseabl
         return change(group, PeerShareRequest.newBuilder().setAwaitTopics(awaited));
     }
 
-    /** Fails the calls to brokers that have been fenced or have restarted, and repeats those that wait for a leader. */
-    public void onImage(ClusterImage image) {
-        calls.onImage(image);
-    }
-
-    /** Fails the calls that have timed out, and repeats waiting ones; see {@link PeerCalls#EXPIRY_INTERVAL_MILLIS}. */
-    public void expire() {
-        calls.expire();
-    }
-
-    @Override
-    public void close() {
-        calls.close();
-    }
-
     private CompletableFuture<Void> change(GroupId group, PeerShareRequest.Builder request) {
         return ask(group::coordinatorPartition, request.build(), response -> true)
                 .thenRun(() -> {});
@@ -205,8 +187,9 @@ public final class ShareRouter implements ShareStates, ShareGroups, AutoCloseabl
         return send(shard, new ShareCall.Request<>(local, request::toBuilder, decode));
     }
 
-    private <T> CompletableFuture<T> send(IntUnaryOperator shard, ShareCall.Request<T> request) {
-        return isSupported() ? calls.send(shard, request) : unsupported();
+    @Override
+    <T> CompletableFuture<T> send(IntUnaryOperator shard, ShareCall.Request<T> request) {
+        return isSupported() ? super.send(shard, request) : unsupported();
     }
 
     /** A broker below this level has no such peer service, and could not restore the rows. */
