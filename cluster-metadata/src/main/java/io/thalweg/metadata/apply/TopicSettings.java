@@ -7,6 +7,7 @@ import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.InvalidSetting;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicNames;
+import io.thalweg.metadata.model.TopicSetting;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Set;
@@ -32,11 +33,11 @@ public final class TopicSettings {
     public static CommandReply.@Nullable Rejected levelRefusal(
             ClusterImage image, Map<String, String> changes, Set<String> reset) {
         String later = Stream.concat(changes.keySet().stream(), reset.stream())
-                .filter(TopicConfig::isOfKafkaTopicsLevel)
+                .filter(name -> TopicSetting.isAbove(image.counters().featureLevel(), name))
                 .min(Comparator.naturalOrder())
                 .orElse(null);
-        if (later != null && image.counters().featureLevel() < FeatureLevel.KAFKA_TOPICS) {
-            return FinaliseFeaturesHandler.notFinalised("topic setting " + later, FeatureLevel.KAFKA_TOPICS);
+        if (later != null) {
+            return FinaliseFeaturesHandler.notFinalised("topic setting " + later, TopicSetting.levelOf(later));
         }
         if (TopicConfig.allowsLargeBatches(changes) && image.counters().featureLevel() < FeatureLevel.KAFKA_TOPICS) {
             return FinaliseFeaturesHandler.notFinalised(

@@ -1,8 +1,6 @@
 package io.thalweg.metadata.model;
 
 import java.math.BigDecimal;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * The settings of a topic that apply if it {@linkplain CleanupPolicy#compacts is compacted}.
@@ -41,15 +39,10 @@ public record CompactionConfig(long deleteRetentionMillis, long minLagMillis, lo
         minDirtyRatio = Math.round(minDirtyRatio * RATIO_STEPS) / RATIO_STEPS;
     }
 
-    /** Every setting by name. */
-    public SortedMap<String, String> toMap() {
-        SortedMap<String, String> map = new TreeMap<>();
-        map.put(DELETE_RETENTION_MS, Long.toString(deleteRetentionMillis));
-        map.put(MIN_LAG_MS, Long.toString(minLagMillis));
-        map.put(MAX_LAG_MS, Long.toString(maxLagMillis));
-        // The text goes into the image's digest, and Double.toString differs between releases of Java.
-        BigDecimal ratio = BigDecimal.valueOf(Math.round(minDirtyRatio * RATIO_STEPS), RATIO_PLACES);
-        map.put(MIN_DIRTY_RATIO, ratio.stripTrailingZeros().toPlainString());
-        return map;
+    /** The text goes into the image's digest, and Double.toString differs between releases of Java. */
+    static String ratioText(double ratio) {
+        return BigDecimal.valueOf(Math.round(ratio * RATIO_STEPS), RATIO_PLACES)
+                .stripTrailingZeros()
+                .toPlainString();
     }
 }

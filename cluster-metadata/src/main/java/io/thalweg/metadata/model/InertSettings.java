@@ -30,9 +30,10 @@ public final class InertSettings {
     private static final String ENDLESS = Long.toString(Long.MAX_VALUE);
 
     /** The type of a setting in Kafka, with the values that have that type. */
-    public enum Type {
+    public enum KafkaType {
         INT("-?[0-9]{1,10}", "expected a whole number"),
         LONG("-?[0-9]{1,19}", "expected a whole number"),
+        DOUBLE("([0-9]{1,9}(\\.[0-9]{0,30})?|\\.[0-9]{1,30})([eE]-?[0-9]{1,3})?", "expected a number"),
         BOOLEAN("true|false", "expected true or false"),
         STRING("[ -~]*", "expected ASCII text"),
         LIST("[ -~]*", "expected ASCII text");
@@ -40,9 +41,13 @@ public final class InertSettings {
         private final Pattern values;
         private final String expectation;
 
-        Type(String values, String expectation) {
+        KafkaType(String values, String expectation) {
             this.values = Pattern.compile(values);
             this.expectation = expectation;
+        }
+
+        boolean matches(String value) {
+            return values.matcher(value).matches();
         }
     }
 
@@ -53,47 +58,48 @@ public final class InertSettings {
      * @param accepted the values that are accepted
      * @param otherwise why other values are rejected
      */
-    public record Setting(String name, Type type, @Nullable String defaultValue, Pattern accepted, String otherwise) {}
+    public record Setting(
+            String name, KafkaType type, @Nullable String defaultValue, Pattern accepted, String otherwise) {}
 
     private static final SortedMap<String, Setting> SETTINGS = new TreeMap<>();
 
     static {
-        any("segment.bytes", Type.INT, "1073741824");
-        any("segment.ms", Type.LONG, "604800000");
-        any("segment.jitter.ms", Type.LONG, "0");
-        any("segment.index.bytes", Type.INT, "10485760");
-        any("internal.segment.bytes", Type.INT, null);
-        any("index.interval.bytes", Type.INT, "4096");
-        any("file.delete.delay.ms", Type.LONG, "60000");
-        any("preallocate", Type.BOOLEAN, "false");
-        any("flush.messages", Type.LONG, ENDLESS);
-        any("flush.ms", Type.LONG, ENDLESS);
-        any("compression.gzip.level", Type.INT, "-1");
-        any("compression.lz4.level", Type.INT, "9");
-        any("compression.zstd.level", Type.INT, "3");
-        any("local.retention.ms", Type.LONG, "-2");
-        any("local.retention.bytes", Type.LONG, "-2");
-        any("remote.copy.lag.ms", Type.LONG, "0");
-        any("remote.copy.lag.bytes", Type.LONG, "-1");
-        any("remote.log.copy.disable", Type.BOOLEAN, "false");
-        any("remote.log.delete.on.disable", Type.BOOLEAN, "false");
-        any("message.downconversion.enable", Type.BOOLEAN, null);
-        any("message.format.version", Type.STRING, null);
+        any("segment.bytes", KafkaType.INT, "1073741824");
+        any("segment.ms", KafkaType.LONG, "604800000");
+        any("segment.jitter.ms", KafkaType.LONG, "0");
+        any("segment.index.bytes", KafkaType.INT, "10485760");
+        any("internal.segment.bytes", KafkaType.INT, null);
+        any("index.interval.bytes", KafkaType.INT, "4096");
+        any("file.delete.delay.ms", KafkaType.LONG, "60000");
+        any("preallocate", KafkaType.BOOLEAN, "false");
+        any("flush.messages", KafkaType.LONG, ENDLESS);
+        any("flush.ms", KafkaType.LONG, ENDLESS);
+        any("compression.gzip.level", KafkaType.INT, "-1");
+        any("compression.lz4.level", KafkaType.INT, "9");
+        any("compression.zstd.level", KafkaType.INT, "3");
+        any("local.retention.ms", KafkaType.LONG, "-2");
+        any("local.retention.bytes", KafkaType.LONG, "-2");
+        any("remote.copy.lag.ms", KafkaType.LONG, "0");
+        any("remote.copy.lag.bytes", KafkaType.LONG, "-1");
+        any("remote.log.copy.disable", KafkaType.BOOLEAN, "false");
+        any("remote.log.delete.on.disable", KafkaType.BOOLEAN, "false");
+        any("message.downconversion.enable", KafkaType.BOOLEAN, null);
+        any("message.format.version", KafkaType.STRING, null);
 
         String timestamps = "brokers do not validate record timestamps, and retention uses the append time";
-        only("message.timestamp.before.max.ms", Type.LONG, ENDLESS, timestamps);
-        only("message.timestamp.after.max.ms", Type.LONG, ENDLESS, timestamps);
-        add("message.timestamp.difference.max.ms", Type.LONG, null, ENDLESS, supportsOnly(ENDLESS, timestamps));
+        only("message.timestamp.before.max.ms", KafkaType.LONG, ENDLESS, timestamps);
+        only("message.timestamp.after.max.ms", KafkaType.LONG, ENDLESS, timestamps);
+        add("message.timestamp.difference.max.ms", KafkaType.LONG, null, ENDLESS, supportsOnly(ENDLESS, timestamps));
         String recovery = "an out-of-sync replica becomes the leader only through `thalweg partition recover`";
-        only("unclean.leader.election.enable", Type.BOOLEAN, "false", recovery);
-        only("remote.storage.enable", Type.BOOLEAN, "false", "tiered storage is not supported");
+        only("unclean.leader.election.enable", KafkaType.BOOLEAN, "false", recovery);
+        only("remote.storage.enable", KafkaType.BOOLEAN, "false", "tiered storage is not supported");
         String throttle = "throttle a reassignment with `thalweg partition reassign --throttle`";
-        add("leader.replication.throttled.replicas", Type.LIST, "", "", throttle);
-        add("follower.replication.throttled.replicas", Type.LIST, "", "", throttle);
+        add("leader.replication.throttled.replicas", KafkaType.LIST, "", "", throttle);
+        add("follower.replication.throttled.replicas", KafkaType.LIST, "", "", throttle);
         // Kafka's default, the size of the largest array, is a few bytes below the largest int.
         add(
                 "max.decompressed.message.bytes",
-                Type.INT,
+                KafkaType.INT,
                 "2147483639",
                 "21474836[34][0-9]",
                 "brokers do not check the decompressed size on append; max.message.bytes limits the batch size");
@@ -117,7 +123,7 @@ public final class InertSettings {
     }
 
     public static boolean isDeclaration(String name) {
-        return name.startsWith(DECLARED) && TopicConfigParser.KEYS.contains(name.substring(DECLARED.length()));
+        return name.startsWith(DECLARED) && TopicSetting.exists(name.substring(DECLARED.length()));
     }
 
     static boolean has(String name) {
@@ -127,7 +133,7 @@ public final class InertSettings {
     /** The form in which a value is stored. */
     static String canonical(String name, String value) {
         Setting setting = SETTINGS.get(name);
-        return setting != null && setting.type() == Type.BOOLEAN
+        return setting != null && setting.type() == KafkaType.BOOLEAN
                 ? value.strip().toLowerCase(Locale.ROOT)
                 : value.strip();
     }
@@ -141,11 +147,11 @@ public final class InertSettings {
         return value.length() > MAX_VALUE_LENGTH ? "must have at most " + MAX_VALUE_LENGTH + " characters" : null;
     }
 
-    private static void any(String name, Type type, @Nullable String defaultValue) {
+    private static void any(String name, KafkaType type, @Nullable String defaultValue) {
         SETTINGS.put(name, new Setting(name, type, defaultValue, type.values, type.expectation));
     }
 
-    private static void only(String name, Type type, String value, String why) {
+    private static void only(String name, KafkaType type, String value, String why) {
         add(name, type, value, value, supportsOnly(value, why));
     }
 
@@ -153,7 +159,8 @@ public final class InertSettings {
         return "Thalweg supports only " + value + ": " + why;
     }
 
-    private static void add(String name, Type type, @Nullable String defaultValue, String accepted, String otherwise) {
+    private static void add(
+            String name, KafkaType type, @Nullable String defaultValue, String accepted, String otherwise) {
         SETTINGS.put(name, new Setting(name, type, defaultValue, Pattern.compile(accepted), otherwise));
     }
 }

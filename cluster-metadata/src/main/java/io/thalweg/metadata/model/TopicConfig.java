@@ -3,21 +3,12 @@ package io.thalweg.metadata.model;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * Settings of a topic.
+ * Settings of a topic. {@link TopicSetting} describes each.
  *
- * @param retentionMillis {@code retention.ms}: age at which records may go, -1 for never; default 7 days
- * @param retentionBytes {@code retention.bytes}: size per partition above which the oldest go, -1 for none (default)
- * @param minInsyncReplicas {@code min.insync.replicas}: fewest validated holders that may commit; default 2
- * @param cleanupPolicy {@code cleanup.policy}: {@code delete} (default), {@code compact} or {@code compact,delete}
- * @param maxMessageBytes {@code max.message.bytes}: largest batch; default 1 MiB, at most 15 MiB
- * @param durability {@code durability}: {@code fsync} (default) or {@code os}
- * @param compaction what applies if the policy compacts
- * @param compression {@code compression.type}: {@code producer} (default), {@code uncompressed} or a codec
- * @param timestampType {@code message.timestamp.type}: {@code CreateTime} (default) or {@code LogAppendTime}
- * @param acceptsDeadLetters {@code errors.deadletterqueue.group.enable}: whether share groups may write dead letters to
- *     the topic; default false
  * @param inert the {@link InertSettings} that were set
  */
 public record TopicConfig(
@@ -49,21 +40,8 @@ public record TopicConfig(
     /** The limit below {@link FeatureLevel#KAFKA_TOPICS}, and for a compacted topic at every level. */
     public static final int SMALL_MESSAGE_BYTES_LIMIT = 8 << 20;
 
-    private static final long SEVEN_DAYS_MILLIS = 7L * 24 * 60 * 60 * 1000;
-
     /** Settings of a topic created without any. */
-    public static final TopicConfig DEFAULT = new TopicConfig(
-            SEVEN_DAYS_MILLIS,
-            -1,
-            2,
-            CleanupPolicy.DELETE,
-            1 << 20,
-            Durability.FSYNC,
-            CompactionConfig.DEFAULT,
-            TopicCompression.PRODUCER,
-            TimestampType.CREATE_TIME,
-            false,
-            Map.of());
+    public static final TopicConfig DEFAULT = read(Map.of());
 
     /** Throws {@code IllegalArgumentException} for a value out of range. */
     public TopicConfig {
@@ -73,6 +51,21 @@ public record TopicConfig(
         Require.atLeast(maxMessageBytes, 1, MAX_MESSAGE_BYTES);
         Require.that(maxMessageBytes <= MAX_MESSAGE_BYTES_LIMIT, MAX_MESSAGE_BYTES + " must be at most 15 MiB");
         inert = Map.copyOf(inert);
+    }
+
+    static TopicConfig read(Map<String, String> settings) {
+        return new TopicConfig(
+                TopicSetting.RETENTION_MS.read(settings),
+                TopicSetting.RETENTION_BYTES.read(settings),
+                TopicSetting.MIN_INSYNC_REPLICAS.read(settings),
+                TopicSetting.CLEANUP_POLICY.read(settings),
+                TopicConfigParser.maxMessageBytes(settings),
+                TopicSetting.DURABILITY.read(settings),
+                TopicConfigParser.compaction(settings),
+                TopicSetting.COMPRESSION_TYPE.read(settings),
+                TopicSetting.TIMESTAMP_TYPE.read(settings),
+                TopicSetting.DEAD_LETTERS.read(settings),
+                TopicConfigParser.inert(settings));
     }
 
     /** Reads settings by name, with units; a key that is absent has its default. */
@@ -95,16 +88,8 @@ public record TopicConfig(
     public static boolean namesCompaction(Map<String, String> changes, Set<String> reset) {
         String plain = CleanupPolicy.DELETE.text();
         return !changes.getOrDefault(CLEANUP_POLICY, plain).equals(plain)
-                || CompactionConfig.DEFAULT.toMap().keySet().stream()
-                        .anyMatch(key -> changes.containsKey(key) || reset.contains(key));
-    }
-
-    /** Whether software below {@link FeatureLevel#KAFKA_TOPICS} refuses a command that names this setting. */
-    public static boolean isOfKafkaTopicsLevel(String name) {
-        return name.equals(COMPRESSION_TYPE)
-                || name.equals(TIMESTAMP_TYPE)
-                || name.equals(DEAD_LETTERS)
-                || InertSettings.has(name);
+                || Stream.concat(changes.keySet().stream(), reset.stream())
+                        .anyMatch(name -> TopicSetting.levelOf(name) == FeatureLevel.COMPACTION);
     }
 
     /** Whether software below {@link FeatureLevel#KAFKA_TOPICS} refuses the size limit among these settings. */
@@ -113,32 +98,19 @@ public record TopicConfig(
                 > SMALL_MESSAGE_BYTES_LIMIT;
     }
 
-    /**
-     * The settings as commands, images and digests hold them; {@link #parse} reads it back. Those that feature level 1
-     * does not have are left out where they have their default, so that software without them agrees.
-     */
+    /** The settings as commands, images and digests hold them; {@link #parse} reads it back. */
     public SortedMap<String, String> toMap() {
-        SortedMap<String, String> map = everySetting();
-        map.entrySet().removeAll(CompactionConfig.DEFAULT.toMap().entrySet());
-        map.remove(COMPRESSION_TYPE, TopicCompression.PRODUCER.text());
-        map.remove(TIMESTAMP_TYPE, TimestampType.CREATE_TIME.text());
-        map.remove(DEAD_LETTERS, "false");
-        map.putAll(inert);
+        SortedMap<String, String> map = new TreeMap<>(inert);
+        TopicSetting.all().stream()
+                .filter(setting -> setting.isStored(this))
+                .forEach(setting -> map.put(setting.name(), setting.text(this)));
         return map;
     }
 
     /** Every setting that has an effect, by name, in plain milliseconds, bytes and counts. */
     public SortedMap<String, String> everySetting() {
-        SortedMap<String, String> map = compaction.toMap();
-        map.put(RETENTION_MS, Long.toString(retentionMillis));
-        map.put(RETENTION_BYTES, Long.toString(retentionBytes));
-        map.put(MIN_INSYNC_REPLICAS, Integer.toString(minInsyncReplicas));
-        map.put(CLEANUP_POLICY, cleanupPolicy.text());
-        map.put(MAX_MESSAGE_BYTES, Integer.toString(maxMessageBytes));
-        map.put(DURABILITY, durability == Durability.FSYNC ? "fsync" : "os");
-        map.put(COMPRESSION_TYPE, compression.text());
-        map.put(TIMESTAMP_TYPE, timestampType.text());
-        map.put(DEAD_LETTERS, Boolean.toString(acceptsDeadLetters));
+        SortedMap<String, String> map = new TreeMap<>();
+        TopicSetting.all().forEach(setting -> map.put(setting.name(), setting.text(this)));
         return map;
     }
 

@@ -1,36 +1,23 @@
 package io.thalweg.metadata.model;
 
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
- * Reads topic settings. Stops at the first problem in alphabetical order of the keys, so every replica finds the same.
+ * Reads topic settings, and checks the rules that involve several. Stops at the first problem in a fixed order, so
+ * every replica finds the same one.
  */
 final class TopicConfigParser {
 
-    static final List<String> KEYS =
-            List.copyOf(TopicConfig.DEFAULT.everySetting().keySet());
-
-    private static final Pattern DECIMAL =
-            Pattern.compile("([0-9]{1,9}(\\.[0-9]{0,30})?|\\.[0-9]{1,30})([eE]-?[0-9]{1,3})?");
-
-    private final Map<String, String> settings;
-
-    private TopicConfigParser(Map<String, String> settings) {
-        this.settings = settings;
-    }
+    private TopicConfigParser() {}
 
     static TopicConfigParse parse(Map<String, String> settings) {
         Map<String, String> sorted = new TreeMap<>(settings);
         for (String key : sorted.keySet()) {
-            if (!KEYS.contains(key) && !InertSettings.has(key)) {
+            if (!TopicSetting.exists(key) && !InertSettings.has(key)) {
                 InvalidSetting foreign = ForeignTopicSettings.of(key, sorted.getOrDefault(key, ""));
                 if (foreign != null) {
                     return new TopicConfigParse.Invalid(foreign);
@@ -41,7 +28,7 @@ final class TopicConfigParser {
             }
         }
         try {
-            return new TopicConfigParse.Valid(new TopicConfigParser(sorted).read());
+            return new TopicConfigParse.Valid(TopicConfig.read(sorted));
         } catch (BadValue bad) {
             String message = "bad value '" + sorted.get(bad.key) + "' of " + bad.key + ": " + bad.problem;
             return new TopicConfigParse.Invalid(new InvalidSetting(bad.key, bad.key, message));
@@ -68,50 +55,19 @@ final class TopicConfigParser {
         return parse(settings);
     }
 
-    private TopicConfig read() throws BadValue {
-        return new TopicConfig(
-                unlimitedOr(TopicConfig.RETENTION_MS, Quantity.Unit.MILLIS, TopicConfig.DEFAULT.retentionMillis()),
-                unlimitedOr(TopicConfig.RETENTION_BYTES, Quantity.Unit.BYTES, TopicConfig.DEFAULT.retentionBytes()),
-                (int) inRange(
-                        TopicConfig.MIN_INSYNC_REPLICAS,
-                        Quantity.Unit.COUNT,
-                        TopicConfig.DEFAULT.minInsyncReplicas(),
-                        Short.MAX_VALUE),
-                cleanupPolicy(),
-                maxMessageBytes(),
-                durability(),
-                compaction(),
-                choice(TopicConfig.COMPRESSION_TYPE, List.of(TopicCompression.values()), TopicCompression::text),
-                choice(TopicConfig.TIMESTAMP_TYPE, List.of(TimestampType.values()), TimestampType::text),
-                choice(TopicConfig.DEAD_LETTERS, List.of(false, true), Object::toString),
-                inert());
-    }
-
-    private int maxMessageBytes() throws BadValue {
-        String key = TopicConfig.MAX_MESSAGE_BYTES;
-        long bytes = inRange(
-                key, Quantity.Unit.BYTES, TopicConfig.DEFAULT.maxMessageBytes(), TopicConfig.MAX_MESSAGE_BYTES_LIMIT);
-        if (bytes > TopicConfig.SMALL_MESSAGE_BYTES_LIMIT && cleanupPolicy().compacts()) {
+    static int maxMessageBytes(Map<String, String> settings) {
+        int bytes = TopicSetting.MAX_MESSAGE_BYTES.read(settings);
+        if (bytes > TopicConfig.SMALL_MESSAGE_BYTES_LIMIT
+                && TopicSetting.CLEANUP_POLICY.read(settings).compacts()) {
             throw new BadValue(
-                    key,
+                    TopicConfig.MAX_MESSAGE_BYTES,
                     "must be at most " + TopicConfig.SMALL_MESSAGE_BYTES_LIMIT
                             + " in a compacted topic, because compaction cannot remove a larger record");
         }
-        return (int) bytes;
+        return bytes;
     }
 
-    /** The first choice is the default. */
-    private <T> T choice(String key, List<T> choices, Function<T, String> text) throws BadValue {
-        String wanted = settings.getOrDefault(key, text.apply(choices.get(0))).strip();
-        for (T choice : choices) {
-            if (text.apply(choice).equalsIgnoreCase(wanted)) {
-                return choice;
-            }
-        }
-        throw new BadValue(key, "must be one of " + choices.stream().map(text).collect(Collectors.joining(", ")));
-    }
-
-    private Map<String, String> inert() throws BadValue {
+    static Map<String, String> inert(Map<String, String> settings) {
         Map<String, String> inert = new TreeMap<>();
         for (Map.Entry<String, String> entry : settings.entrySet()) {
             String key = entry.getKey();
@@ -127,50 +83,10 @@ final class TopicConfigParser {
         return inert;
     }
 
-    private long unlimitedOr(String key, Quantity.Unit unit, long absent) throws BadValue {
-        String text = settings.get(key);
-        if (text == null || text.strip().equals("-1")) {
-            return text == null ? absent : -1;
-        }
-        return quantity(key, text, unit);
-    }
-
-    private long inRange(String key, Quantity.Unit unit, long absent, long maximum) throws BadValue {
-        String text = settings.get(key);
-        long value = text == null ? absent : quantity(key, text, unit);
-        if (value < 1 || value > maximum) {
-            throw new BadValue(key, "must be from 1 to " + maximum);
-        }
-        return value;
-    }
-
-    private static long quantity(String key, String text, Quantity.Unit unit) throws BadValue {
-        long value = Quantity.parse(text, unit);
-        if (value < 0) {
-            throw new BadValue(key, unit.expectation() + QuantitySlip.hint(text, unit));
-        }
-        return value;
-    }
-
-    private CleanupPolicy cleanupPolicy() throws BadValue {
-        Set<String> words = new TreeSet<>();
-        for (String word :
-                settings.getOrDefault(TopicConfig.CLEANUP_POLICY, "delete").split(",", -1)) {
-            words.add(word.strip());
-        }
-        for (CleanupPolicy policy : CleanupPolicy.values()) {
-            if (policy.text().equals(String.join(",", words))) {
-                return policy;
-            }
-        }
-        throw new BadValue(TopicConfig.CLEANUP_POLICY, "must be 'delete', 'compact' or 'compact,delete'");
-    }
-
-    private CompactionConfig compaction() throws BadValue {
-        CompactionConfig absent = CompactionConfig.DEFAULT;
-        long deleteRetention = unboundedOr(CompactionConfig.DELETE_RETENTION_MS, absent.deleteRetentionMillis());
-        long maxLag = unboundedOr(CompactionConfig.MAX_LAG_MS, absent.maxLagMillis());
-        long minLag = unboundedOr(CompactionConfig.MIN_LAG_MS, absent.minLagMillis());
+    static CompactionConfig compaction(Map<String, String> settings) {
+        long deleteRetention = TopicSetting.DELETE_RETENTION_MS.read(settings);
+        long maxLag = TopicSetting.MAX_LAG_MS.read(settings);
+        long minLag = TopicSetting.MIN_LAG_MS.read(settings);
         if (maxLag < 1) {
             throw new BadValue(CompactionConfig.MAX_LAG_MS, "must be at least 1, or -1 for no limit");
         }
@@ -179,44 +95,12 @@ final class TopicConfigParser {
                     CompactionConfig.MAX_LAG_MS,
                     "must not be below " + CompactionConfig.MIN_LAG_MS + ", which is " + minLag);
         }
-        return new CompactionConfig(deleteRetention, minLag, maxLag, dirtyRatio());
-    }
-
-    /** A time that may be endless: -1, as for retention, or a number so large that it means the same. */
-    private long unboundedOr(String key, long absent) throws BadValue {
-        String text = settings.get(key);
-        if (text == null) {
-            return absent;
-        }
-        if (text.strip().equals("-1") || Quantity.isEndless(text)) {
-            return CompactionConfig.UNBOUNDED;
-        }
-        long millis = quantity(key, text, Quantity.Unit.MILLIS);
-        return Quantity.isEndless(Long.toString(millis)) ? CompactionConfig.UNBOUNDED : millis;
-    }
-
-    private double dirtyRatio() throws BadValue {
-        String text = settings.get(CompactionConfig.MIN_DIRTY_RATIO);
-        if (text == null) {
-            return CompactionConfig.DEFAULT.minDirtyRatio();
-        }
-        if (!DECIMAL.matcher(text.strip()).matches() || Double.parseDouble(text.strip()) > 1) {
-            throw new BadValue(CompactionConfig.MIN_DIRTY_RATIO, "must be a number from 0 to 1, such as 0.5");
-        }
-        return Double.parseDouble(text.strip());
-    }
-
-    private Durability durability() throws BadValue {
-        String text = settings.getOrDefault(TopicConfig.DURABILITY, "fsync");
-        return switch (text) {
-            case "fsync" -> Durability.FSYNC;
-            case "os" -> Durability.OS;
-            default -> throw new BadValue(TopicConfig.DURABILITY, "must be 'fsync' or 'os'");
-        };
+        return new CompactionConfig(deleteRetention, minLag, maxLag, TopicSetting.MIN_DIRTY_RATIO.read(settings));
     }
 
     private static String nearest(String key) {
-        return KEYS.stream()
+        return TopicSetting.all().stream()
+                .map(TopicSetting::name)
                 .min(Comparator.comparingInt((String known) -> distance(key, known))
                         .thenComparing(known -> known))
                 .orElse(TopicConfig.RETENTION_MS);
@@ -241,7 +125,7 @@ final class TopicConfigParser {
         return above[b.length()];
     }
 
-    private static final class BadValue extends Exception {
+    static final class BadValue extends RuntimeException {
         private final String key;
         private final String problem;
 

@@ -4,6 +4,7 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.InertSettings;
 import io.thalweg.metadata.model.TopicConfig;
+import io.thalweg.metadata.model.TopicSetting;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,13 +19,12 @@ import java.util.TreeSet;
 record StorableSettings(Map<String, String> config, Set<String> reset, List<String> warnings) {
 
     static StorableSettings of(ClusterImage image, Map<String, String> config, Set<String> reset) {
-        boolean stores = image.counters().featureLevel() >= FeatureLevel.KAFKA_TOPICS;
+        int level = image.counters().featureLevel();
+        boolean stores = level >= FeatureLevel.KAFKA_TOPICS;
         Map<String, String> kept = new TreeMap<>(config);
         Set<String> keptReset = new TreeSet<>(reset);
-        if (!stores) {
-            kept.entrySet().removeIf(entry -> changesNothing(entry.getKey(), entry.getValue()));
-            keptReset.removeIf(TopicConfig::isOfKafkaTopicsLevel);
-        }
+        kept.entrySet().removeIf(entry -> changesNothing(level, entry.getKey(), entry.getValue()));
+        keptReset.removeIf(name -> TopicSetting.isAbove(level, name));
         List<String> inert = config.keySet().stream()
                 .filter(InertSettings::isOfKafka)
                 .sorted()
@@ -35,8 +35,8 @@ record StorableSettings(Map<String, String> config, Set<String> reset, List<Stri
         return new StorableSettings(kept, keptReset, inert.isEmpty() ? List.of() : List.of(warning));
     }
 
-    private static boolean changesNothing(String name, String value) {
-        return TopicConfig.isOfKafkaTopicsLevel(name)
+    private static boolean changesNothing(int level, String name, String value) {
+        return TopicSetting.isAbove(level, name)
                 && TopicConfig.parse(Map.of(name, value))
                         .fold(
                                 config -> config.everySetting().equals(TopicConfig.DEFAULT.everySetting()),

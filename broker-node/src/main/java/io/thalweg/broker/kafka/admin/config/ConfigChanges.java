@@ -2,9 +2,10 @@ package io.thalweg.broker.kafka.admin.config;
 
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
-import io.thalweg.metadata.model.CompactionConfig;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.InertSettings;
 import io.thalweg.metadata.model.TopicConfig;
+import io.thalweg.metadata.model.TopicSetting;
 import io.thalweg.proto.v1.ErrorReason;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -75,7 +76,9 @@ public final class ConfigChanges {
 
     /** To name one is refused below the feature level of compaction, even where nothing would change. */
     private boolean isUnusedCompactionSetting(String name) {
-        String usual = CompactionConfig.DEFAULT.toMap().get(name);
+        String usual = TopicSetting.levelOf(name) == FeatureLevel.COMPACTION
+                ? TopicConfig.DEFAULT.everySetting().get(name)
+                : null;
         return usual != null
                 && usual.equals(before.get(name))
                 && !before.containsKey(InertSettings.declarationOf(name));

@@ -5,9 +5,9 @@ import io.thalweg.broker.kafka.admin.config.ConfigKey.ValueType;
 import io.thalweg.broker.kafka.admin.config.ShownConfig.Source;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
-import io.thalweg.metadata.model.CompactionConfig;
 import io.thalweg.metadata.model.InertSettings;
 import io.thalweg.metadata.model.TopicConfig;
+import io.thalweg.metadata.model.TopicSetting;
 import io.thalweg.metadata.planning.TopicPlanner;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,72 +19,13 @@ public final class ShownConfigs {
 
     private static final Map<String, String> DEFAULTS = Map.copyOf(TopicConfig.DEFAULT.everySetting());
 
-    private static final List<ConfigKey> OURS = List.of(
-            new ConfigKey(
-                    TopicConfig.CLEANUP_POLICY,
-                    "log.cleanup.policy",
-                    ValueType.LIST,
-                    "The cleanup policy: delete, compact, or both."),
-            new ConfigKey(
-                    CompactionConfig.DELETE_RETENTION_MS,
-                    "log.cleaner.delete.retention.ms",
-                    ValueType.LONG,
-                    "How long a tombstone is retained in a compacted log."),
-            new ConfigKey(
-                    TopicConfig.DURABILITY,
-                    TopicConfig.DURABILITY,
-                    ValueType.STRING,
-                    "fsync acknowledges a write after it is synced to disk; os acknowledges it before the sync."),
-            new ConfigKey(
-                    CompactionConfig.MAX_LAG_MS,
-                    "log.cleaner.max.compaction.lag.ms",
-                    ValueType.LONG,
-                    "The age of an uncompacted record at which the log is compacted regardless of its dirty ratio."),
-            new ConfigKey(
-                    TopicConfig.MAX_MESSAGE_BYTES,
-                    "message.max.bytes",
-                    ValueType.INT,
-                    "The maximum batch size, up to 15 MiB; up to 8 MiB in a compacted topic."),
-            new ConfigKey(
-                    CompactionConfig.MIN_DIRTY_RATIO,
-                    "log.cleaner.min.cleanable.ratio",
-                    ValueType.DOUBLE,
-                    "The uncompacted fraction of a log above which the log is compacted."),
-            new ConfigKey(
-                    CompactionConfig.MIN_LAG_MS,
-                    "log.cleaner.min.compaction.lag.ms",
-                    ValueType.LONG,
-                    "The minimum age of a record before it can be compacted."),
-            new ConfigKey(
-                    TopicConfig.MIN_INSYNC_REPLICAS,
-                    TopicConfig.MIN_INSYNC_REPLICAS,
-                    ValueType.INT,
-                    "The minimum number of in-sync replicas required to commit records."),
-            new ConfigKey(
-                    TopicConfig.RETENTION_BYTES,
-                    "log.retention.bytes",
-                    ValueType.LONG,
-                    "The partition size above which the oldest records are deleted; -1 for no limit."),
-            new ConfigKey(
-                    TopicConfig.RETENTION_MS,
-                    "log.retention.ms",
-                    ValueType.LONG,
-                    "The age at which records are deleted; -1 for no limit."),
-            new ConfigKey(
-                    TopicConfig.COMPRESSION_TYPE,
-                    TopicConfig.COMPRESSION_TYPE,
-                    ValueType.STRING,
-                    "The codec with which batches are stored; producer keeps the codec of each batch."),
-            new ConfigKey(
-                    TopicConfig.TIMESTAMP_TYPE,
-                    "log.message.timestamp.type",
-                    ValueType.STRING,
-                    "CreateTime keeps the producer's timestamps; LogAppendTime replaces them with the leader's time."),
-            new ConfigKey(
-                    TopicConfig.DEAD_LETTERS,
-                    TopicConfig.DEAD_LETTERS,
-                    ValueType.BOOLEAN,
-                    "Whether share groups may write their dead letters to the topic."));
+    private static final List<ConfigKey> OURS = TopicSetting.all().stream()
+            .map(each -> new ConfigKey(
+                    each.name(),
+                    each.brokerName(),
+                    ValueType.valueOf(each.type().name()),
+                    each.description()))
+            .toList();
 
     private static final String NO_EFFECT = "Stored for Kafka's tools; this setting has no effect in Thalweg.";
 
