@@ -109,7 +109,13 @@ final class MethodTable {
     }
 
     private void queues(String service) {
-        handled(service, "ListQueues", "DescribeQueue");
+        handled(service, "ListQueues", "DescribeQueue", "ListScheduledJobs");
+        audited(
+                QueueAdminServiceGrpc.getCancelScheduledJobMethod(),
+                request -> group(request.getGroup())
+                        .with("topic", request.getTopic())
+                        .with("partition", request.getPartition())
+                        .with("offset", request.getOffset()));
         // Every listener of a queue repeats this request.
         audited(
                 QueueAdminServiceGrpc.getCreateQueueMethod(),
