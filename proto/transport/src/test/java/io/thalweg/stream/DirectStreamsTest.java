@@ -1,5 +1,6 @@
 package io.thalweg.stream;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -97,6 +98,7 @@ final class DirectStreamsTest {
     private static final class Pushing extends FetchServiceGrpc.FetchServiceImplBase {
         private final List<Heard<FetchCommand>> streams = new CopyOnWriteArrayList<>();
         private final List<String> callers = new CopyOnWriteArrayList<>();
+private final CompletableFuture<ServerCallStreamObserver<FetchEvent>> paused = new CompletableFuture<>();
         private volatile boolean readsOn = true;
 
         @Override
@@ -105,6 +107,7 @@ final class DirectStreamsTest {
             var call = (ServerCallStreamObserver<FetchEvent>) client;
             if (!readsOn) {
                 call.disableAutoRequest();
+paused.complete(call);
             }
             Heard<FetchCommand> heard = new Heard<>() {
                 @Override
@@ -372,9 +375,14 @@ final class DirectStreamsTest {
         for (int i = 0; i < 100; i++) {
             commands.onNext(credit(0));
         }
-        TimeUnit.MILLISECONDS.sleep(200);
+List<FetchCommand> received = service.streams.get(0).received;
+await().during(Duration.ofMillis(200)).until(received::isEmpty);
+service.paused.join().request(40);
+await().until(() -> received.size() >= 40);
 
-        assertThat(service.streams.get(0).received).isEmpty();
+assertThat(received).hasSize(40);
+service.paused.join().request(60);
+await().until(() -> received.size() == 100);
     }
 
     @Test
