@@ -24,6 +24,11 @@ final class TopicConfigTest {
                         problem -> problem);
     }
 
+@Test
+void shouldReadEverySettingOfTheCatalog() {
+assertThat(TopicSetting.all()).allSatisfy(setting -> assertThat(invalid(Map.of(setting.name(), "?")).message()).startsWith("bad value '?' of " + setting.name()));
+}
+
     @Test
     void shouldGiveDefaultsWithoutSettings() {
         assertThat(valid(Map.of())).isEqualTo(TopicConfig.DEFAULT);
