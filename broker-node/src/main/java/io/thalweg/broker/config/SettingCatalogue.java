@@ -1,5 +1,6 @@
 package io.thalweg.broker.config;
 
+import io.thalweg.metadata.model.NearestName;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

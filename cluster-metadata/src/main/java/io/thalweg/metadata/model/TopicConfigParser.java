@@ -1,5 +1,6 @@
 package io.thalweg.metadata.model;
 
+import java.util.List;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Set;
@@ -98,32 +99,10 @@ final class TopicConfigParser {
         return new CompactionConfig(deleteRetention, minLag, maxLag, TopicSetting.MIN_DIRTY_RATIO.read(settings));
     }
 
-    private static String nearest(String key) {
-        return TopicSetting.all().stream()
-                .map(TopicSetting::name)
-                .min(Comparator.comparingInt((String known) -> distance(key, known))
-                        .thenComparing(known -> known))
-                .orElse(TopicConfig.RETENTION_MS);
-    }
-
-    /** Edit distance (Levenshtein) with two rows; long keys are cut, they are nonsense anyway. */
-    private static int distance(String a, String b) {
-        String left = a.length() > 64 ? a.substring(0, 64) : a;
-        int[] above = new int[b.length() + 1];
-        for (int column = 0; column <= b.length(); column++) {
-            above[column] = column;
-        }
-        for (int row = 1; row <= left.length(); row++) {
-            int[] current = new int[b.length() + 1];
-            current[0] = row;
-            for (int column = 1; column <= b.length(); column++) {
-                int replace = above[column - 1] + (left.charAt(row - 1) == b.charAt(column - 1) ? 0 : 1);
-                current[column] = Math.min(replace, Math.min(above[column], current[column - 1]) + 1);
-            }
-            above = current;
-        }
-        return above[b.length()];
-    }
+/** A long key is truncated, to bound the cost. */
+private static String nearest(String key) {
+return NearestName.of(key.substring(0, Math.min(key.length(), 64)), List.copyOf(TopicConfig.DEFAULT.everySetting().keySet()));
+}
 
     static final class BadValue extends RuntimeException {
         private final String key;

@@ -1,6 +1,6 @@
 package io.thalweg.cli.apply.file;
 
-import io.thalweg.broker.config.NearestName;
+import io.thalweg.metadata.model.NearestName;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

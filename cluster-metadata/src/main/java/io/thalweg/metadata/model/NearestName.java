@@ -1,4 +1,4 @@
-package io.thalweg.broker.config;
+package io.thalweg.metadata.model;
 
 import java.util.Comparator;
 import java.util.List;
@@ -16,7 +16,7 @@ public final class NearestName {
     }
 
     /** Levenshtein distance: single-character insertions, deletions and replacements between the two. */
-    static int distance(String left, String right) {
+    private static int distance(String left, String right) {
         int[] previous = new int[right.length() + 1];
         for (int column = 0; column <= right.length(); column++) {
             previous[column] = column;
