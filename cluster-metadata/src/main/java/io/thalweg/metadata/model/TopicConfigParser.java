@@ -1,7 +1,6 @@
 package io.thalweg.metadata.model;
 
 import java.util.List;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -99,10 +98,12 @@ final class TopicConfigParser {
         return new CompactionConfig(deleteRetention, minLag, maxLag, TopicSetting.MIN_DIRTY_RATIO.read(settings));
     }
 
-/** A long key is truncated, to bound the cost. */
-private static String nearest(String key) {
-return NearestName.of(key.substring(0, Math.min(key.length(), 64)), List.copyOf(TopicConfig.DEFAULT.everySetting().keySet()));
-}
+    /** A long key is truncated, to bound the cost. */
+    private static String nearest(String key) {
+        return NearestName.of(
+                key.substring(0, Math.min(key.length(), 64)),
+                List.copyOf(TopicConfig.DEFAULT.everySetting().keySet()));
+    }
 
     static final class BadValue extends RuntimeException {
         private final String key;

@@ -24,10 +24,13 @@ final class TopicConfigTest {
                         problem -> problem);
     }
 
-@Test
-void shouldReadEverySettingOfTheCatalog() {
-assertThat(TopicSetting.all()).allSatisfy(setting -> assertThat(invalid(Map.of(setting.name(), "?")).message()).startsWith("bad value '?' of " + setting.name()));
-}
+    @Test
+    void shouldReadEverySettingOfTheCatalog() {
+        assertThat(TopicSetting.all())
+                .allSatisfy(setting -> assertThat(
+                                invalid(Map.of(setting.name(), "?")).message())
+                        .startsWith("bad value '?' of " + setting.name()));
+    }
 
     @Test
     void shouldGiveDefaultsWithoutSettings() {

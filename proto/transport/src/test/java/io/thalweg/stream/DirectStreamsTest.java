@@ -1,6 +1,5 @@
 package io.thalweg.stream;
 
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -41,6 +40,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -98,7 +98,7 @@ final class DirectStreamsTest {
     private static final class Pushing extends FetchServiceGrpc.FetchServiceImplBase {
         private final List<Heard<FetchCommand>> streams = new CopyOnWriteArrayList<>();
         private final List<String> callers = new CopyOnWriteArrayList<>();
-private final CompletableFuture<ServerCallStreamObserver<FetchEvent>> paused = new CompletableFuture<>();
+        private final CompletableFuture<ServerCallStreamObserver<FetchEvent>> paused = new CompletableFuture<>();
         private volatile boolean readsOn = true;
 
         @Override
@@ -107,7 +107,7 @@ private final CompletableFuture<ServerCallStreamObserver<FetchEvent>> paused = n
             var call = (ServerCallStreamObserver<FetchEvent>) client;
             if (!readsOn) {
                 call.disableAutoRequest();
-paused.complete(call);
+                paused.complete(call);
             }
             Heard<FetchCommand> heard = new Heard<>() {
                 @Override
@@ -375,14 +375,14 @@ paused.complete(call);
         for (int i = 0; i < 100; i++) {
             commands.onNext(credit(0));
         }
-List<FetchCommand> received = service.streams.get(0).received;
-await().during(Duration.ofMillis(200)).until(received::isEmpty);
-service.paused.join().request(40);
-await().until(() -> received.size() >= 40);
+        List<FetchCommand> received = service.streams.get(0).received;
+        await().during(Duration.ofMillis(200)).until(received::isEmpty);
+        service.paused.join().request(40);
+        await().until(() -> received.size() >= 40);
 
-assertThat(received).hasSize(40);
-service.paused.join().request(60);
-await().until(() -> received.size() == 100);
+        assertThat(received).hasSize(40);
+        service.paused.join().request(60);
+        await().until(() -> received.size() == 100);
     }
 
     @Test

@@ -47,7 +47,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs {@code thalweg mirror} from a real Kafka, with the permissions and the login that docs/kafka.md names. */
+/** Runs {@code thalweg mirror} from a real Kafka, with the permissions and login of docs/kafka-migration.md. */
 @ReleaseOnly("runs Kafka, which is an outside program")
 @ExtendWith(SharedCluster.class)
 final class MirrorFromKafkaIT {
@@ -76,7 +76,7 @@ final class MirrorFromKafkaIT {
     static void startKafka() {
         kafka = new SecuredKafka();
         admin = Admin.create(Map.of("bootstrap.servers", kafka.bootstrap()));
-        Matcher onThePage = LOGIN.matcher(Scratch.read(Path.of("../../../docs/kafka.md")));
+        Matcher onThePage = LOGIN.matcher(Scratch.read(Path.of("../../../docs/kafka-migration.md")));
         assertThat(onThePage.find()).isTrue();
         login = kafka.login(onThePage.group(1));
         String user = "ALLOW User:" + SecuredKafka.USER + " * ";

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The steps of docs/kafka.md from a real Kafka to Thalweg, with the settings that the page prints. */
+/** The steps of docs/kafka-migration.md from a real Kafka to Thalweg, with the settings that the page prints. */
 @ReleaseOnly("runs Kafka and MirrorMaker 2, which are outside programs")
 @ExtendWith(SharedCluster.class)
 final class MoveIT {
@@ -68,7 +68,7 @@ final class MoveIT {
     }
 
     private Running mirror(String old) {
-        Matcher onThePage = MIRROR_SETTINGS.matcher(Scratch.read(Path.of("../../../docs/kafka.md")));
+        Matcher onThePage = MIRROR_SETTINGS.matcher(Scratch.read(Path.of("../../../docs/kafka-migration.md")));
         assertThat(onThePage.find()).isTrue();
         String settings = onThePage.group(1) + "\nold.bootstrap.servers = " + old + "\nnew.bootstrap.servers = "
                 + cluster.bootstrap() + "\n";
