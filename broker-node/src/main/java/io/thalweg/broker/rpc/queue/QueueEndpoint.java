@@ -93,7 +93,7 @@ public final class QueueEndpoint extends QueueServiceGrpc.QueueServiceImplBase {
         List<String> missing =
                 names.stream().filter(name -> image.topic(name) == null).toList();
         if (missing.isEmpty()
-                || image.counters().featureLevel() < FeatureLevel.CLIENT_LIMITS
+                || image.counters().featureLevel() < FeatureLevel.QUEUE_CONTROL
                 || image.topic(GroupCoordinators.TOPIC) == null) {
             return CompletableFuture.completedFuture(image);
         }

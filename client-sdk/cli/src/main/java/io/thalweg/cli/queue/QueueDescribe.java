@@ -30,8 +30,12 @@ final class QueueDescribe implements Callable<Integer> {
     @Override
     public Integer call() {
         try (var client = cluster.connect("queue-describe")) {
-            QueueDescription queue = cluster.await(client.admin().queues().describe(name));
-            output.print(terminal, () -> QueueView.json(queue), () -> QueueView.text(queue));
+            var status = cluster.await(client.admin().queues().describeStatus(name));
+            QueueDescription queue = status.queue();
+            output.print(
+                    terminal,
+                    () -> QueueView.withStatus(QueueView.json(queue), status),
+                    () -> QueueView.text(queue) + QueueView.status(status));
             if (!output.json()) {
                 QueueView.warnings(queue).forEach(terminal::note);
             }

@@ -3,11 +3,10 @@ package io.thalweg.cli.queue;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.Admin;
-import io.thalweg.client.api.admin.queue.QueueFigures;
+import io.thalweg.client.api.admin.queue.QueueStatus;
 import io.thalweg.client.api.admin.queue.QueueSummary;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -23,7 +22,7 @@ public final class QueueHealth {
     public static List<String> check(Admin admin, List<String> notes) {
         try {
             return warnings(admin.queues()
-                    .list()
+                    .listStatus()
                     .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .join());
         } catch (CompletionException e) {
@@ -35,8 +34,8 @@ public final class QueueHealth {
         }
     }
 
-    static List<String> warnings(List<QueueSummary> queues) {
-        List<QueueSummary> troubled =
+    static List<String> warnings(List<QueueStatus<QueueSummary>> queues) {
+        List<QueueStatus<QueueSummary>> troubled =
                 queues.stream().filter(queue -> !queue.problems().isEmpty()).toList();
         List<String> warnings = new ArrayList<>();
         troubled.stream().limit(MAX_QUEUES).map(QueueHealth::warning).forEach(warnings::add);
@@ -46,10 +45,8 @@ public final class QueueHealth {
         return warnings;
     }
 
-    private static String warning(QueueSummary queue) {
-        QueueFigures figures = queue.figures();
-        return "queue " + queue.group() + ": " + String.join(" ", queue.problems()) + " Attempts: " + figures.attempts()
-                + "; last Receive: " + Objects.toString(figures.lastReceive(), "unknown")
-                + (figures.lastError().isEmpty() ? "" : "; last error: " + QueueView.printable(figures.lastError()));
+    static String warning(QueueStatus<QueueSummary> status) {
+        return "queue " + status.queue().group() + ": " + String.join(" ", status.problems()) + " ("
+                + QueueView.deliveries(status) + ")";
     }
 }

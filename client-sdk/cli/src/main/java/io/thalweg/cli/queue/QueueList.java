@@ -3,6 +3,7 @@ package io.thalweg.cli.queue;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Terminal;
+import io.thalweg.client.api.admin.queue.QueueStatus;
 import io.thalweg.client.api.admin.queue.QueueSummary;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -27,9 +28,19 @@ final class QueueList implements Callable<Integer> {
     @Override
     public Integer call() {
         try (var client = cluster.connect("queue-list")) {
-            List<QueueSummary> queues = cluster.await(client.admin().queues().list());
-            output.print(terminal, () -> QueueView.json(queues), () -> QueueView.text(queues));
+            var all = cluster.await(client.admin().queues().listStatus());
+            List<QueueSummary> queues = all.stream().map(QueueStatus::queue).toList();
+            output.print(
+                    terminal,
+                    () -> all.stream()
+                            .map(each -> QueueView.withStatus(QueueView.json(each.queue()), each))
+                            .toList(),
+                    () -> QueueView.text(queues));
             if (!output.json()) {
+                all.stream()
+                        .filter(each -> !each.problems().isEmpty())
+                        .map(QueueHealth::warning)
+                        .forEach(terminal::note);
                 queues.forEach(queue -> QueueView.warnings(queue).forEach(terminal::note));
             }
         }

@@ -7,12 +7,15 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.queue.QueueDescription;
 import io.thalweg.client.api.admin.queue.QueueFigures;
 import io.thalweg.client.api.admin.queue.QueuePartition;
+import io.thalweg.client.api.admin.queue.QueueStatus;
 import io.thalweg.client.api.admin.queue.QueueSummary;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,42 +27,60 @@ final class QueueView {
 
     private QueueView() {}
 
-    static Object json(List<QueueSummary> queues) {
-        return queues.stream()
-                .map(queue -> Json.object(
-                        "group",
-                        queue.group(),
-                        "topics",
-                        queue.topics(),
-                        "members",
-                        queue.members(),
-                        "figures",
-                        figuresJson(queue.figures()),
-                        "unknownPartitions",
-                        queue.unknownPartitions(),
-                        "problems",
-                        queue.problems()))
-                .toList();
+    static Map<String, @Nullable Object> json(QueueSummary queue) {
+        return Json.object(
+                "group", queue.group(),
+                "topics", queue.topics(),
+                "members", queue.members(),
+                "figures", figuresJson(queue.figures()),
+                "unknownPartitions", queue.unknownPartitions());
     }
 
-    static Object json(QueueDescription queue) {
+    static Object withStatus(Map<String, @Nullable Object> queue, QueueStatus<?> status) {
+        Instant lastReceive = status.lastReceive();
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>(queue);
+        fields.putAll(Json.object(
+                "problems", status.problems(),
+                "attempts", status.attempts(),
+                "lastError", status.lastError(),
+                "lastReceiveMillis", lastReceive == null ? null : lastReceive.toEpochMilli()));
+        return fields;
+    }
+
+    static String status(QueueStatus<?> status) {
+        var text = new StringBuilder("\n" + deliveries(status) + "\n");
+        status.problems()
+                .forEach(problem -> text.append("WARNING: ").append(problem).append('\n'));
+        return text.toString();
+    }
+
+    static String deliveries(QueueStatus<?> status) {
+        return "failed attempts: " + status.attempts() + "; last Receive: "
+                + Objects.toString(status.lastReceive(), "unknown")
+                + (status.lastError().isEmpty() ? "" : "; last error: " + printable(status.lastError()));
+    }
+
+    /** Keys and error messages come from clients, and must not control the terminal. */
+    static String printable(String text) {
+        return text.replaceAll("\\p{Cc}", " ");
+    }
+
+    static Map<String, @Nullable Object> json(QueueDescription queue) {
         return Json.object(
-                "group",
-                queue.group(),
-                "config",
-                new TreeMap<>(queue.settings()),
+                "group", queue.group(),
+                "config", new TreeMap<>(queue.settings()),
                 "members",
-                queue.members().stream()
-                        .map(member -> Json.object(
-                                "memberId", member.memberId(),
-                                "clientId", member.clientId(),
-                                "host", member.host(),
-                                "topics", member.topics()))
-                        .toList(),
+                        queue.members().stream()
+                                .map(member -> Json.object(
+                                        "memberId", member.memberId(),
+                                        "clientId", member.clientId(),
+                                        "host", member.host(),
+                                        "topics", member.topics()))
+                                .toList(),
                 "partitions",
-                queue.partitions().stream().map(QueueView::partitionJson).toList(),
-                "problems",
-                queue.problems());
+                        queue.partitions().stream()
+                                .map(QueueView::partitionJson)
+                                .toList());
     }
 
     private static Object partitionJson(QueuePartition each) {
@@ -72,30 +93,15 @@ final class QueueView {
     }
 
     private static Object figuresJson(QueueFigures figures) {
-        Instant lastReceive = figures.lastReceive();
         return Json.object(
-                "backlog",
-                figures.backlog(),
-                "inFlight",
-                figures.inFlight(),
-                "scheduled",
-                figures.scheduled(),
-                "oldestDueAgeMillis",
-                figures.oldestDueAge().toMillis(),
-                "deadLetters",
-                figures.deadLetters(),
-                "dropped",
-                figures.dropped(),
-                "expired",
-                figures.expired(),
-                "stalled",
-                figures.stalled(),
-                "attempts",
-                figures.attempts(),
-                "lastError",
-                figures.lastError(),
-                "lastReceiveMillis",
-                lastReceive == null ? null : lastReceive.toEpochMilli());
+                "backlog", figures.backlog(),
+                "inFlight", figures.inFlight(),
+                "scheduled", figures.scheduled(),
+                "oldestDueAgeMillis", figures.oldestDueAge().toMillis(),
+                "deadLetters", figures.deadLetters(),
+                "dropped", figures.dropped(),
+                "expired", figures.expired(),
+                "stalled", figures.stalled());
     }
 
     static String text(List<QueueSummary> queues) {
@@ -118,33 +124,7 @@ final class QueueView {
             TopicPartition partition = each.partition();
             addRow(table, each.figures(), partition.topic(), partition.partition(), startOffset(each));
         }
-        text.append('\n').append(table.text()).append(deliveries(queue));
-        queue.problems()
-                .forEach(problem -> text.append("WARNING: ").append(problem).append('\n'));
-        return text.toString();
-    }
-
-    private static String deliveries(QueueDescription queue) {
-        Table table = Table.of("TOPIC", "PARTITION", "ATTEMPTS", "LAST RECEIVE", "LAST ERROR");
-        boolean any = false;
-        for (QueuePartition each : queue.partitions()) {
-            QueueFigures figures = each.figures();
-            if (figures != null && (figures.attempts() > 0 || figures.lastReceive() != null)) {
-                any = true;
-                table.row(
-                        each.partition().topic(),
-                        each.partition().partition(),
-                        figures.attempts(),
-                        figures.lastReceive(),
-                        figures.lastError().isEmpty() ? null : printable(figures.lastError()));
-            }
-        }
-        return any ? "\n" + table.text() : "";
-    }
-
-    /** Keys and error messages come from clients, and must not control the terminal. */
-    static String printable(String text) {
-        return text.replaceAll("\\p{Cc}", " ");
+        return text.append('\n').append(table.text()).toString();
     }
 
     static String settings(Map<String, String> settings) {
@@ -177,7 +157,6 @@ final class QueueView {
     /** What the table has no column for. */
     static List<String> warnings(QueueSummary queue) {
         List<String> warnings = warnings("queue " + queue.group(), queue.figures());
-        queue.problems().forEach(problem -> warnings.add("queue " + queue.group() + ": " + problem));
         if (queue.unknownPartitions() > 0) {
             warnings.add("queue " + queue.group() + ": the figures omit " + queue.unknownPartitions()
                     + " of its partitions, whose leaders did not respond");

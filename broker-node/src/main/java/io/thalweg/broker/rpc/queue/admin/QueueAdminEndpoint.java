@@ -296,8 +296,8 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
     }
 
     private void requireControlLevel(String subject) throws RejectedException {
-        if (view.image().counters().featureLevel() < FeatureLevel.CLIENT_LIMITS) {
-            throw new RejectedException(Failure.needsLevel(subject, FeatureLevel.CLIENT_LIMITS));
+        if (view.image().counters().featureLevel() < FeatureLevel.QUEUE_CONTROL) {
+            throw new RejectedException(Failure.needsLevel(subject, FeatureLevel.QUEUE_CONTROL));
         }
     }
 

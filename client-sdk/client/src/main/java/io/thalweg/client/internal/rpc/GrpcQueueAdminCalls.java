@@ -10,6 +10,7 @@ import io.thalweg.client.api.admin.queue.QueueDescription;
 import io.thalweg.client.api.admin.queue.QueueFigures;
 import io.thalweg.client.api.admin.queue.QueueMember;
 import io.thalweg.client.api.admin.queue.QueuePartition;
+import io.thalweg.client.api.admin.queue.QueueStatus;
 import io.thalweg.client.api.admin.queue.QueueSummary;
 import io.thalweg.client.api.admin.queue.ScheduledJob;
 import io.thalweg.client.internal.runtime.port.QueueAdminCalls;
@@ -29,11 +30,13 @@ import io.thalweg.proto.v1.QueueAdminServiceGrpc;
 import io.thalweg.proto.v1.ResetQueueRequest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The calls that manage queues, on gRPC. */
 record GrpcQueueAdminCalls(Channels channels, long attemptMillis) implements QueueAdminCalls {
@@ -69,24 +72,38 @@ record GrpcQueueAdminCalls(Channels channels, long attemptMillis) implements Que
                 request,
                 page -> new Page(
                         page.getQueuesList().stream()
-                                .map(GrpcQueueAdminCalls::toSummary)
+                                .map(each ->
+                                        toStatus(toSummary(each), each.getProblemsList(), List.of(each.getFigures())))
                                 .toList(),
                         page.getMore()));
     }
 
     @Override
-    public CompletableFuture<QueueDescription> describe(BrokerAddress broker, String group, boolean withFigures) {
+    public CompletableFuture<QueueStatus<QueueDescription>> describe(
+            BrokerAddress broker, String group, boolean withFigures) {
         var request = DescribeQueueRequest.newBuilder()
                 .setGroup(group)
                 .setSkipFigures(!withFigures)
                 .build();
         return call(
-                broker, QueueAdminServiceGrpc.getDescribeQueueMethod(), request, found -> toDescription(group, found));
+                broker,
+                QueueAdminServiceGrpc.getDescribeQueueMethod(),
+                request,
+                found -> toStatus(
+                        toDescription(group, found),
+                        found.getProblemsList(),
+                        found.getPartitionsList().stream()
+                                .map(each -> each.getFigures())
+                                .toList()));
     }
 
     @Override
     public CompletableFuture<Void> reset(
-            BrokerAddress broker, OffsetPlan plan, Map<TopicPartition, Long> ends, boolean force) {
+            BrokerAddress broker,
+            OffsetPlan plan,
+            @Nullable Instant dueSince,
+            Map<TopicPartition, Long> ends,
+            boolean force) {
         var request = ResetQueueRequest.newBuilder().setGroup(plan.group()).setForce(force);
         plan.to()
                 .forEach((partition, offset) -> request.addOffsetsBuilder()
@@ -94,7 +111,6 @@ record GrpcQueueAdminCalls(Channels channels, long attemptMillis) implements Que
                         .setPartition(partition.partition())
                         .setOffset(offset)
                         .setEndOffset(ends.getOrDefault(partition, 0L)));
-        Instant dueSince = plan.dueSince();
         if (dueSince != null) {
             request.setDueSinceMillis(dueSince.toEpochMilli());
         }
@@ -163,14 +179,29 @@ record GrpcQueueAdminCalls(Channels channels, long attemptMillis) implements Que
                 mapping);
     }
 
+    private static <T> QueueStatus<T> toStatus(
+            T queue, List<String> problems, List<io.thalweg.proto.v1.QueueFigures> parts) {
+        int attempts = 0;
+        String error = "";
+        long receiveMillis = 0;
+        for (var part : parts) {
+            if (!part.getLastError().isEmpty() && (error.isEmpty() || part.getAttempts() > attempts)) {
+                error = part.getLastError();
+            }
+            attempts = Math.max(attempts, part.getAttempts());
+            receiveMillis = Math.max(receiveMillis, part.getLastReceiveMillis());
+        }
+        return new QueueStatus<>(
+                queue, problems, attempts, error, receiveMillis == 0 ? null : Instant.ofEpochMilli(receiveMillis));
+    }
+
     private static QueueSummary toSummary(io.thalweg.proto.v1.QueueSummary queue) {
         return new QueueSummary(
                 queue.getGroup(),
                 queue.getTopicsList(),
                 queue.getMembers(),
                 toFigures(queue.getFigures()),
-                queue.getUnknownPartitions(),
-                queue.getProblemsList());
+                queue.getUnknownPartitions());
     }
 
     private static QueueDescription toDescription(String group, DescribeQueueResponse queue) {
@@ -187,8 +218,7 @@ record GrpcQueueAdminCalls(Channels channels, long attemptMillis) implements Que
                                 new TopicPartition(each.getTopic(), each.getPartition()),
                                 each.getStartOffset(),
                                 each.hasFigures() ? toFigures(each.getFigures()) : null))
-                        .toList(),
-                queue.getProblemsList());
+                        .toList());
     }
 
     private static QueueFigures toFigures(io.thalweg.proto.v1.QueueFigures figures) {
@@ -200,9 +230,6 @@ record GrpcQueueAdminCalls(Channels channels, long attemptMillis) implements Que
                 figures.getDeadLetters(),
                 figures.getDropped(),
                 figures.getExpired(),
-                figures.getStalled(),
-                figures.getAttempts(),
-                figures.getLastError(),
-                figures.getLastReceiveMillis() == 0 ? null : Instant.ofEpochMilli(figures.getLastReceiveMillis()));
+                figures.getStalled());
     }
 }

@@ -3,6 +3,7 @@ package io.thalweg.client.api.admin.queue;
 import io.thalweg.client.api.Position;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.group.OffsetPlan;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,7 @@ public interface QueueAdmin {
 
     /**
      * Plans a reset without applying it. If {@code topics} is empty, the queue must exist, and the plan covers all
-     * topics that it has read. A time selects the records of a scheduled queue by their due time (feature level 4).
+     * topics that it has read. A queue with {@code schedule=timestamp} needs {@link #planResetToTime} for a time.
      */
     CompletableFuture<OffsetPlan> planReset(String group, Collection<String> topics, Position position);
 
@@ -76,8 +77,10 @@ public interface QueueAdmin {
      *
      * @param limit a shorter result is complete; otherwise, continue after its last offset
      */
-    CompletableFuture<List<ScheduledJob>> listScheduled(
-            String group, TopicPartition partition, long fromOffset, int limit);
+    default CompletableFuture<List<ScheduledJob>> listScheduled(
+            String group, TopicPartition partition, long fromOffset, int limit) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("listScheduled"));
+    }
 
     /**
      * Finishes a record that is not due yet, for this queue only. Requires feature level 4, and {@code READ} on the
@@ -85,5 +88,30 @@ public interface QueueAdmin {
      *
      * @return false if the record does not exist, is due, or is finished
      */
-    CompletableFuture<Boolean> cancelScheduled(String group, TopicPartition partition, long offset);
+    default CompletableFuture<Boolean> cancelScheduled(String group, TopicPartition partition, long offset) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("cancelScheduled"));
+    }
+
+    /** Like {@link #list}, and also says why queues do not make progress. */
+    default CompletableFuture<List<QueueStatus<QueueSummary>>> listStatus() {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("listStatus"));
+    }
+
+    /** Like {@link #describe}, and also says why the queue does not make progress. */
+    default CompletableFuture<QueueStatus<QueueDescription>> describeStatus(String group) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("describeStatus"));
+    }
+
+    /** Like {@link #planReset}, but the plan is for {@link #applyResetToTime}. */
+    default CompletableFuture<OffsetPlan> planResetToTime(String group, Collection<String> topics, Instant time) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("planResetToTime"));
+    }
+
+    /**
+     * Like {@link #applyReset}. A queue with {@code schedule=timestamp} also skips the existing records that were due
+     * before the time, which requires feature level 4.
+     */
+    default CompletableFuture<Void> applyResetToTime(OffsetPlan plan, Instant time, boolean force) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("applyResetToTime"));
+    }
 }

@@ -13,31 +13,18 @@ import java.util.stream.Collectors;
  * @param storedSettings the settings that the group has stored
  * @param members Kafka's share consumers; native workers are not members
  * @param partitions all partitions of the topics that the queue has read and that the user may describe, in order
- * @param problems why the queue does not make progress, or soon will not; each entry includes the remedy
  */
 public record QueueDescription(
         String group,
         Map<String, String> settings,
         Map<String, String> storedSettings,
         List<QueueMember> members,
-        List<QueuePartition> partitions,
-        List<String> problems) {
+        List<QueuePartition> partitions) {
     public QueueDescription {
         settings = Map.copyOf(settings);
         storedSettings = Map.copyOf(storedSettings);
         members = List.copyOf(members);
         partitions = List.copyOf(partitions);
-        problems = List.copyOf(problems);
-    }
-
-    /** Creates a description without problems. */
-    public QueueDescription(
-            String group,
-            Map<String, String> settings,
-            Map<String, String> storedSettings,
-            List<QueueMember> members,
-            List<QueuePartition> partitions) {
-        this(group, settings, storedSettings, members, partitions, List.of());
     }
 
     /** Returns the lowest unfinished offset of each partition that the queue has read. */

@@ -8,10 +8,12 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.group.OffsetPlan;
 import io.thalweg.client.api.admin.queue.QueueAdmin;
 import io.thalweg.client.api.admin.queue.QueueDescription;
+import io.thalweg.client.api.admin.queue.QueueStatus;
 import io.thalweg.client.api.admin.queue.QueueSummary;
 import io.thalweg.client.api.admin.queue.ScheduledJob;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.port.QueueAdminCalls;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -43,6 +45,12 @@ record ClusterQueues(ClientCore core, GroupAdmin groups) implements QueueAdmin {
 
     @Override
     public CompletableFuture<List<QueueSummary>> list() {
+        return listStatus()
+                .thenApply(all -> all.stream().map(QueueStatus::queue).toList());
+    }
+
+    @Override
+    public CompletableFuture<List<QueueStatus<QueueSummary>>> listStatus() {
         return core.callbacks().handOver(pages("", true, new ArrayList<>()));
     }
 
@@ -50,15 +58,17 @@ record ClusterQueues(ClientCore core, GroupAdmin groups) implements QueueAdmin {
     public CompletableFuture<List<String>> listNames() {
         return core.callbacks()
                 .handOver(pages("", false, new ArrayList<>())
-                        .thenApply(queues ->
-                                queues.stream().map(QueueSummary::group).toList()));
+                        .thenApply(queues -> queues.stream()
+                                .map(each -> each.queue().group())
+                                .toList()));
     }
 
-    private CompletableFuture<List<QueueSummary>> pages(String after, boolean withFigures, List<QueueSummary> listed) {
+    private CompletableFuture<List<QueueStatus<QueueSummary>>> pages(
+            String after, boolean withFigures, List<QueueStatus<QueueSummary>> listed) {
         return core.onAny(broker -> calls().list(broker, after, withFigures)).thenCompose(page -> {
             listed.addAll(page.queues());
             return page.more() && !page.queues().isEmpty()
-                    ? pages(listed.get(listed.size() - 1).group(), withFigures, listed)
+                    ? pages(listed.get(listed.size() - 1).queue().group(), withFigures, listed)
                     : CompletableFuture.completedFuture(List.copyOf(listed));
         });
     }
@@ -75,52 +85,85 @@ record ClusterQueues(ClientCore core, GroupAdmin groups) implements QueueAdmin {
 
     private CompletableFuture<QueueDescription> find(String group, boolean withFigures) {
         requireName(group);
-        return core.onAny(broker -> calls().describe(broker, group, withFigures));
+        return core.onAny(broker -> calls().describe(broker, group, withFigures))
+                .thenApply(QueueStatus::queue);
+    }
+
+    @Override
+    public CompletableFuture<QueueStatus<QueueDescription>> describeStatus(String group) {
+        requireName(group);
+        return core.callbacks().handOver(core.onAny(broker -> calls().describe(broker, group, true)));
     }
 
     @Override
     public CompletableFuture<OffsetPlan> planReset(String group, Collection<String> topics, Position position) {
         Objects.requireNonNull(position, "the position must not be null");
-        List<String> chosen = List.copyOf(topics);
-        return core.callbacks()
-                .handOver(find(group, false)
-                        .thenCompose(queue -> plan(queue, chosen, position))
-                        .exceptionallyCompose(problem -> !chosen.isEmpty()
-                                        && ThalwegException.from(problem).reason() == ErrorReason.GROUP_NOT_FOUND
-                                ? groups.planReset(group, Map.of(), chosen, position)
-                                : CompletableFuture.failedFuture(problem)));
+        return plan(group, List.copyOf(topics), position, !(position instanceof Position.AtTime));
     }
 
-    private CompletableFuture<OffsetPlan> plan(QueueDescription queue, List<String> topics, Position position) {
-        var offsets = groups.planReset(queue.group(), queue.startOffsets(), topics, position);
-        if (!(position instanceof Position.AtTime at)
-                || !"timestamp".equals(queue.settings().get("schedule"))) {
-            return offsets;
-        }
-        // An older broker would ignore the time, and repeat every record after the first scheduled one.
-        return offsets.thenCombine(core.onAny(core.network().admin()::describeFeatures), (plan, levels) -> {
-            if (levels.finalised() < RESET_TO_TIME_LEVEL) {
+    @Override
+    public CompletableFuture<OffsetPlan> planResetToTime(String group, Collection<String> topics, Instant time) {
+        return plan(group, List.copyOf(topics), Position.time(time), true);
+    }
+
+    private CompletableFuture<OffsetPlan> plan(
+            String group, List<String> topics, Position position, boolean mayBeScheduled) {
+        var found = topics.isEmpty() ? find(group, false) : findOrEmpty(group);
+        return core.callbacks().handOver(found.thenCompose(queue -> {
+            if (isScheduled(queue) && !mayBeScheduled) {
                 throw ThalwegException.of(
-                        ErrorReason.FEATURE_LEVEL_UNSUPPORTED,
-                        "a reset of a scheduled queue to a time needs feature level " + RESET_TO_TIME_LEVEL
-                                + "; finish the upgrade, or specify an offset",
-                        Map.of("level", Integer.toString(RESET_TO_TIME_LEVEL)),
+                        ErrorReason.INVALID_REQUEST,
+                        "the timestamps of scheduled queue " + group
+                                + " are not in offset order, so an offset would repeat older records; use planResetToTime",
+                        Map.of(),
                         null);
             }
-            return new OffsetPlan(plan.group(), plan.from(), plan.to(), at.time());
-        });
+            return groups.planReset(group, queue.startOffsets(), topics, position);
+        }));
+    }
+
+    private CompletableFuture<QueueDescription> findOrEmpty(String group) {
+        var empty = new QueueDescription(group, Map.of(), Map.of(), List.of(), List.of());
+        return find(group, false)
+                .exceptionallyCompose(problem -> ThalwegException.from(problem).reason() == ErrorReason.GROUP_NOT_FOUND
+                        ? CompletableFuture.completedFuture(empty)
+                        : CompletableFuture.failedFuture(problem));
+    }
+
+    private static boolean isScheduled(QueueDescription queue) {
+        return "timestamp".equals(queue.settings().get("schedule"));
     }
 
     @Override
     public CompletableFuture<Void> applyReset(OffsetPlan plan, boolean force) {
         Objects.requireNonNull(plan, "the plan must not be null");
-        if (plan.dueSince() == null) {
-            return change(broker -> calls().reset(broker, plan, Map.of(), force));
-        }
+        return change(broker -> calls().reset(broker, plan, null, Map.of(), force));
+    }
+
+    @Override
+    public CompletableFuture<Void> applyResetToTime(OffsetPlan plan, Instant time, boolean force) {
+        Instant clamped = new Position.AtTime(time).time();
         return core.callbacks()
-                .handOver(groups.planReset(plan.group(), plan.to(), List.of(), Position.latest())
-                        .thenCompose(
-                                ends -> core.changeOnAny(broker -> calls().reset(broker, plan, ends.to(), force))));
+                .handOver(findOrEmpty(plan.group())
+                        .thenCompose(queue ->
+                                isScheduled(queue) ? resetScheduled(plan, clamped, force) : applyReset(plan, force)));
+    }
+
+    private CompletableFuture<Void> resetScheduled(OffsetPlan plan, Instant time, boolean force) {
+        return core.onAny(core.network().admin()::describeFeatures)
+                .thenCompose(levels -> {
+                    // An older broker would ignore the time.
+                    if (levels.finalised() < RESET_TO_TIME_LEVEL) {
+                        throw ThalwegException.of(
+                                ErrorReason.FEATURE_LEVEL_UNSUPPORTED,
+                                "a reset of a scheduled queue to a time needs feature level " + RESET_TO_TIME_LEVEL
+                                        + "; finish the upgrade, or specify an offset",
+                                Map.of("level", Integer.toString(RESET_TO_TIME_LEVEL)),
+                                null);
+                    }
+                    return groups.planReset(plan.group(), plan.to(), List.of(), Position.latest());
+                })
+                .thenCompose(ends -> core.changeOnAny(broker -> calls().reset(broker, plan, time, ends.to(), force)));
     }
 
     @Override

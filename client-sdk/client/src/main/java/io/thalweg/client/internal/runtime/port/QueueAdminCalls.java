@@ -4,12 +4,15 @@ import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.group.OffsetPlan;
 import io.thalweg.client.api.admin.queue.QueueDescription;
+import io.thalweg.client.api.admin.queue.QueueStatus;
 import io.thalweg.client.api.admin.queue.QueueSummary;
 import io.thalweg.client.api.admin.queue.ScheduledJob;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Single attempts of the calls that manage queues. Every broker accepts them. */
 public interface QueueAdminCalls {
@@ -23,10 +26,15 @@ public interface QueueAdminCalls {
     /** @param after the last group of the previous page; empty for the first page */
     CompletableFuture<Page> list(BrokerAddress broker, String after, boolean withFigures);
 
-    CompletableFuture<QueueDescription> describe(BrokerAddress broker, String group, boolean withFigures);
+    CompletableFuture<QueueStatus<QueueDescription>> describe(BrokerAddress broker, String group, boolean withFigures);
 
-    /** @param ends the end offsets, if the plan has a time */
-    CompletableFuture<Void> reset(BrokerAddress broker, OffsetPlan plan, Map<TopicPartition, Long> ends, boolean force);
+    /** @param ends the end offsets, if there is a time */
+    CompletableFuture<Void> reset(
+            BrokerAddress broker,
+            OffsetPlan plan,
+            @Nullable Instant dueSince,
+            Map<TopicPartition, Long> ends,
+            boolean force);
 
     CompletableFuture<Void> delete(BrokerAddress broker, String group, boolean force);
 
@@ -40,5 +48,5 @@ public interface QueueAdminCalls {
     record JobPage(List<ScheduledJob> jobs, long nextOffset) {}
 
     /** @param more whether another page follows */
-    record Page(List<QueueSummary> queues, boolean more) {}
+    record Page(List<QueueStatus<QueueSummary>> queues, boolean more) {}
 }
