@@ -381,8 +381,14 @@ final class NodeBuilder {
             NodeStatistics statistics,
             ScheduledExecutorService timer) {
         LoopClock dueClock = new LoopClock(runtime::earliestMillis, clock.nanos());
-        NodeQueues queues =
-                new NodeQueues(sources, channels, statistics.listener(), dueClock, threads.timer("queue"), onFatal);
+        NodeQueues queues = new NodeQueues(
+                sources,
+                channels,
+                statistics.listener(),
+                dueClock,
+                threads.timer("queue"),
+                settings.node().dataDirectory(),
+                onFatal);
         queues.start(timer, metrics);
         NodeQueueAdmin.addMeters(sources, queues, statistics.seriesLimit(), metrics);
         NodeQueueAdmin.startUpkeep(sources, queues, timer);

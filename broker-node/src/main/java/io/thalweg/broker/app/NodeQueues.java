@@ -28,6 +28,7 @@ import io.thalweg.broker.runtime.share.ShareGroups;
 import io.thalweg.broker.runtime.share.ShareLeaderPorts;
 import io.thalweg.broker.runtime.share.ShareLeaders;
 import io.thalweg.metadata.model.BrokerId;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
@@ -63,6 +64,7 @@ final class NodeQueues implements AutoCloseable {
             RequestListener listener,
             LoopClock clock,
             ScheduledExecutorService thread,
+            Path dataDirectory,
             Consumer<Throwable> onFatal) {
         ImageView view = sources.view();
         BrokerId self = sources.membership().self();
@@ -77,7 +79,14 @@ final class NodeQueues implements AutoCloseable {
                 new AppendForwarder(view, images, leaders, sources.appends(), new Retries(thread, clock.nanos()));
         var deadLetters = new ForwardedDeadLetters(forwarder);
         this.shares = ShareLeaders.start(
-                new ShareLeaderPorts(sources.partitions(), coordinators, deadLetters, view::image, clock), onFatal);
+                new ShareLeaderPorts(
+                        sources.partitions(),
+                        coordinators,
+                        deadLetters,
+                        view::image,
+                        clock,
+                        new IndexFile(dataDirectory)),
+                onFatal);
         Appender appender =
                 Appender.of(sources.produceParts(PeerSettings.LISTENER, listener), clock.wallMillis(), clock.nanos());
         this.local = new LocalLeader(view, shares, appender::appendForwarded, thread);

@@ -21,6 +21,7 @@ final class Failures {
     private final PageWrites writes;
     private final ShareTotals totals;
     private ShareSettings settings;
+    private String lastError = "";
     /** The only unfinished records below it are locked, or their dead letters are being written. */
     private long logStartOffset;
 
@@ -29,7 +30,7 @@ final class Failures {
         this.writes = writes;
         this.totals = totals;
         this.settings = settings;
-        dropDyingWithoutTopic();
+        reviveDyingWithoutTopic();
     }
 
     ShareTotals totals() {
@@ -38,14 +39,31 @@ final class Failures {
 
     void apply(ShareSettings current) {
         settings = current;
-        dropDyingWithoutTopic();
+        reviveDyingWithoutTopic();
     }
 
-    private void dropDyingWithoutTopic() {
+    ShareSettings settings() {
+        return settings;
+    }
+
+    String lastError() {
+        return lastError;
+    }
+
+    /** Records that were promised a dead letter are not dropped when the group loses its dead-letter topic. */
+    private void reviveDyingWithoutTopic() {
         if (settings.deadLetterTopic() == null) {
-            List.copyOf(ranges.in(State.DYING)).forEach(this::drop);
-            List.copyOf(ranges.in(State.RETRYING_DEAD_LETTER)).forEach(this::drop);
+            List.copyOf(ranges.in(State.DYING)).forEach(this::revive);
+            List.copyOf(ranges.in(State.RETRYING_DEAD_LETTER)).forEach(this::revive);
         }
+    }
+
+    private void revive(UnfinishedRange range) {
+        boolean early = range.reason == DyingRecord.Reason.DUE_AFTER_RETENTION;
+        range.failedWrites = 0;
+        ranges.move(range, early ? State.SCHEDULED : State.WAITING, early ? range.dueMillis : 0, "");
+        ranges.changed(range);
+        writes.request();
     }
 
     private void drop(UnfinishedRange range) {
@@ -89,7 +107,7 @@ final class Failures {
     }
 
     private void fail(UnfinishedRange range, int delayMillis, String message, ShareTime now) {
-        countFailure(range);
+        countFailure(range, message);
         if (settings.deliveryLimit() > 0 && range.failures >= settings.deliveryLimit()) {
             giveUp(range, DyingRecord.Reason.DELIVERY_LIMIT, message);
         } else if (delayMillis <= 0) {
@@ -104,11 +122,12 @@ final class Failures {
     }
 
     void rejected(UnfinishedRange range, String message) {
-        countFailure(range);
+        countFailure(range, message);
         giveUp(range, DyingRecord.Reason.REJECTED, message);
     }
 
-    private static void countFailure(UnfinishedRange range) {
+    private void countFailure(UnfinishedRange range, String message) {
+        lastError = message.isEmpty() ? lastError : shortened(message);
         range.failures += range.failures < Integer.MAX_VALUE ? 1 : 0;
     }
 
@@ -123,14 +142,16 @@ final class Failures {
         range.member = null;
         range.reason = reason;
         // The dead letter waits for the write, so that a deposed leader writes none for a record that lives on.
-        ranges.move(range, State.DYING, writes.request(), shortened(message));
+        ranges.move(
+                range,
+                State.DYING,
+                writes.request(),
+                ranges.messageChars() < MAX_TOTAL_MESSAGE_CHARS ? shortened(message) : "");
         ranges.changed(range);
     }
 
-    private String shortened(String message) {
-        if (ranges.messageChars() >= MAX_TOTAL_MESSAGE_CHARS) {
-            return "";
-        }
+    private static String shortened(String message) {
+
         if (message.length() <= MAX_MESSAGE_CHARS) {
             return message;
         }
@@ -178,7 +199,7 @@ final class Failures {
                 }
             }
         }
-        dropDyingWithoutTopic();
+        reviveDyingWithoutTopic();
     }
 
     private void retryLater(UnfinishedRange range, ShareTime now) {

@@ -13,6 +13,7 @@ final class Locks {
     private final PageWrites writes;
     private final Failures failures;
     private final PartitionLimits limits;
+    private boolean storesNativeLocks;
 
     Locks(
             long stateEpoch,
@@ -29,10 +30,16 @@ final class Locks {
         this.failures = failures;
     }
 
+    void storeNativeLocks() {
+        storesNativeLocks = limits.keeps(ShareRule.STORE_NATIVE_LOCKS);
+    }
+
     LockGrant acquire(
             List<OffsetRange> wanted, int maxRecords, @Nullable String member, int lockMillis, ShareTime now) {
         List<UnfinishedRange> chosen = choose(wanted, maxRecords);
-        long ticket = chosen.stream().anyMatch(UnfinishedRange::isKeyed) && limits.keeps(ShareRule.DELIVER_AFTER_WRITE)
+        // Kafka's consumers give their records up when the leader changes, so a stored lock would only delay those.
+        chosen.forEach(range -> range.lockStored = range.isKeyed() || (storesNativeLocks && member == null));
+        long ticket = chosen.stream().anyMatch(range -> range.lockStored) && limits.keeps(ShareRule.DELIVER_AFTER_WRITE)
                 ? writes.request()
                 : writes.startTicket();
         List<LockGrant.Locked> granted = new ArrayList<>();
@@ -176,10 +183,10 @@ final class Locks {
             // Only the leader knows the count of a reservation. It gives one up if it cannot send the record.
             boolean givesUp = ack.outcome() != ShareOutcome.ACCEPT && ack.outcome() != ShareOutcome.RENEW;
             boolean locked = range.state == State.LOCKED || (range.state == State.RESERVED && givesUp);
-            // The count of a keyed record is stored before each delivery, so it identifies the delivery of any owner.
+            // The count of a stored lock is stored before the delivery, so it identifies the delivery of any owner.
             return locked
                     && (delivery.deliveryCount() == range.deliveries || !limits.keeps(ShareRule.CHECK_DELIVERY_COUNT))
-                    && (range.isKeyed() || delivery.ownerEpoch() == ownerEpoch);
+                    && (range.lockStored || delivery.ownerEpoch() == ownerEpoch);
         }
         return range.state == State.LOCKED
                 && ack.claim() instanceof LockClaim.Member member

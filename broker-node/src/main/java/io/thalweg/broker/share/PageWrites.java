@@ -1,11 +1,13 @@
 package io.thalweg.broker.share;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,11 +15,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The changed pages are encoded together as a snapshot, whose number is a ticket. A large snapshot takes several
  * writes, in page order. If only some of them are stored, the state is still consistent: the read position passes only
- * stored pages, and a record's lock is never stored before the end of the earlier record of its key.
+ * stored pages, and a record's lock is never stored before the end of the earlier record of its key. A record can
+ * move between a range and a {@link DeferredBlock}, so a block is written together with the pages of its offsets.
  */
 final class PageWrites {
     /** The key and framing of a page's row, with the longest group name. */
     static final int ROW_OVERHEAD_BYTES = 320;
+
+    private static final Comparator<Long> PAGE_ORDER =
+            Comparator.comparingLong(PageWrites::firstOffsetOf).thenComparing(Comparator.reverseOrder());
 
     private record Position(long read, long startOffset, long unfinished) {}
 
@@ -27,6 +33,7 @@ final class PageWrites {
     private final long stateEpoch;
     private final long ownerEpoch;
     private final UnfinishedRanges ranges;
+    private final DeferredRecords deferred;
     private final ShareTotals totals;
     private final PartitionLimits limits;
     /** The pages that have a row once the snapshot is stored. */
@@ -47,19 +54,33 @@ final class PageWrites {
             ShareState state,
             long readPosition,
             UnfinishedRanges ranges,
+            DeferredRecords deferred,
             ShareTotals totals,
             PartitionLimits limits) {
         this.key = key;
         this.ranges = ranges;
+        this.deferred = deferred;
         this.totals = totals;
         this.limits = limits;
         stateEpoch = state.stateEpoch();
         ownerEpoch = state.ownerEpoch();
         pagesWithRows = new HashSet<>(state.pages().keySet());
-        stored = new Position(readPosition, ranges.startOffset(readPosition), ranges.records());
+        stored = positionAt(readPosition);
         snapshotTotals = totals.sum();
         requested = state.readPosition().isEmpty();
         startTicket = requested ? 1 : 0;
+    }
+
+    private Position positionAt(long read) {
+        return new Position(
+                read, Math.min(ranges.startOffset(read), deferred.next(0)), ranges.records() + deferred.records());
+    }
+
+    private static long firstOffsetOf(long page) {
+        if (page == SharePages.TOTALS_PAGE) {
+            return Long.MAX_VALUE;
+        }
+        return DeferredBlock.isPage(page) ? DeferredBlock.baseOfPage(page) : SharePages.firstOffsetOf(page);
     }
 
     long request() {
@@ -88,7 +109,11 @@ final class PageWrites {
     }
 
     boolean isClean(long readPosition) {
-        return !requested && snapshot == null && !ranges.hasChangedPages() && stored.read() == readPosition;
+        return !requested
+                && snapshot == null
+                && !ranges.hasChangedPages()
+                && !deferred.hasChangedPages()
+                && stored.read() == readPosition;
     }
 
     ShareWrite next(long readPosition) {
@@ -102,7 +127,9 @@ final class PageWrites {
         long bytes = 0;
         for (Map.Entry<Long, byte[]> page : current.unstoredPages().entrySet()) {
             bytes += page.getValue().length + ROW_OVERHEAD_BYTES;
-            if (bytes > limits.maxWriteBytes() && !pages.isEmpty()) {
+            if (bytes > limits.maxWriteBytes()
+                    && !pages.isEmpty()
+                    && !pages.containsKey(DeferredBlock.pageOf(firstOffsetOf(page.getKey())))) {
                 position = positionBefore(page.getKey(), position);
                 break;
             }
@@ -127,28 +154,29 @@ final class PageWrites {
         if (page == SharePages.TOTALS_PAGE) {
             return target;
         }
-        long read = Math.max(stored.read(), Math.min(target.read(), SharePages.firstOffsetOf(page)));
+        long read = Math.max(stored.read(), Math.min(target.read(), firstOffsetOf(page)));
         return new Position(read, stored.startOffset(), Math.max(stored.unfinished(), target.unfinished()));
     }
 
     private Snapshot takeSnapshot(long readPosition) {
-        NavigableMap<Long, byte[]> pages = new TreeMap<>();
-        for (long page : ranges.takeChangedPages()) {
-            byte[] content = SharePages.encode(page, ranges);
+        NavigableMap<Long, byte[]> pages = new TreeMap<>(PAGE_ORDER);
+        BiConsumer<Long, byte[]> add = (page, content) -> {
             if (content.length > 0) {
                 pagesWithRows.add(page);
                 pages.put(page, content);
             } else if (pagesWithRows.remove(page)) {
                 pages.put(page, content);
             }
-        }
+        };
+        ranges.takeChangedPages().forEach(page -> add.accept(page, SharePages.encode(page, ranges)));
+        deferred.takeChangedPages(add);
         if (totals.sum() != snapshotTotals) {
             snapshotTotals = totals.sum();
             pages.put(SharePages.TOTALS_PAGE, SharePages.encode(totals));
         }
         requested = false;
         snapshotTicket++;
-        return new Snapshot(new Position(readPosition, ranges.startOffset(readPosition), ranges.records()), pages);
+        return new Snapshot(positionAt(readPosition), pages);
     }
 
     void stored() {

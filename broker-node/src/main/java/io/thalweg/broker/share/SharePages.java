@@ -24,7 +24,8 @@ import java.util.TreeMap;
  * totals = version (1), dead letters (varint), dropped (varint), expired (varint)
  * </pre>
  *
- * Only the locks of keyed records are stored. Other locked records are stored as waiting, with their counts.
+ * A record whose lock is not stored is stored as waiting, with its counts. {@link DeferredBlock} and {@link
+ * ResetFilter} have pages of their own.
  */
 final class SharePages {
     /** The page that holds the {@link ShareTotals}, once one of them is above zero. */
@@ -111,7 +112,7 @@ final class SharePages {
             case WAITING -> WAITING;
             case SCHEDULED -> SCHEDULED;
             case BACKING_OFF -> BACKING_OFF;
-            case RESERVED, LOCKED -> range.isKeyed() ? LOCKED : WAITING;
+            case RESERVED, LOCKED -> range.lockStored ? LOCKED : WAITING;
             case DYING, WRITING_DEAD_LETTER, RETRYING_DEAD_LETTER -> DYING;
         };
     }
@@ -136,7 +137,7 @@ final class SharePages {
                     totals.deadLetters = readVarint(in);
                     totals.dropped = readVarint(in);
                     totals.expired = readVarint(in);
-                } else if (page.getKey() != ResetFilter.PAGE) {
+                } else if (page.getKey() != ResetFilter.PAGE && !DeferredBlock.isPage(page.getKey())) {
                     readPage(in, page.getKey(), state.readPosition().orElse(0), ranges, now);
                 }
             } catch (BufferUnderflowException e) {
@@ -196,6 +197,7 @@ final class SharePages {
             }
             case LOCKED -> {
                 range.state = State.LOCKED;
+                range.lockStored = true;
                 range.durationMillis = readInt(in);
                 // The earlier owner can deliver until its reservation lapses, even after the take-over.
                 range.deadline = now.monotonicMillis() + SharePartition.RESERVATION_MILLIS + range.durationMillis;
@@ -214,7 +216,7 @@ final class SharePages {
         writeVarint(out, (value << 1) ^ (value >> 63));
     }
 
-    private static void writeVarint(ByteArrayOutputStream out, long value) {
+    static void writeVarint(ByteArrayOutputStream out, long value) {
         long rest = value;
         while ((rest & ~0x7fL) != 0) {
             out.write((int) (rest & 0x7f) | 0x80);
@@ -228,13 +230,13 @@ final class SharePages {
         return (value >>> 1) ^ -(value & 1);
     }
 
-    private static int readInt(ByteBuffer in) {
+    static int readInt(ByteBuffer in) {
         long value = readVarint(in);
         require(value >= 0 && value <= Integer.MAX_VALUE, "a number is too large");
         return (int) value;
     }
 
-    private static long readVarint(ByteBuffer in) {
+    static long readVarint(ByteBuffer in) {
         long value = 0;
         for (int shift = 0; shift < Long.SIZE; shift += 7) {
             byte next = in.get();
@@ -252,7 +254,7 @@ final class SharePages {
         }
     }
 
-    private static ShareException unreadable(String problem) {
+    static ShareException unreadable(String problem) {
         return new ShareException(
                 ShareError.CORRUPT_BATCH,
                 "A page of the share group's state cannot be read: " + problem

@@ -35,9 +35,6 @@ public final class SharePartition {
      */
     public static final int RESERVATION_MILLIS = 5_000;
 
-    /** Records whose append times differ by less can share a range. It limits the error of the oldest age. */
-    private static final long MERGE_MILLIS = 1_000;
-
     private final long stateEpoch;
     private final long ownerEpoch;
     private final PartitionLimits limits;
@@ -45,6 +42,8 @@ public final class SharePartition {
     private final PageWrites writes;
     private final Failures failures;
     private final Locks locks;
+    private final DeferredRecords deferred;
+    private final Schedule schedule;
     private final ResetFilter resetFilter;
     private ShareSettings settings;
     private long readPosition;
@@ -62,6 +61,11 @@ public final class SharePartition {
     }
 
     public SharePartition(ShareKey key, ShareState state, long startOffset, ShareTime now, PartitionLimits limits) {
+        this(key, state, startOffset, now, limits, new IndexSpace(new IndexSpace.HeapSegments()));
+    }
+
+    public SharePartition(
+            ShareKey key, ShareState state, long startOffset, ShareTime now, PartitionLimits limits, IndexSpace space) {
         this.limits = limits;
         stateEpoch = state.stateEpoch();
         ownerEpoch = state.ownerEpoch();
@@ -72,9 +76,26 @@ public final class SharePartition {
         long skippedMillis = limits.keeps(ShareRule.TIME_FOR_RESERVATIONS) ? 0 : RESERVATION_MILLIS;
         ShareTotals totals = SharePages.restore(
                 state, ranges, new ShareTime(now.monotonicMillis() - skippedMillis, now.wallMillis()));
-        writes = new PageWrites(key, state, readPosition, ranges, totals, limits);
+        deferred = new DeferredRecords(state, space);
+        writes = new PageWrites(key, state, readPosition, ranges, deferred, totals, limits);
         failures = new Failures(ranges, writes, totals, settings);
         locks = new Locks(stateEpoch, ownerEpoch, ranges, writes, failures, limits);
+        schedule = new Schedule(deferred, ranges, writes, failures, limits);
+    }
+
+    /** From now on, defers scheduled records and stores all native locks. Needs feature level 4. */
+    public void allowExtendedState() {
+        schedule.allowDeferring();
+        locks.storeNativeLocks();
+    }
+
+    public Schedule schedule() {
+        return schedule;
+    }
+
+    /** Turns deferred records that are due into ranges, until {@code wanted} records are available. */
+    public void promote(int wanted, ShareTime now) {
+        schedule.promote(Math.min(wanted, freeLocks()), maxUnfinished(), now);
     }
 
     public long stateEpoch() {
@@ -97,10 +118,10 @@ public final class SharePartition {
 
     /** Returns the lowest unfinished offset, or the read position if there is none. */
     public long startOffset() {
-        return ranges.startOffset(readPosition);
+        return Math.min(ranges.startOffset(readPosition), deferred.next(0));
     }
 
-    /** Returns the number of unfinished records below the read position. */
+    /** Returns the number of unfinished records below the read position, without the deferred ones. */
     public int unfinished() {
         return ranges.records();
     }
@@ -112,14 +133,12 @@ public final class SharePartition {
 
     /** Returns the number of records that wait for their dead letters. */
     public int dying() {
-        return ranges.count(State.DYING)
-                + ranges.count(State.WRITING_DEAD_LETTER)
-                + ranges.count(State.RETRYING_DEAD_LETTER);
+        return ranges.dying();
     }
 
     /** Returns an estimate of the heap that the unfinished records occupy. */
     public long estimatedBytes() {
-        return ranges.estimatedBytes();
+        return ranges.estimatedBytes() + deferred.estimatedBytes();
     }
 
     /** While the broker's memory for share groups is full, only a few records can be unfinished. */
@@ -134,8 +153,12 @@ public final class SharePartition {
 
     /** Returns how many records can be added. At 0, the read position waits. */
     public int room() {
-        int limit = shardFull || memoryFull ? limits.maxUnfinishedWhenFull() : limits.maxUnfinished();
-        return Math.max(0, limit - ranges.records());
+        long counted = shardFull ? deferred.records() : (memoryFull ? deferred.blocks() : 0);
+        return (int) Math.max(0, maxUnfinished() - counted - ranges.records());
+    }
+
+    private int maxUnfinished() {
+        return shardFull || memoryFull ? limits.maxUnfinishedWhenFull() : limits.maxUnfinished();
     }
 
     /** Returns whether the records of a batch with this maximum timestamp must be passed to {@link #addRecord}. */
@@ -160,7 +183,7 @@ public final class SharePartition {
         long end = from + Math.min(last - from + 1, room());
         while (from < end) {
             long to = Math.min(end - 1, SharePages.lastOffsetOfPage(from));
-            addWaiting(new UnfinishedRange(from, to, appendMillis));
+            ranges.addWaiting(new UnfinishedRange(from, to, appendMillis));
             from = to + 1;
             readPosition = from;
         }
@@ -182,7 +205,7 @@ public final class SharePartition {
             long appendMillis,
             long retainedUntilMillis,
             ShareTime now) {
-        if (offset < readPosition || room() == 0) {
+        if (offset < readPosition || room() == 0 || schedule.awaitsKeys()) {
             return offset < readPosition;
         }
         readPosition = offset + 1;
@@ -192,10 +215,15 @@ public final class SharePartition {
         if (resetFilter.skips(offset, dueMillis)) {
             return true;
         }
+        long hash = settings.orderedByKey() ? keyHash : KeyHash.NONE;
+        boolean waits = early && limits.keeps(ShareRule.WAIT_UNTIL_DUE);
+        if (schedule.defer(DueRecord.of(offset, hash, timestampMillis, appendMillis, now.wallMillis()), waits, now)) {
+            return true;
+        }
         UnfinishedRange range = new UnfinishedRange(offset, offset, dueMillis);
-        range.keyHash = settings.orderedByKey() ? keyHash : KeyHash.NONE;
-        if (!early || !limits.keeps(ShareRule.WAIT_UNTIL_DUE)) {
-            addWaiting(range);
+        range.keyHash = hash;
+        if (!waits) {
+            ranges.addWaiting(range);
             return true;
         }
         range.state = State.SCHEDULED;
@@ -205,21 +233,6 @@ public final class SharePartition {
             failures.giveUp(range, DyingRecord.Reason.DUE_AFTER_RETENTION, "");
         }
         return true;
-    }
-
-    private void addWaiting(UnfinishedRange range) {
-        UnfinishedRange before = range.isKeyed() ? null : ranges.endingAt(range.first - 1);
-        if (before != null
-                && before.state == State.WAITING
-                && before.deliveries == 0
-                && !before.isKeyed()
-                && SharePages.pageOf(before.first) == SharePages.pageOf(range.first)
-                && Math.abs(range.dueMillis - before.dueMillis) < MERGE_MILLIS) {
-            ranges.remove(before);
-            range.first = before.first;
-            range.dueMillis = before.dueMillis;
-        }
-        ranges.add(range);
     }
 
     /** Returns the hash for {@link #addRecord} of a key, or of no key. Does not modify the buffer. Thread-safe. */
@@ -237,7 +250,8 @@ public final class SharePartition {
      * until its lock ends. Call it before reading and delivering; it costs nothing if the offset is unchanged.
      */
     public void removeBelow(long logStartOffset) {
-        failures.expireBelow(logStartOffset, Math.max(0, logStartOffset - readPosition));
+        long removed = deferred.next(0) < logStartOffset ? deferred.remove(0, logStartOffset - 1) : 0;
+        failures.expireBelow(logStartOffset, removed + Math.max(0, logStartOffset - readPosition));
         skipTo(logStartOffset);
     }
 
@@ -255,6 +269,8 @@ public final class SharePartition {
     public void rewindTo(long logEndOffset) {
         if (logEndOffset < readPosition) {
             removeMissing(logEndOffset, readPosition - 1);
+            deferred.dropIndex();
+            deferred.remove(logEndOffset, readPosition - 1);
             readPosition = logEndOffset;
             writes.request();
         }
@@ -322,7 +338,12 @@ public final class SharePartition {
         advance(now);
         List<AckResult> results = new ArrayList<>(acknowledgements.size());
         for (Acknowledgement acknowledgement : acknowledgements) {
-            results.add(locks.acknowledge(acknowledgement, readPosition, settings, now));
+            boolean undelivered =
+                    deferred.next(Math.max(0, acknowledgement.firstOffset())) <= acknowledgement.lastOffset();
+            results.add(
+                    undelivered
+                            ? AckResult.LOCK_LOST
+                            : locks.acknowledge(acknowledgement, readPosition, settings, now));
         }
         // A repeated accept changes nothing, but the write of the first one may be unconfirmed. A renewal must prove
         // that no other owner has started the lock again, and a refusal that no other owner would apply the outcome.
@@ -370,7 +391,7 @@ public final class SharePartition {
 
     /** Returns the time until {@link #advance} has something to do: at least 0, and {@code Long.MAX_VALUE} if never. */
     public long millisUntilNextEvent(ShareTime now) {
-        return ranges.millisUntilNextEvent(now);
+        return Math.min(ranges.millisUntilNextEvent(now), schedule.millisUntilDue(now));
     }
 
     /** Returns whether a change should be written without delay, and no write is in progress. */
@@ -437,16 +458,25 @@ public final class SharePartition {
     public ShareFigures figures(long unread, OptionalLong firstUnreadMillis, ShareTime now) {
         advance(now);
         long oldest = Math.min(ranges.earliestDueMillis(), firstUnreadMillis.orElse(Long.MAX_VALUE));
+        oldest = Math.min(oldest, deferred.earliestMillis());
         ShareTotals totals = failures.totals();
         return new ShareFigures(
                 startOffset(),
-                ranges.records() + unread,
+                ranges.records() + unread + deferred.records(),
                 inFlight(),
-                (long) ranges.count(State.SCHEDULED) + ranges.count(State.BACKING_OFF),
+                schedule.notDue(now) + ranges.count(State.SCHEDULED) + ranges.count(State.BACKING_OFF),
                 oldest < now.wallMillis() ? now.wallMillis() - oldest : 0,
                 totals.deadLetters,
                 totals.dropped,
                 totals.expired,
                 unread > 0 && room() == 0);
+    }
+
+    /** Adds the failures and delays to what the leader knows. Visits all ranges. */
+    public ShareDiagnosis diagnosis(long lastReceiveMillis, int waitingWorkers, String problem) {
+        int attempts = ranges.maxFailures();
+        String error = attempts == 0 ? "" : failures.lastError();
+        return new ShareDiagnosis(
+                attempts, error, lastReceiveMillis, waitingWorkers, problem, schedule.longestDelayMillis());
     }
 }

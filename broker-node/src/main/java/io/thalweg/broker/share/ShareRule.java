@@ -40,5 +40,9 @@ public enum ShareRule {
     /** A scheduled record waits for its time. */
     WAIT_UNTIL_DUE,
     /** A released record waits for its back-off. */
-    BACK_OFF
+    BACK_OFF,
+    /** The lock of a native worker is stored even if the record has no key. */
+    STORE_NATIVE_LOCKS,
+    /** A record that is due waits behind a deferred record of its key. */
+    DEFER_BEHIND_KEY
 }

@@ -46,6 +46,8 @@ final class UnfinishedRange {
     int failures;
     /** Whether the last failed delivery ended without an outcome, as it does when the record kills its worker. */
     boolean abandoned;
+    /** Whether the lock is stored before the delivery, so that the next owner inherits it. */
+    boolean lockStored;
     /** The holder of the lock; null for a native worker, and for a lock that an earlier owner has granted. */
     @Nullable
     String member;
@@ -96,6 +98,7 @@ final class UnfinishedRange {
         copy.failures = failures;
         copy.abandoned = abandoned;
         copy.member = member;
+        copy.lockStored = lockStored;
         copy.reason = reason;
         copy.message = message;
         copy.failedWrites = failedWrites;

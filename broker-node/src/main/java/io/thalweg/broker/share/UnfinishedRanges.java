@@ -24,6 +24,9 @@ final class UnfinishedRanges {
     /** A range with its entries in the trees and in the map of keys. */
     private static final int BYTES_PER_RANGE = 340;
 
+    /** Records whose append times differ by less can share a range. It limits the error of the oldest age. */
+    private static final long MERGE_MILLIS = 1_000;
+
     private static final Comparator<UnfinishedRange> BY_OFFSET = (a, b) -> Long.compare(a.last, b.last);
     private static final Comparator<UnfinishedRange> BY_DEADLINE =
             (a, b) -> a.deadline == b.deadline ? Long.compare(a.last, b.last) : Long.compare(a.deadline, b.deadline);
@@ -50,6 +53,18 @@ final class UnfinishedRanges {
 
     int count(State state) {
         return counter(state)[0];
+    }
+
+    int dying() {
+        return count(State.DYING) + count(State.WRITING_DEAD_LETTER) + count(State.RETRYING_DEAD_LETTER);
+    }
+
+    /** Visits all ranges. */
+    int maxFailures() {
+        return byLastOffset.values().stream()
+                .mapToInt(range -> range.failures)
+                .max()
+                .orElse(0);
     }
 
     int availableRecords() {
@@ -127,7 +142,23 @@ final class UnfinishedRanges {
         return index == null || index.isEmpty() || index.first().deadline > limit ? null : index.first();
     }
 
-    /** Adds a range above all others. */
+    /** Adds a range that was never delivered, and merges it with the one before if possible. */
+    void addWaiting(UnfinishedRange range) {
+        UnfinishedRange before = range.isKeyed() ? null : endingAt(range.first - 1);
+        if (before != null
+                && before.state == State.WAITING
+                && before.deliveries == 0
+                && !before.isKeyed()
+                && SharePages.pageOf(before.first) == SharePages.pageOf(range.first)
+                && Math.abs(range.dueMillis - before.dueMillis) < MERGE_MILLIS) {
+            remove(before);
+            range.first = before.first;
+            range.dueMillis = before.dueMillis;
+        }
+        add(range);
+    }
+
+    /** Adds a range above all others of its key. */
     void add(UnfinishedRange range) {
         if (range.isKeyed()) {
             UnfinishedRange previous = lastOfKey.put(range.keyHash, range);

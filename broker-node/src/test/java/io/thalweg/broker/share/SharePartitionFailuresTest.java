@@ -112,14 +112,15 @@ final class SharePartitionFailuresTest {
     }
 
     @Test
-    void shouldDropDyingRecordsWhenTheDeadLetterTopicIsUnset() {
+    void shouldDeliverDyingRecordsAgainWhenTheDeadLetterTopicIsUnset() {
         var queue = new DrivenPartition(DEAD_LETTERS);
         queue.addPlain(1);
         queue.ack(queue.receiveOne(), REJECT);
 
         queue.alter("errors.deadletterqueue.topic.name=");
 
-        assertThat(queue.figures().dropped()).isEqualTo(1);
+        assertThat(queue.figures().dropped()).isZero();
+        assertThat(queue.receiveOne().offset()).isZero();
     }
 
     @ParameterizedTest

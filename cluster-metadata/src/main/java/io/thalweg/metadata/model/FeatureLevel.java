@@ -67,6 +67,9 @@ public final class FeatureLevel {
     /** Queues await topics that do not exist yet, and operators list and cancel scheduled records. */
     public static final int QUEUE_CONTROL = 4;
 
+    /** Queues defer scheduled records, and store the locks of records without keys. */
+    public static final int EXTENDED_QUEUE_STATE = 4;
+
     /** The highest level that this software supports. A new cluster starts at it. */
     public static final int SUPPORTED = 4;
 

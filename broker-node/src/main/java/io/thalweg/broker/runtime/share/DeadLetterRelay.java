@@ -45,6 +45,7 @@ final class DeadLetterRelay {
     /** Taken from the state, and not yet part of an append. */
     private final ArrayDeque<DyingRecord> taken = new ArrayDeque<>();
 
+    private String problem = "";
     private boolean appending;
     private boolean waitsForAppend;
     private boolean separately;
@@ -60,6 +61,11 @@ final class DeadLetterRelay {
         this.partition = partition;
         this.source = source;
         this.changed = changed;
+    }
+
+    /** Why the last append failed; empty if it succeeded, or if no dead letter is pending. */
+    String problem() {
+        return problem;
     }
 
     long deadlineMillis() {
@@ -89,6 +95,7 @@ final class DeadLetterRelay {
         if (partition.dying() == 0) {
             // A late accept has finished them.
             taken.clear();
+            problem = "";
         }
         while (!appending && partition.dying() > 0) {
             if (taken.isEmpty()) {
@@ -180,6 +187,7 @@ final class DeadLetterRelay {
     private void written(List<DyingRecord> records) {
         finishAppend();
         partition.deadLettersWritten(records);
+        problem = "";
     }
 
     private void failed(String target, List<DyingRecord> records, DeadLetter.Form form, ShareException failure) {
@@ -198,6 +206,7 @@ final class DeadLetterRelay {
             }
             return;
         }
+        problem = "Cannot write dead letters to topic " + target + ". " + failure.getMessage();
         if (context.millis() >= failureLogAtMillis) {
             failureLogAtMillis = context.millis() + LOG_INTERVAL_MILLIS;
             LOG.warn(

@@ -23,8 +23,9 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>until the coordinator has confirmed the state, if it has not done so recently;
  *   <li>for one read, if that may add to the records that it would get;
- *   <li>for further reads while it would get nothing, up to where the log ended at its arrival;
- *   <li>until its locks are stored, if the records are ordered by key.
+ *   <li>for further reads while it would get nothing, up to where the log ended at its arrival, or until
+ *       {@link #MAX_READS} have found only scheduled records;
+ *   <li>until its locks are stored, if the next owner is to inherit them.
  * </ul>
  */
 final class Deliveries {
@@ -33,6 +34,7 @@ final class Deliveries {
 
     private static final Logger LOG = LoggerFactory.getLogger(Deliveries.class);
     private static final long MEMORY_RETRY_MILLIS = 10;
+    private static final int MAX_READS = 32;
 
     private final LeaderContext context;
     private final ShareKey key;
@@ -131,7 +133,8 @@ final class Deliveries {
     }
 
     private boolean mayDeliver(Waiting next) {
-        waitsForMemory = partition.settings().orderedByKey() && context.reservedBytes >= context.limits.cacheBytes();
+        // Each state may have one reservation, so that a group whose coordinator is slow does not stall the others.
+        waitsForMemory = !reserved.isEmpty() && context.reservedBytes >= context.limits.cacheBytes();
         return !waitsForMemory && partition.isStored(next.ticket()) && writer.isConfirmed();
     }
 
@@ -144,7 +147,9 @@ final class Deliveries {
             unread = source.supply(wanted.maxRecords()) && partition.readPosition() < next.logEnd();
             selection = Selection.of(partition, source, wanted, undeliveredFrom, context.now());
         } while (setAside(selection) || selection.removedAny());
-        boolean readHelps = (unread || selection.needsRead()) && !selection.isFull() && !source.isPaused();
+        boolean searches = (source.index().step(wanted.maxRecords()) || unread)
+                && (!partition.settings().scheduled() || source.finishedReads() - next.finishedReads() < MAX_READS);
+        boolean readHelps = (searches || selection.needsRead()) && !selection.isFull() && !source.isPaused();
         if (readHelps && (selection.ranges().isEmpty() || source.finishedReads() == next.finishedReads())) {
             return false;
         }

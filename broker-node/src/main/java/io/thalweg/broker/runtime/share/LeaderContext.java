@@ -1,12 +1,16 @@
 package io.thalweg.broker.runtime.share;
 
+import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.log.StorageFault;
 import io.thalweg.broker.security.authorization.NewestPolicy;
+import io.thalweg.broker.share.IndexSpace;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareKey;
 import io.thalweg.broker.share.ShareRule;
 import io.thalweg.broker.share.ShareTime;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -21,6 +25,7 @@ final class LeaderContext {
     final ShareLeaderPorts ports;
     final LeaderLimits limits;
     final SpanCache cache;
+    final IndexSpace indexSpace;
     final NewestPolicy policy;
     final ShareCounters counters = new ShareCounters();
 
@@ -35,6 +40,7 @@ final class LeaderContext {
 
     int deadLetterAppends;
 
+    private final Map<GroupId, Long> bytesByGroup = new HashMap<>();
     private final Executor mailbox;
     private final Executor readers;
     private ShareTime now;
@@ -43,6 +49,7 @@ final class LeaderContext {
     LeaderContext(ShareLeaderPorts ports, LeaderLimits limits, Executor mailbox, Executor readers) {
         this.ports = ports;
         this.limits = limits;
+        this.indexSpace = new IndexSpace(ports.index());
         this.cache = new SpanCache(limits.cacheBytes());
         this.policy = new NewestPolicy(ports.image());
         this.mailbox = mailbox;
@@ -76,8 +83,26 @@ final class LeaderContext {
         return stateBytes >= limits.stateBytes();
     }
 
-    boolean isMemoryExhausted() {
-        return stateBytes >= 2 * limits.stateBytes();
+    /**
+     * Whether a group must stop growing. Beyond the limit, a group may still have an eighth of what is left of three
+     * times the limit, so that the groups that filled the memory do not stall the others.
+     */
+    boolean isMemoryFull(ShareKey key) {
+        return isMemoryFull()
+                && bytesByGroup.getOrDefault(key.group(), 0L) >= (3 * limits.stateBytes() - stateBytes) / 8;
+    }
+
+    boolean isMemoryExhausted(ShareKey key) {
+        return stateBytes >= 2 * limits.stateBytes() && isMemoryFull(key);
+    }
+
+    /** Records a change of the memory that a state uses. */
+    void account(ShareKey key, long bytes) {
+        if (bytes != 0) {
+            stateBytes += bytes;
+            bytesByGroup.merge(key.group(), bytes, Long::sum);
+            bytesByGroup.remove(key.group(), 0L);
+        }
     }
 
     /** How much to read ahead, so that the current and the next span of every state fit the cache. */

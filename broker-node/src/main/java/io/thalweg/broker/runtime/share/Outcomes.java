@@ -4,10 +4,13 @@ import io.thalweg.broker.share.AckResult;
 import io.thalweg.broker.share.AckResults;
 import io.thalweg.broker.share.Acknowledgement;
 import io.thalweg.broker.share.LockClaim;
+import io.thalweg.broker.share.ShareError;
+import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareOutcome;
 import io.thalweg.broker.share.SharePartition;
 import io.thalweg.broker.share.ShareRule;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -22,6 +25,7 @@ final class Outcomes {
     /** Accepts of records that an earlier owner delivered, and that this owner has yet to read. */
     private final ArrayDeque<ShareRequest.Acknowledge> early = new ArrayDeque<>();
 
+    private final List<ShareRequest.Cancel> cancellations = new ArrayList<>();
     private final ArrayDeque<Applied> applied = new ArrayDeque<>();
 
     private record Applied(ShareRequest<?> request, long ticket, Runnable respond) {}
@@ -40,6 +44,10 @@ final class Outcomes {
         }
     }
 
+    void add(ShareRequest.Cancel request) {
+        cancellations.add(request);
+    }
+
     void add(ShareRequest.ReleaseMember request) {
         long ticket = partition.releaseMember(
                 request.member, request.orderly || !context.keeps(ShareRule.LOCKS_OUTLAST_CONNECTION), context.now());
@@ -52,6 +60,7 @@ final class Outcomes {
     }
 
     void step() {
+        cancellations.removeIf(request -> request.isDone() || tryCancel(request));
         while (!early.isEmpty() && (early.element().isDone() || !mustRead(early.element()))) {
             apply(early.remove());
         }
@@ -64,6 +73,25 @@ final class Outcomes {
             }
             applied.remove();
         }
+    }
+
+    /** Returns false if the log must first be read up to the record. */
+    private boolean tryCancel(ShareRequest.Cancel request) {
+        boolean possible = partition.settings().scheduled() && request.offset < source.end();
+        if (possible && source.supplyThrough(request.offset)) {
+            return false;
+        }
+        if (possible && request.offset >= partition.readPosition()) {
+            request.fail(new ShareException(
+                    ShareError.LIMIT_REACHED,
+                    "The group cannot read up to offset " + request.offset
+                            + " yet, because too many earlier records are"
+                            + " unfinished. Retry when the workers have caught up."));
+        } else {
+            boolean canceled = partition.schedule().cancel(request.offset);
+            respondWhenStored(request, partition.requestWrite(), () -> request.complete(canceled));
+        }
+        return true;
     }
 
     private boolean mustRead(ShareRequest.Acknowledge request) {

@@ -24,13 +24,15 @@ final class OwnedState {
     private final Outcomes outcomes;
     private final DeadLetterRelay deadLetters;
 
-    /** Requests for figures, each with the write that shows that the state has not been reset. */
+    /** Requests for figures and lists, each with the write that shows that the state has not been reset. */
     private final ArrayDeque<Inquiry> inquiries = new ArrayDeque<>();
 
     private ShareFigures reported;
     private boolean closed;
+    private long lastReceiveMillis;
+    private int waitingWorkers;
 
-    private record Inquiry(ShareRequest.Figures request, long ticket) {}
+    private record Inquiry(ShareRequest<?> request, long ticket, Runnable answer) {}
 
     /** @param changed requests a step */
     OwnedState(
@@ -43,14 +45,20 @@ final class OwnedState {
         this.context = context;
         this.key = key;
         partition = new SharePartition(
-                key, loaded.state(), loaded.startOffset(), context.now(), context.limits.partition());
+                key,
+                loaded.state(),
+                loaded.startOffset(),
+                context.now(),
+                context.limits.partition(),
+                context.indexSpace);
         source = new RecordSource(context, key, partition, leaderEpoch, changed);
         writer = new StateWriter(context, commit, key, partition, changed);
         deliveries = new Deliveries(context, key, partition, source, writer, leaderEpoch);
         outcomes = new Outcomes(context, partition, source);
         deadLetters = new DeadLetterRelay(context, key, partition, source, changed);
         reported = partition.figures(0, OptionalLong.empty(), context.now());
-        if (partition.unfinished() > 0 && partition.settings().deadLetterTopic() != null) {
+        if (partition.startOffset() < partition.readPosition()
+                && partition.settings().deadLetterTopic() != null) {
             // The coordinator asks for such a state to be loaded until its owner has written it.
             partition.requestWrite();
         }
@@ -64,9 +72,11 @@ final class OwnedState {
         deliveries.verifyFirst();
     }
 
-    /** Whether locks or dead letters depend on this object. */
+    /** Whether locks, dead letters or a read for the index depend on this object. */
     boolean hasWork() {
-        return partition.inFlight() > 0 || partition.dying() > 0;
+        return partition.inFlight() > 0
+                || partition.dying() > 0
+                || source.index().isReading();
     }
 
     /**
@@ -80,7 +90,11 @@ final class OwnedState {
         partition.advance(context.now());
         source.update(positions);
         while (!arrived.isEmpty()) {
-            add(arrived.remove());
+            add(arrived.remove(), positions);
+        }
+        waitingWorkers = waiters.size();
+        if (waitingWorkers > 0 || deliveries.hasWaiting()) {
+            lastReceiveMillis = context.now().wallMillis();
         }
         outcomes.step();
         ShareException refusal = context.keeps(ShareRule.DELIVER_WITH_LEASE) ? Refusals.ofDelivery(positions) : null;
@@ -94,6 +108,7 @@ final class OwnedState {
             waiters.wakeAll();
         }
         source.supply(deliveries.isVerified() ? waiters.demand() : 0);
+        source.index().step(Math.max(waiters.demand(), hasWorkers ? 1 : 0));
         boolean offer = !deliveries.hasWaiting() && !source.isPaused();
         waiters.wake(offer ? partition.available() : 0, context.millis());
         deadLetters.step();
@@ -114,7 +129,7 @@ final class OwnedState {
                 Math.min(deliveries.deadlineMillis(), deadLetters.deadlineMillis()));
     }
 
-    private void add(ShareRequest<?> request) {
+    private void add(ShareRequest<?> request, PartitionPositions positions) {
         if (request instanceof ShareRequest.Acquire acquire) {
             deliveries.add(acquire);
         } else if (request instanceof ShareRequest.Acknowledge acknowledge) {
@@ -123,8 +138,24 @@ final class OwnedState {
             deliveries.cancel(release.member);
             outcomes.add(release);
         } else if (request instanceof ShareRequest.Figures figures) {
-            inquiries.add(new Inquiry(figures, writer.wasJustConfirmed() ? 0 : partition.requestWrite()));
+            inquire(figures, () -> count(figures));
+        } else if (request instanceof ShareRequest.ListScheduled list) {
+            inquire(
+                    list,
+                    () -> new ScheduledListing(
+                                    context, list, positions, partition.settings(), this::nextDeferredOrUnread)
+                            .start());
+        } else if (request instanceof ShareRequest.Cancel cancel) {
+            outcomes.add(cancel);
         }
+    }
+
+    private long nextDeferredOrUnread(long offset) {
+        return Math.min(partition.schedule().next(offset), Math.max(offset, partition.readPosition()));
+    }
+
+    private void inquire(ShareRequest<?> request, Runnable answer) {
+        inquiries.add(new Inquiry(request, writer.wasJustConfirmed() ? 0 : partition.requestWrite(), answer));
     }
 
     /** Figures are most useful when something fails, so they do not wait for a write that has failed. */
@@ -132,7 +163,7 @@ final class OwnedState {
         while (!inquiries.isEmpty()) {
             Inquiry next = inquiries.element();
             if (partition.isStored(next.ticket()) || writer.failure() != null) {
-                count(next.request());
+                next.answer().run();
             } else if (!next.request().isDone()) {
                 return;
             }
@@ -155,8 +186,18 @@ final class OwnedState {
     private void answer(ShareRequest.Figures request, UnreadRecords unread, long moved) {
         if (!closed) {
             OptionalLong dueMillis = moved == 0 ? unread.firstDueMillis() : OptionalLong.empty();
-            request.complete(partition.figures(Math.max(0, unread.count() - moved), dueMillis, context.now()));
+            request.complete(partition
+                    .figures(Math.max(0, unread.count() - moved), dueMillis, context.now())
+                    .with(partition.diagnosis(lastReceiveMillis, waitingWorkers, problem())));
         }
+    }
+
+    private String problem() {
+        ShareException failure = writer.failure();
+        if (failure != null && writer.mustWriteAlone()) {
+            return "Cannot store the group's progress. " + failure.getMessage();
+        }
+        return deadLetters.problem().isEmpty() ? source.index().problem() : deadLetters.problem();
     }
 
     /** Adds the state's progress since the last call to the broker's counters. */

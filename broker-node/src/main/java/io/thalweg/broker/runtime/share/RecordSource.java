@@ -2,20 +2,17 @@ package io.thalweg.broker.runtime.share;
 
 import io.thalweg.broker.record.PlainRecord;
 import io.thalweg.broker.record.RecordBatch;
-import io.thalweg.broker.runtime.access.CommittedBatches;
-import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.ReadMode;
-import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareKey;
 import io.thalweg.broker.share.SharePartition;
 import io.thalweg.broker.share.ShareRule;
 import io.thalweg.broker.share.ShareSettings;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Topic;
-import java.nio.ByteBuffer;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,11 +37,13 @@ final class RecordSource {
     private final LeaderContext context;
     private final ShareKey key;
     private final SharePartition partition;
-    private final long leaderEpoch;
+    private final SpanReader reader;
+    private final IndexBuilder index;
     private final Runnable changed;
     private final SpanCache.Section spans;
 
     private ReadMode mode;
+    private long retentionMillis = Long.MAX_VALUE;
     private long logStart;
     private long end;
     private long added;
@@ -62,7 +61,8 @@ final class RecordSource {
         this.context = context;
         this.key = key;
         this.partition = partition;
-        this.leaderEpoch = leaderEpoch;
+        this.reader = new SpanReader(context.ports.partitions(), key.partition(), leaderEpoch);
+        this.index = new IndexBuilder(context, partition, reader, changed);
         this.changed = changed;
         this.spans = context.cache.newSection();
         this.mode = modeOf(partition.settings());
@@ -100,6 +100,31 @@ final class RecordSource {
             partition.removeMissing(0, logStart - 1);
         }
         partition.removeBelow(logStart);
+        followMetadata();
+        promote(0);
+    }
+
+    private void followMetadata() {
+        ClusterImage image = context.ports.image().get();
+        if (image.counters().featureLevel() >= FeatureLevel.EXTENDED_QUEUE_STATE) {
+            partition.allowExtendedState();
+        }
+        Topic topic = image.topic(key.partition().topic());
+        long millis = topic != null && topic.config().cleanupPolicy().deletes()
+                ? topic.config().retentionMillis()
+                : -1;
+        retentionMillis = millis < 0 ? Long.MAX_VALUE : millis;
+        partition.schedule().setRetentionMillis(retentionMillis);
+    }
+
+    private void promote(int wanted) {
+        if (mayGrow()) {
+            partition.promote(wanted, context.now());
+        }
+    }
+
+    IndexBuilder index() {
+        return index;
     }
 
     long logStart() {
@@ -117,7 +142,7 @@ final class RecordSource {
     }
 
     long finishedReads() {
-        return finishedReads;
+        return finishedReads + index.finishedReads();
     }
 
     /** Whether a read has recently found nothing, so that nobody should wait for the next one. */
@@ -126,7 +151,7 @@ final class RecordSource {
     }
 
     long deadlineMillis() {
-        return isPaused() ? retryAtMillis : Long.MAX_VALUE;
+        return Math.min(isPaused() ? retryAtMillis : Long.MAX_VALUE, index.deadlineMillis());
     }
 
     /** Sets whether the workers take single records, so that every batch is unpacked as it is read. */
@@ -145,17 +170,26 @@ final class RecordSource {
      * @return whether a read is needed to continue
      */
     boolean supply(int wanted) {
-        while (partition.readPosition() < end && partition.wantsRecords(wanted) && mayGrow()) {
-            if (!addNext()) {
-                return true;
-            }
+        promote(wanted);
+        boolean needsRead = false;
+        while (!needsRead && partition.readPosition() < end && partition.wantsRecords(wanted) && mayAdd()) {
+            needsRead = !addNext();
         }
-        return false;
+        // A record that was just deferred may be due after the end of its retention.
+        promote(wanted);
+        return needsRead;
+    }
+
+    private boolean mayAdd() {
+        return mayGrow() && !partition.schedule().awaitsKeys();
     }
 
     /** As {@link #supply}, but adds the records up to an offset, whether or not workers want them. */
     boolean supplyThrough(long offset) {
         while (partition.readPosition() <= Math.min(offset, end - 1) && partition.room() > 0 && mayGrow()) {
+            if (partition.schedule().awaitsKeys()) {
+                return index.step(1);
+            }
             if (!addNext()) {
                 return true;
             }
@@ -164,7 +198,7 @@ final class RecordSource {
     }
 
     private boolean mayGrow() {
-        return partition.unfinished() == 0 || !context.isMemoryExhausted();
+        return partition.unfinished() == 0 || !context.isMemoryExhausted(key);
     }
 
     boolean isStalled() {
@@ -187,9 +221,10 @@ final class RecordSource {
         long first = partition.readPosition();
         RecordBatch batch = piece.batch();
         if (!partition.mustUnpack(batch.maxCreateTimeMillis(), context.now())) {
-            partition.addRange(first, context.isMemoryExhausted() ? first : piece.end() - 1, batch.appendTimeMillis());
+            partition.addRange(
+                    first, context.isMemoryExhausted(key) ? first : piece.end() - 1, batch.appendTimeMillis());
         } else if (piece.isUnpacked()) {
-            addRecords(piece, first, Math.min(piece.end(), first + (context.isMemoryExhausted() ? 1 : ADD_STEP)));
+            addRecords(piece, first, Math.min(piece.end(), first + (context.isMemoryExhausted(key) ? 1 : ADD_STEP)));
         } else {
             want(first, true);
             return false;
@@ -201,9 +236,9 @@ final class RecordSource {
 
     /** Updates the broker's total with the size of this state, and tells the state whether memory is full. */
     void account() {
-        context.stateBytes += partition.estimatedBytes() - accountedBytes;
+        context.account(key, partition.estimatedBytes() - accountedBytes);
         accountedBytes = partition.estimatedBytes();
-        partition.setMemoryFull(context.isMemoryFull());
+        partition.setMemoryFull(context.isMemoryFull(key));
     }
 
     private void addRecords(Piece piece, long first, long limit) {
@@ -221,14 +256,9 @@ final class RecordSource {
     }
 
     private long retainedUntil(long appendMillis) {
-        Topic topic = context.ports.image().get().topic(key.partition().topic());
-        if (topic == null || !topic.config().cleanupPolicy().deletes()) {
-            return Long.MAX_VALUE;
-        }
-        long retention = topic.config().retentionMillis();
-        return retention < 0 || retention > Long.MAX_VALUE - Math.max(0, appendMillis)
+        return retentionMillis > Long.MAX_VALUE - Math.max(0, appendMillis)
                 ? Long.MAX_VALUE
-                : appendMillis + retention;
+                : appendMillis + retentionMillis;
     }
 
     /**
@@ -249,7 +279,7 @@ final class RecordSource {
 
     /** Frees the spans whose records are finished. */
     void dropFinished() {
-        spans.dropBelow(partition.startOffset());
+        spans.dropBelow(partition.schedule().firstNeededOffset(partition.readPosition(), context.now()));
     }
 
     /** Asks for a read. Of all that are asked for in a step, the one with the lowest offset is made. */
@@ -271,10 +301,11 @@ final class RecordSource {
         ReadMode readMode = mode;
         int maxBytes = Math.min(context.readBytes(), offset < partition.readPosition() ? MAX_REREAD_BYTES : 1 << 30);
         Predicate<RecordBatch> filter = unpackFilter(wantsUnpacked);
-        context.read(() -> readSpan(offset, maxBytes, readMode, filter), span -> finishRead(span, readMode), cause -> {
-            failure = cause;
-            changed.run();
-        });
+        context.read(
+                () -> reader.read(offset, maxBytes, readMode, filter), span -> finishRead(span, readMode), cause -> {
+                    failure = cause;
+                    changed.run();
+                });
     }
 
     private Predicate<RecordBatch> unpackFilter(boolean unpack) {
@@ -284,22 +315,6 @@ final class RecordSource {
         }
         long nowMillis = context.now().wallMillis();
         return batch -> settings.scheduled() && batch.maxCreateTimeMillis() > nowMillis;
-    }
-
-    /** Runs on a reader thread. Empty if the offset cannot be read yet, or if the log start has passed it. */
-    private Optional<Span> readSpan(long offset, int maxBytes, ReadMode readMode, Predicate<RecordBatch> unpack) {
-        Outcome<CommittedBatches> outcome = context.ports
-                .partitions()
-                .read(key.partition(), offset, OptionalLong.empty(), maxBytes, ByteBuffer::allocate, readMode);
-        if (outcome instanceof Outcome.Refused<CommittedBatches> refused
-                && (refused.refusal() instanceof Refusal.OffsetOutOfRange
-                        || refused.refusal() instanceof Refusal.OffsetNotYetAvailable)) {
-            return Optional.empty();
-        }
-        CommittedBatches read = outcome.orElseThrow(Refusals::of);
-        return read.nextOffset() <= offset || read.leaderEpoch() != leaderEpoch
-                ? Optional.empty()
-                : Optional.of(SpanBuilder.build(offset, read, unpack));
     }
 
     private void finishRead(Optional<Span> span, ReadMode readMode) {
@@ -315,7 +330,8 @@ final class RecordSource {
 
     void close() {
         closed = true;
-        context.stateBytes -= accountedBytes;
+        index.close();
+        context.account(key, -accountedBytes);
         spans.clear();
     }
 }

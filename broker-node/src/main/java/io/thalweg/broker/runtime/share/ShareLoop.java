@@ -158,10 +158,10 @@ final class ShareLoop {
         if (entry != null) {
             return entry;
         }
-        if (isAtLimit()) {
+        if (isAtLimit(key)) {
             evictIdle(0);
         }
-        if (isAtLimit()) {
+        if (isAtLimit(key)) {
             return null;
         }
         entry = new Entry(key, new ShareSlot(context, commit, key, this::touch), nextNumber++);
@@ -170,8 +170,8 @@ final class ShareLoop {
         return entry;
     }
 
-    private boolean isAtLimit() {
-        return entries.size() >= context.limits.maxStates() || context.isMemoryExhausted();
+    private boolean isAtLimit(ShareKey key) {
+        return entries.size() >= context.limits.maxStates() || context.isMemoryExhausted(key);
     }
 
     /** Visits all slots, so it runs at most a hundred times a second. */

@@ -68,7 +68,7 @@ final class ShareSlot {
         this.commit = commit;
         this.key = key;
         this.changed = () -> touch.accept(key);
-        context.stateBytes += EMPTY_BYTES;
+        context.account(key, EMPTY_BYTES);
     }
 
     void add(ShareRequest<?> request) {
@@ -201,28 +201,37 @@ final class ShareSlot {
             return current.deadlineMillis();
         }
         load = null;
-        if (context.isMemoryExhausted()) {
+        if (context.isMemoryExhausted(key)) {
             // Many take-overs can be admitted before the first state takes its memory.
             throw Refusals.noMemory();
         }
         if (loaded.state().readPosition().isPresent()
                 || !waiters.isEmpty()
+                || arrived.stream().anyMatch(ShareRequest.Cancel.class::isInstance)
                 || arrived.stream().anyMatch(ShareRequest.Acquire.class::isInstance)) {
             owned = new OwnedState(context, commit, key, loaded, leaderEpoch, changed);
         } else {
             while (!arrived.isEmpty()) {
-                answerWithoutState(arrived.remove(), loaded);
+                answerWithoutState(arrived.remove(), loaded, positions);
             }
         }
         return Long.MAX_VALUE;
     }
 
-    /** Only a worker that wants records starts a group in a partition. */
-    private void answerWithoutState(ShareRequest<?> request, StateLoad.Loaded loaded) {
+    /** Only a worker that wants records, or a cancellation, starts a group in a partition. */
+    private void answerWithoutState(ShareRequest<?> request, StateLoad.Loaded loaded, PartitionPositions positions) {
         if (request instanceof ShareRequest.Acknowledge acknowledge) {
             acknowledge.complete(Collections.nCopies(acknowledge.acknowledgements.size(), AckResult.LOCK_LOST));
         } else if (request instanceof ShareRequest.ReleaseMember release) {
             release.complete(false);
+        } else if (request instanceof ShareRequest.ListScheduled list) {
+            new ScheduledListing(
+                            context,
+                            list,
+                            positions,
+                            loaded.state().settings(),
+                            offset -> Math.max(offset, loaded.startOffset()))
+                    .start();
         } else if (request instanceof ShareRequest.Figures figures) {
             long start = loaded.startOffset();
             ShareSettings settings = loaded.state().settings();
@@ -260,7 +269,7 @@ final class ShareSlot {
         if (commits != null) {
             commits.close();
         }
-        context.stateBytes -= EMPTY_BYTES;
+        context.account(key, -EMPTY_BYTES);
         List.copyOf(open).forEach(request -> request.fail(cause));
         waiters.wakeAll();
         discardState();

@@ -23,7 +23,7 @@ final class ShareThreads {
     ShareThreads(Consumer<Throwable> onFatal) {
         this.onFatal = onFatal;
         AtomicInteger next = new AtomicInteger();
-        // The queue holds at most two jobs for each loaded state, and one for each admitted request.
+        // The queue holds at most three jobs for each loaded state, and one for each admitted request.
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
                 READERS,
                 READERS,

@@ -30,6 +30,10 @@ final class Span {
         return end;
     }
 
+    List<Piece> pieces() {
+        return pieces;
+    }
+
     long bytes() {
         return bytes;
     }

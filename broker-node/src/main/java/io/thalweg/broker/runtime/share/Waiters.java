@@ -76,6 +76,10 @@ final class Waiters {
         }
     }
 
+    int size() {
+        return line.size();
+    }
+
     boolean isEmpty() {
         return line.isEmpty();
     }

@@ -9,6 +9,7 @@ import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ final class ShareTable {
     private final List<Row> rows = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private Map<TopicId, Integer> partitionCounts = Map.of();
+    private final Map<GroupId, Long> pageBytesByGroup = new HashMap<>();
     private long lastEpoch;
     private int stateCount;
     private long pageBytes;
@@ -176,6 +178,10 @@ final class ShareTable {
         return pageBytes;
     }
 
+    long pageBytes(GroupId group) {
+        return pageBytesByGroup.getOrDefault(group, 0L);
+    }
+
     boolean hasRoomForStates(long count) {
         return stateCount + count <= limits.maxPartitions();
     }
@@ -227,7 +233,10 @@ final class ShareTable {
     void putPage(StoredState state, long number, byte[] content) {
         byte[] former = content.length == 0 ? state.pages.remove(number) : state.pages.put(number, content);
         if (!Arrays.equals(former == null ? NO_PAGE : former, content)) {
-            pageBytes += state.sizeOf(content) - state.sizeOf(former);
+            long growth = state.sizeOf(content) - state.sizeOf(former);
+            pageBytes += growth;
+            pageBytesByGroup.merge(state.group, growth, Long::sum);
+            pageBytesByGroup.remove(state.group, 0L);
             rows.add(ShareRows.page(state.key, number, content));
         }
     }

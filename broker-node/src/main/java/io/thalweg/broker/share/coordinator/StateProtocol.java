@@ -1,5 +1,6 @@
 package io.thalweg.broker.share.coordinator;
 
+import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.share.PartitionLimits;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
@@ -15,12 +16,13 @@ import java.util.TreeMap;
 /**
  * The rules by which partition leaders take over and write states.
  *
- * <p>When the pages reach their limit, each owner is told to keep only a few records unfinished. Writes in flight can
- * exceed the limit. At twice the limit, an owner that still adds more records is fenced, and learns of the limit with
- * its next take-over. A write that does not advance the read position is never refused for its size.
+ * <p>When the pages reach their limit, the owners of large groups are told to keep only a few records unfinished.
+ * Writes in flight can exceed the limit. At twice the limit, such an owner that still adds more records is fenced, and
+ * learns of the limit with its next take-over. A write that does not advance the read position is never refused for its
+ * size.
  */
 final class StateProtocol {
-    /** A shard may have this many bytes of pages even if the memory for queues is full. */
+    /** A group may have this many bytes of pages even if the memory for queues is full. */
     private static final int MIN_PAGE_BYTES = 64 << 10;
 
     /** The rows of a larger call may be split into several batches. */
@@ -63,7 +65,7 @@ final class StateProtocol {
                 head.hasPosition() ? OptionalLong.of(head.readPosition()) : OptionalLong.empty(),
                 new TreeMap<>(state.pages),
                 group.settings(),
-                isFull());
+                isFull(group.id));
     }
 
     List<ShareWriteResult> write(List<ShareWrite> writes) {
@@ -108,7 +110,7 @@ final class StateProtocol {
         } else {
             state.head = state.head.after(write);
         }
-        return new ShareWriteResult.Stored(group.settings(), isFull());
+        return new ShareWriteResult.Stored(group.settings(), isFull(group.id));
     }
 
     private boolean isStale(ShareWrite write, StateHead head) {
@@ -120,13 +122,19 @@ final class StateProtocol {
 
     private boolean overfills(ShareWrite write, StoredState state) {
         return table.pageBytes() >= 2 * table.limits.maxPageBytes()
+                && isFull(state.group)
                 && write.readPosition() > state.head.readPosition()
                 && write.unfinished() > PartitionLimits.DEFAULT.maxUnfinishedWhenFull()
                 && state.growth(write.pages()) > 0;
     }
 
-    private boolean isFull() {
-        return table.pageBytes() >= table.limits.maxPageBytes()
-                || (table.pageBytes() >= MIN_PAGE_BYTES && table.budget.isFull());
+    private boolean isFull(GroupId group) {
+        long bytes = table.pageBytes(group);
+        return exceeds(bytes, table.limits.maxPageBytes()) || (table.budget.isFull() && bytes >= MIN_PAGE_BYTES);
+    }
+
+    /** Beyond the limit, a group may still have an eighth of what is left of three times the limit. */
+    private boolean exceeds(long groupBytes, long limit) {
+        return table.pageBytes() >= limit && groupBytes >= (3 * limit - table.pageBytes()) / 8;
     }
 }

@@ -74,7 +74,7 @@ final class LeaderBoundsTest {
         assertThat(rig.figures().stalled()).isTrue();
         GroupId other = new GroupId("other");
         rig.create(other);
-        assertThat(rig.await(rig.ask(key(other, 0), 100)).parts()).hasSize(100);
+        assertThat(rig.await(rig.ask(key(other, 0), 1_000)).parts()).hasSize(1_000);
     }
 
     @Test

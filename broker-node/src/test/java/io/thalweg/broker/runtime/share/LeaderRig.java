@@ -6,10 +6,12 @@ import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.PlainRecord;
 import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.runtime.access.Subscription;
 import io.thalweg.broker.runtime.group.GroupCoordinators;
 import io.thalweg.broker.runtime.loop.LoopClock;
 import io.thalweg.broker.share.AckResult;
 import io.thalweg.broker.share.Acknowledgement;
+import io.thalweg.broker.share.IndexSpace;
 import io.thalweg.broker.share.LockClaim;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
@@ -30,6 +32,7 @@ import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.RestartKind;
 import io.thalweg.metadata.model.TopicId;
 import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -44,6 +47,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +61,7 @@ final class LeaderRig {
     static final int COORDINATOR_PARTITIONS = 2;
     static final long HOUR = 3_600_000;
 
-    private static final ClusterImage IMAGE = image();
+    private static final ClusterImage IMAGE = image(FeatureLevel.SUPPORTED);
 
     final MemoryPartition log = new MemoryPartition();
     final ScriptedCoordinator coordinator = new ScriptedCoordinator();
@@ -68,12 +73,14 @@ final class LeaderRig {
             records -> CompletableFuture.completedFuture(null);
 
     boolean diskHangs;
+    boolean indexDiskFull;
     long wallMillis = 1_790_000_000_000L;
     int turns;
     ShareLeaders leaders;
 
     private final LeaderLimits limits;
     private ShareLoop loop;
+    private ClusterImage image = IMAGE;
 
     /** Negative, as {@code System.nanoTime} may be. */
     private long millis = -7_000_300;
@@ -96,7 +103,40 @@ final class LeaderRig {
         DeadLetterWriter writer =
                 (topic, records) -> deadLetterTopic.apply(records).thenRun(() -> deadLetters.addAll(records));
         return new ShareLeaderPorts(
-                log, coordinator, writer, () -> IMAGE, new LoopClock(() -> wallMillis, () -> millis * 1_000_000));
+                log,
+                coordinator,
+                writer,
+                () -> image,
+                new LoopClock(() -> wallMillis, () -> millis * 1_000_000),
+                new IndexSpace.Segments() {
+                    @Override
+                    public @Nullable LongBuffer push() {
+                        return indexDiskFull ? null : new IndexSpace.HeapSegments().push();
+                    }
+
+                    @Override
+                    public void pop() {}
+                });
+    }
+
+    LeaderRig atFeatureLevel(int level) {
+        image = image(level);
+        return this;
+    }
+
+    void setRetention(long millis) {
+        long version = Objects.requireNonNull(image.topic(TOPIC)).version();
+        change(new Command.AlterTopic(
+                TOPIC,
+                version,
+                Map.of("retention.ms", Long.toString(millis)),
+                Set.of(),
+                COORDINATOR_PARTITIONS,
+                List.of()));
+    }
+
+    private void change(Command command) {
+        image = apply(image, command);
     }
 
     static ShareKey key(GroupId group, int partition) {
@@ -187,6 +227,26 @@ final class LeaderRig {
                 .build());
     }
 
+    /** Appends records whose keys and delays are functions of their offsets. */
+    void schedule(int records, LongFunction<String> key, LongUnaryOperator delayMillis) {
+        long end = log.logEnd + records;
+        while (log.logEnd < end) {
+            BatchBuilder batch = new BatchBuilder(MemoryPartition.SEED);
+            for (long offset = log.logEnd; offset < Math.min(end, log.logEnd + 500); offset++) {
+                batch.add(utf8(key.apply(offset)), new byte[1], wallMillis + delayMillis.applyAsLong(offset));
+            }
+            append(batch.build());
+        }
+    }
+
+    /** Receives as a worker does that waits, so that the leader has read whatever it needs. */
+    Acquired poll(int maxRecords) {
+        Subscription waiter = leaders.awaitAvailable(KEY, maxRecords, () -> {});
+        run();
+        waiter.close();
+        return receive(maxRecords);
+    }
+
     RecordBatch append(RecordBatch batch) {
         return log.add(batch, wallMillis);
     }
@@ -260,7 +320,7 @@ final class LeaderRig {
                 : StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();
     }
 
-    private static ClusterImage image() {
+    private static ClusterImage image(int featureLevel) {
         BrokerId broker = new BrokerId(1);
         ClusterImage image = apply(
                 ClusterImage.empty(new UUID(1, 1)),
@@ -274,7 +334,7 @@ final class LeaderRig {
                         BrokerEpoch.NONE,
                         0,
                         List.of(),
-                        FeatureLevel.SUPPORTED)));
+                        featureLevel)));
         image = apply(
                 image,
                 new Command.ActivateBroker(

@@ -7,8 +7,8 @@ import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.runtime.access.AppendListener;
 import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.broker.runtime.access.CommittedBatches;
+import io.thalweg.broker.runtime.access.FakePartitionAccess;
 import io.thalweg.broker.runtime.access.Outcome;
-import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.runtime.access.Refusal;
@@ -30,7 +30,7 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** One log in memory, which stands for every partition. */
-final class MemoryPartition implements PartitionAccess {
+final class MemoryPartition extends FakePartitionAccess {
     static final BatchSeed SEED = new BatchSeed(1, 2, 0);
 
     /** By last offset. */
@@ -80,12 +80,6 @@ final class MemoryPartition implements PartitionAccess {
 
     private long highWatermark() {
         return logEnd - uncommitted;
-    }
-
-    @Override
-    public Outcome<CommittedBatches> read(
-            PartitionId partition, long offset, OptionalLong epoch, int maxBytes, IntFunction<ByteBuffer> memory) {
-        return read(partition, offset, epoch, maxBytes, memory, ReadMode.COMMITTED);
     }
 
     @Override

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.thalweg.broker.share.AckResult;
 import io.thalweg.broker.share.Acknowledgement;
 import io.thalweg.broker.share.LockClaim;
+import io.thalweg.broker.share.ShareDiagnosis;
 import io.thalweg.broker.share.ShareFigures;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,9 @@ final class ShareFiguresTest {
         rig.ack(acquired, ACCEPT, 0, 2);
         rig.ack(acquired, RELEASE, 1);
 
-        assertThat(rig.figures()).isEqualTo(new ShareFigures(1, 18, 1, 1, 7_000, 0, 0, 0, false));
+        assertThat(rig.figures())
+                .isEqualTo(new ShareFigures(1, 18, 1, 1, 7_000, 0, 0, 0, false)
+                        .with(new ShareDiagnosis(1, "", rig.wallMillis, 0, "", 0)));
         assertThat(rig.snapshot().totals()).isEqualTo(new ShareSnapshot.Totals(4, 2, 1, 0, 0, 0, 0, 0, 0));
     }
 

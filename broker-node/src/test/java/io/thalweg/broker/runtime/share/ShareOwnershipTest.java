@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ShareOwnershipTest {
     @Test
     void shouldAnswerAnAcknowledgementOnlyWhenItIsStored() {
-        LeaderRig rig = new LeaderRig();
+        LeaderRig rig = new LeaderRig().atFeatureLevel(3);
         rig.produce("a", "b");
         Acquired acquired = rig.receive(2);
         rig.coordinator.holding = true;
@@ -46,8 +46,8 @@ final class ShareOwnershipTest {
     }
 
     @Test
-    void shouldDeliverWithoutAWriteUnlessOrdered() {
-        LeaderRig unordered = new LeaderRig();
+    void shouldDeliverWithoutAWriteUnlessOrderedBelowLevel4() {
+        LeaderRig unordered = new LeaderRig().atFeatureLevel(3);
         LeaderRig ordered = new LeaderRig(ORDER, "key");
         for (LeaderRig rig : List.of(unordered, ordered)) {
             rig.receive(1);
@@ -401,7 +401,7 @@ final class ShareOwnershipTest {
 
     @Test
     void shouldNotMakeARequestWaitForTheChecksOfLaterOnes() {
-        LeaderRig rig = new LeaderRig();
+        LeaderRig rig = new LeaderRig().atFeatureLevel(3);
         rig.produce("a", "b", "c");
         rig.receive(1);
         rig.advance(ShareSlot.PAUSE_MILLIS);

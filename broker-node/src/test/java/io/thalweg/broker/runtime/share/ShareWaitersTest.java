@@ -1,5 +1,6 @@
 package io.thalweg.broker.runtime.share;
 
+import io.thalweg.broker.share.ShareOutcome;
 import static io.thalweg.broker.runtime.share.LeaderRig.GROUP;
 import static io.thalweg.broker.runtime.share.LeaderRig.HOUR;
 import static io.thalweg.broker.runtime.share.LeaderRig.KEY;
@@ -182,9 +183,10 @@ final class ShareWaitersTest {
 
     @Test
     void shouldNotWakeAnyoneForRecordsThatCannotBeReadYet() {
+        
         LeaderRig rig = new LeaderRig();
         rig.produce(3, 1, 1);
-        rig.ack(rig.receive(3), ACCEPT, 0, 1);
+        Acquired acquired = rig.receive(3); rig.ack(acquired, ACCEPT, 0, 1); rig.ack(acquired, ShareOutcome.UNLOCK, 2);
         rig.failOver();
         rig.log.uncommitted = 2;
         assertThat(rig.receive(1).parts()).isEmpty();

@@ -227,6 +227,17 @@ final class StateProtocolTest {
     }
 
     @Test
+    void shouldNotReportAFullShardToAGroupWithASmallState() {
+        var other = new ShareKey(new GroupId("other"), JOBS_0);
+        stored.create(other.group(), Map.of());
+
+        assertThat(isFull(writeOf(stored.takeOver(3), 1, 1_000, Map.of(0L, new byte[2 * LIMIT_BYTES]))))
+                .isTrue();
+
+        assertThat(stored.commit(stored.shard.takeOver(other, 3)).shardFull()).isFalse();
+    }
+
+    @Test
     void shouldLimitThePartitionsThatGroupsRead() {
         Map<PartitionId, Long> offsets = new HashMap<>();
         IntStream.rangeClosed(1, 20).forEach(index -> offsets.put(new PartitionId(JOBS.id(), index), 0L));

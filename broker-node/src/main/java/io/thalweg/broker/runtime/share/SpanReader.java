@@ -1,0 +1,31 @@
+package io.thalweg.broker.runtime.share;
+
+import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.runtime.access.CommittedBatches;
+import io.thalweg.broker.runtime.access.Outcome;
+import io.thalweg.broker.runtime.access.PartitionAccess;
+import io.thalweg.broker.runtime.access.ReadMode;
+import io.thalweg.broker.runtime.access.Refusal;
+import io.thalweg.metadata.model.PartitionId;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+
+/** Reads the log of a partition in one leader epoch. Runs on reader threads. */
+record SpanReader(PartitionAccess partitions, PartitionId partition, long leaderEpoch) {
+    /** Empty if the offset cannot be read yet, or if the log start has passed it. */
+    Optional<Span> read(long offset, int maxBytes, ReadMode mode, Predicate<RecordBatch> unpack) {
+        Outcome<CommittedBatches> outcome =
+                partitions.read(partition, offset, OptionalLong.empty(), maxBytes, ByteBuffer::allocate, mode);
+        if (outcome instanceof Outcome.Refused<CommittedBatches> refused
+                && (refused.refusal() instanceof Refusal.OffsetOutOfRange
+                        || refused.refusal() instanceof Refusal.OffsetNotYetAvailable)) {
+            return Optional.empty();
+        }
+        CommittedBatches read = outcome.orElseThrow(Refusals::of);
+        return read.nextOffset() <= offset || read.leaderEpoch() != leaderEpoch
+                ? Optional.empty()
+                : Optional.of(SpanBuilder.build(offset, read, unpack));
+    }
+}

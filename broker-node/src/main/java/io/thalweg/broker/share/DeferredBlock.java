@@ -1,0 +1,224 @@
+package io.thalweg.broker.share;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.BitSet;
+
+/**
+ * The deferred records among 4,096 consecutive offsets: a stored bitmap, and index entries that are rebuilt from the
+ * log. Block {@code n} is stored as page {@code 2^62 + n}:
+ *
+ * <pre>
+ * page = version (1 byte), flags (1), earliest due time, latest due time, longest delay (varints),
+ *        if BITMAP: one bit per offset; otherwise pairs of gap and length (varints)
+ * </pre>
+ */
+final class DeferredBlock {
+    static final int OFFSETS = 4_096;
+
+    /** The fields of an index entry. The last three exist only with order by key. */
+    enum Field {
+        DUE(0),
+        DELAY(1),
+        KEY(2),
+        /** The offset of the previous deferred record of the key, or {@link KeyTails#ABSENT}. */
+        PREVIOUS(3),
+        NEXT(4);
+
+        private final int column;
+
+        Field(int column) {
+            this.column = column;
+        }
+    }
+
+    /** The due time shares its field with the position in the block. This is in the year 73,000. */
+    private static final long MAX_DUE_MILLIS = Long.MAX_VALUE / OFFSETS;
+
+    private static final long FIRST_PAGE = 1L << 62;
+    private static final int VERSION = 1;
+    private static final int KEYED = 1;
+    private static final int BITMAP = 2;
+
+    final long base;
+    final BitSet bits = new BitSet();
+
+    /** No record that is the first deferred one of its key is due earlier. */
+    long earliestMillis = Long.MAX_VALUE;
+
+    /** No such record has a longer delay. */
+    long longestDelayMillis;
+
+    long latestMillis;
+    /** Whether a record is ordered by its key. */
+    boolean keyed;
+
+    boolean changed;
+
+    private final IndexSpace.Longs index;
+    private final boolean ordered;
+    private final int width;
+    private int indexedBelow;
+
+    DeferredBlock(long base, IndexSpace space, boolean ordered) {
+        this.base = base;
+        this.ordered = ordered;
+        index = space.newList();
+        width = ordered ? 5 : 2;
+    }
+
+    static long baseOf(long offset) {
+        return offset - offset % OFFSETS;
+    }
+
+    static long pageOf(long offset) {
+        return FIRST_PAGE + offset / OFFSETS;
+    }
+
+    static boolean isPage(long page) {
+        return page >= FIRST_PAGE && page <= pageOf(Long.MAX_VALUE);
+    }
+
+    static long baseOfPage(long page) {
+        return (page - FIRST_PAGE) * OFFSETS;
+    }
+
+    /** Returns the first deferred offset at or after this one; {@code Long.MAX_VALUE} if there is none. */
+    long next(long offset) {
+        int position = bits.nextSetBit((int) Math.max(0, Math.min(OFFSETS, offset - base)));
+        return position < 0 ? Long.MAX_VALUE : base + position;
+    }
+
+    long nextUnindexed() {
+        return next(base + indexedBelow);
+    }
+
+    boolean isIndexed() {
+        return bits.length() <= indexedBelow;
+    }
+
+    boolean hasEntry(long offset) {
+        return offset - base < indexedBelow;
+    }
+
+    /** Entries are in offset order, and stay when their records leave. */
+    int entries() {
+        return index.size() / width;
+    }
+
+    void addEntry(DueRecord record, long keyHash, long previous) {
+        int position = (int) (record.offset() - base);
+        index.add(Math.min(record.dueMillis(), MAX_DUE_MILLIS) * OFFSETS + position);
+        index.add(record.delayMillis());
+        if (ordered) {
+            index.add(keyHash);
+            index.add(previous);
+            index.add(KeyTails.ABSENT);
+        }
+        indexedBelow = position + 1;
+    }
+
+    long get(int entry, Field field) {
+        return index.get(entry * width + field.column);
+    }
+
+    void set(int entry, Field field, long value) {
+        index.set(entry * width + field.column, value);
+    }
+
+    long offsetAt(int entry) {
+        return base + get(entry, Field.DUE) % OFFSETS;
+    }
+
+    /** Whether the record is still deferred, and no earlier record of its key is. */
+    boolean isFirstOfKey(int entry) {
+        return bits.get((int) (offsetAt(entry) - base)) && (!keyed || get(entry, Field.PREVIOUS) == KeyTails.ABSENT);
+    }
+
+    DueRecord recordAt(int entry) {
+        return new DueRecord(
+                offsetAt(entry),
+                keyed ? get(entry, Field.KEY) : KeyHash.NONE,
+                get(entry, Field.DUE) / OFFSETS,
+                get(entry, Field.DELAY));
+    }
+
+    int entryOf(long offset) {
+        int low = 0;
+        int high = (int) Math.min(entries() - 1, offset - base);
+        if (offsetAt(high) == offset) {
+            return high;
+        }
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (offsetAt(middle) < offset) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    void dropIndex() {
+        index.clear();
+        indexedBelow = 0;
+    }
+
+    byte[] encode() {
+        ByteArrayOutputStream runs = new ByteArrayOutputStream();
+        byte[] bitmap = bits.toByteArray();
+        int end = 0;
+        while (end < bits.length() && runs.size() < bitmap.length) {
+            int first = bits.nextSetBit(end);
+            SharePages.writeVarint(runs, first - end);
+            end = bits.nextClearBit(first);
+            SharePages.writeVarint(runs, end - first);
+        }
+        boolean asBitmap = runs.size() >= bitmap.length;
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        out.write(VERSION);
+        out.write((keyed ? KEYED : 0) | (asBitmap ? BITMAP : 0));
+        SharePages.writeVarint(out, earliestMillis);
+        SharePages.writeVarint(out, latestMillis);
+        SharePages.writeVarint(out, longestDelayMillis);
+        out.writeBytes(asBitmap ? bitmap : runs.toByteArray());
+        return out.toByteArray();
+    }
+
+    void decode(byte[] page, long readPosition) {
+        ByteBuffer in = ByteBuffer.wrap(page);
+        try {
+            SharePages.require(in.get() == VERSION, "its format is unknown");
+            int flags = in.get();
+            SharePages.require((flags & ~(KEYED | BITMAP)) == 0, "a flag is unknown");
+            keyed = ordered && (flags & KEYED) != 0;
+            earliestMillis = SharePages.readVarint(in);
+            latestMillis = SharePages.readVarint(in);
+            longestDelayMillis = SharePages.readVarint(in);
+            if (!ordered && (flags & KEYED) != 0) {
+                // The state was copied to a group without order, and the bound omits records that waited for a key.
+                earliestMillis = 0;
+            }
+            if ((flags & BITMAP) != 0) {
+                bits.or(BitSet.valueOf(in));
+            } else {
+                decodeRuns(in);
+            }
+        } catch (BufferUnderflowException e) {
+            throw SharePages.unreadable("it is truncated");
+        }
+        SharePages.require(
+                !bits.isEmpty() && bits.length() <= Math.min(OFFSETS, readPosition - base), "a range is out of place");
+    }
+
+    private void decodeRuns(ByteBuffer in) {
+        while (in.hasRemaining()) {
+            long first = (long) bits.length() + SharePages.readInt(in);
+            long end = first + SharePages.readInt(in);
+            SharePages.require(end <= OFFSETS, "a range is out of place");
+            bits.set((int) first, (int) end);
+        }
+    }
+}

@@ -1,0 +1,370 @@
+package io.thalweg.broker.share;
+
+import io.thalweg.broker.share.DeferredBlock.Field;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The unfinished records that were never delivered, and wait for their time or for a deferred record of their key.
+ * Their keys and times are in the log, so the state has only one bit for each.
+ *
+ * <p>The index links the deferred records of each key in offset order. Blocks with keys are therefore indexed in offset
+ * order, and all of them before a record is added. Any other block is indexed only when one of its records is due.
+ */
+final class DeferredRecords {
+    private static final int BYTES_PER_BLOCK = 1_200;
+    private static final int BYTES_PER_BUCKET = 150;
+
+    /** A removal from more blocks discards the index, instead of holding up the thread to update it. */
+    private static final int MAX_UNLINKED_BLOCKS = 64;
+
+    private final IndexSpace space;
+    private final boolean ordered;
+    private final KeyTails tails;
+    private final NavigableMap<Long, DeferredBlock> blocks = new TreeMap<>();
+    private final NavigableMap<Long, DeferredBlock> unindexedKeyed = new TreeMap<>();
+    private final NavigableSet<DeferredBlock> byDue =
+            new TreeSet<>(Comparator.<DeferredBlock>comparingLong(block -> block.earliestMillis)
+                    .thenComparingLong(block -> block.base));
+    private final Set<Long> changedBases = new TreeSet<>();
+
+    /** Saves a search for consecutive offsets. */
+    private @Nullable DeferredBlock recent;
+
+    private long records;
+    /** An upper bound for all blocks. */
+    private long longestDelayMillis;
+
+    DeferredRecords(ShareState state, IndexSpace space) {
+        this.space = space;
+        ordered = state.settings().orderedByKey();
+        tails = new KeyTails(space);
+        for (Map.Entry<Long, byte[]> page : state.pages().entrySet()) {
+            if (DeferredBlock.isPage(page.getKey())) {
+                DeferredBlock block = new DeferredBlock(DeferredBlock.baseOfPage(page.getKey()), space, ordered);
+                block.decode(page.getValue(), state.readPosition().orElse(0));
+                blocks.put(block.base, block);
+                byDue.add(block);
+                track(block);
+                records += block.bits.cardinality();
+                longestDelayMillis = Math.max(longestDelayMillis, block.longestDelayMillis);
+            }
+        }
+    }
+
+    long records() {
+        return records;
+    }
+
+    int blocks() {
+        return blocks.size();
+    }
+
+    long estimatedBytes() {
+        return (long) blocks.size() * BYTES_PER_BLOCK + (long) tails.buckets() * BYTES_PER_BUCKET;
+    }
+
+    /** Returns the first deferred offset at or after this one; {@code Long.MAX_VALUE} if there is none. */
+    long next(long offset) {
+        if (records > 0) {
+            for (DeferredBlock block :
+                    blocks.tailMap(DeferredBlock.baseOf(offset), true).values()) {
+                long next = block.next(offset);
+                if (next != Long.MAX_VALUE) {
+                    return next;
+                }
+            }
+        }
+        return Long.MAX_VALUE;
+    }
+
+    /** Counts a block in which only some records are due as if none were. */
+    long notDueAt(long millis) {
+        return blocks.values().stream()
+                .filter(block -> Math.max(block.earliestMillis, block.latestMillis) > millis)
+                .mapToLong(block -> block.bits.cardinality())
+                .sum();
+    }
+
+    long earliestMillis() {
+        return byDue.isEmpty() ? Long.MAX_VALUE : byDue.first().earliestMillis;
+    }
+
+    long longestDelayMillis() {
+        return blocks.values().stream()
+                .mapToLong(block -> block.longestDelayMillis)
+                .max()
+                .orElse(0);
+    }
+
+    @Nullable
+    DeferredBlock firstDueBy(long millis) {
+        return earliestMillis() <= millis ? byDue.first() : null;
+    }
+
+    @Nullable
+    DeferredBlock firstDelayedBeyond(long millis) {
+        if (longestDelayMillis > millis) {
+            for (DeferredBlock block : blocks.values()) {
+                if (block.longestDelayMillis > millis) {
+                    return block;
+                }
+            }
+            longestDelayMillis = millis;
+        }
+        return null;
+    }
+
+    @Nullable
+    DeferredBlock firstWithUnknownKeys() {
+        return unindexedKeyed.isEmpty() ? null : unindexedKeyed.firstEntry().getValue();
+    }
+
+    /** Only valid if all keys are known. */
+    boolean hasKey(long keyHash) {
+        return keyHash != KeyHash.NONE && tails.contains(keyHash);
+    }
+
+    /**
+     * Adds a record above all others, while all keys are known.
+     *
+     * @param soon whether the record will soon be due, so that it should not have to be read again
+     */
+    void add(DueRecord record, boolean soon) {
+        DeferredBlock block = blockAt(record.offset());
+        boolean indexed = block.isIndexed();
+        mark(block, record);
+        if (indexed && (soon || block.keyed || block.entries() > 0) && space.reserve()) {
+            addEntry(block, record);
+        } else {
+            include(block, record);
+            track(block);
+        }
+    }
+
+    /** Adds a record at any offset, after {@link #dropIndex}. */
+    void addUnindexed(DueRecord record) {
+        DeferredBlock block = blockAt(record.offset());
+        mark(block, record);
+        include(block, record);
+        track(block);
+    }
+
+    private DeferredBlock blockAt(long offset) {
+        long base = DeferredBlock.baseOf(offset);
+        DeferredBlock block = recent != null && recent.base == base ? recent : blocks.get(base);
+        if (block == null) {
+            block = new DeferredBlock(base, space, ordered);
+            blocks.put(base, block);
+            byDue.add(block);
+        }
+        recent = block;
+        return block;
+    }
+
+    private void mark(DeferredBlock block, DueRecord record) {
+        block.bits.set((int) (record.offset() - block.base));
+        block.keyed |= record.keyHash() != KeyHash.NONE;
+        block.latestMillis = Math.max(block.latestMillis, record.dueMillis());
+        records++;
+        changed(block);
+    }
+
+    private void addEntry(DeferredBlock block, DueRecord record) {
+        long keyHash = block.keyed ? record.keyHash() : KeyHash.NONE;
+        long previous = keyHash == KeyHash.NONE ? KeyTails.ABSENT : tails.put(keyHash, record.offset());
+        block.addEntry(record, keyHash, previous);
+        if (previous == KeyTails.ABSENT) {
+            include(block, record);
+        } else {
+            link(previous, Field.NEXT, record.offset());
+        }
+    }
+
+    private void link(long offset, Field field, long neighbor) {
+        DeferredBlock block = blockAt(offset);
+        int entry = block.entryOf(offset);
+        block.set(entry, field, neighbor);
+        if (field == Field.PREVIOUS && neighbor == KeyTails.ABSENT) {
+            include(block, block.recordAt(entry));
+        }
+    }
+
+    /** Widens the bounds of a block. The highest time is kept for a block in which all records wait for their keys. */
+    private void include(DeferredBlock block, DueRecord record) {
+        long dueMillis = Math.min(record.dueMillis(), Long.MAX_VALUE - 1);
+        setBounds(
+                block,
+                Math.min(block.earliestMillis, dueMillis),
+                Math.max(block.longestDelayMillis, record.delayMillis()));
+    }
+
+    private void setBounds(DeferredBlock block, long earliestMillis, long delayMillis) {
+        if (earliestMillis != block.earliestMillis) {
+            byDue.remove(block);
+            block.earliestMillis = earliestMillis;
+            byDue.add(block);
+            changed(block);
+        }
+        if (delayMillis != block.longestDelayMillis) {
+            block.longestDelayMillis = delayMillis;
+            longestDelayMillis = Math.max(longestDelayMillis, delayMillis);
+            changed(block);
+        }
+    }
+
+    private void track(DeferredBlock block) {
+        if (block.keyed && !block.isIndexed()) {
+            unindexedKeyed.put(block.base, block);
+        } else {
+            unindexedKeyed.remove(block.base);
+        }
+    }
+
+    /** See {@link Schedule#index}. */
+    boolean index(long first, long end, List<DueRecord> found) {
+        int position = 0;
+        for (DeferredBlock block : blocksOf(first, end - 1)) {
+            if (block.nextUnindexed() < first || (block.keyed && unindexedKeyed.lowerKey(block.base) != null)) {
+                continue;
+            }
+            for (long offset = block.nextUnindexed(); offset < end; offset = block.nextUnindexed()) {
+                while (position < found.size() && found.get(position).offset() < offset) {
+                    position++;
+                }
+                if (position == found.size() || found.get(position).offset() > offset) {
+                    remove(block, offset);
+                } else if (space.reserve()) {
+                    addEntry(block, found.get(position));
+                } else {
+                    return false;
+                }
+            }
+            track(block);
+        }
+        return true;
+    }
+
+    private List<DeferredBlock> blocksOf(long first, long last) {
+        return first > last
+                ? List.of()
+                : List.copyOf(blocks.subMap(DeferredBlock.baseOf(first), true, last, true)
+                        .values());
+    }
+
+    /** Removes matching records from an indexed block, each key's in offset order, and makes its bounds exact. */
+    List<DueRecord> take(DeferredBlock block, Predicate<DueRecord> matches, int maxRecords) {
+        List<DueRecord> taken = new ArrayList<>();
+        long earliestMillis = Long.MAX_VALUE;
+        long delayMillis = 0;
+        for (int entry = 0; entry < block.entries(); entry++) {
+            if (block.isFirstOfKey(entry)) {
+                DueRecord record = block.recordAt(entry);
+                if (taken.size() < maxRecords && matches.test(record)) {
+                    taken.add(record);
+                    remove(block, record.offset());
+                } else {
+                    earliestMillis = Math.min(earliestMillis, record.dueMillis());
+                    delayMillis = Math.max(delayMillis, record.delayMillis());
+                }
+            }
+        }
+        if (!block.bits.isEmpty()) {
+            setBounds(block, earliestMillis, delayMillis);
+        }
+        return taken;
+    }
+
+    /** Removes the records from {@code first} to {@code last}, and returns their number. */
+    long remove(long first, long last) {
+        long before = records;
+        List<DeferredBlock> affected = blocksOf(first, last);
+        if (affected.size() > MAX_UNLINKED_BLOCKS) {
+            dropIndex();
+        }
+        for (DeferredBlock block : affected) {
+            for (long offset = block.next(first); offset <= last; offset = block.next(offset + 1)) {
+                remove(block, offset);
+            }
+            track(block);
+            if (block.isIndexed()) {
+                take(block, record -> false, 0);
+            }
+        }
+        return before - records;
+    }
+
+    private void remove(DeferredBlock block, long offset) {
+        if (block.keyed && block.hasEntry(offset)) {
+            unlink(block, block.entryOf(offset));
+        }
+        block.bits.clear((int) (offset - block.base));
+        changed(block);
+        if (block.bits.isEmpty()) {
+            block.dropIndex();
+            blocks.remove(block.base);
+            byDue.remove(block);
+            recent = null;
+        }
+        if (--records == 0) {
+            tails.clear();
+        }
+    }
+
+    private void unlink(DeferredBlock block, int entry) {
+        long keyHash = block.get(entry, Field.KEY);
+        long previous = block.get(entry, Field.PREVIOUS);
+        long next = block.get(entry, Field.NEXT);
+        if (previous != KeyTails.ABSENT) {
+            link(previous, Field.NEXT, next);
+        }
+        if (next != KeyTails.ABSENT) {
+            link(next, Field.PREVIOUS, previous);
+        } else if (previous != KeyTails.ABSENT) {
+            tails.put(keyHash, previous);
+        } else if (keyHash != KeyHash.NONE) {
+            tails.remove(keyHash);
+        }
+    }
+
+    void dropIndex() {
+        tails.clear();
+        for (DeferredBlock block : blocks.values()) {
+            block.dropIndex();
+            track(block);
+        }
+    }
+
+    private void changed(DeferredBlock block) {
+        if (!block.changed) {
+            block.changed = true;
+            changedBases.add(block.base);
+        }
+    }
+
+    boolean hasChangedPages() {
+        return !changedBases.isEmpty();
+    }
+
+    /** Passes on the pages that have changed since the last call. An empty array deletes a page. */
+    void takeChangedPages(BiConsumer<Long, byte[]> pages) {
+        for (long base : changedBases) {
+            DeferredBlock block = blocks.get(base);
+            if (block != null) {
+                block.changed = false;
+            }
+            pages.accept(DeferredBlock.pageOf(base), block == null ? new byte[0] : block.encode());
+        }
+        changedBases.clear();
+    }
+}

@@ -1,0 +1,219 @@
+package io.thalweg.broker.share;
+
+import io.thalweg.broker.share.UnfinishedRange.State;
+import java.util.List;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which records of a {@link SharePartition} are deferred, and when they become ranges again. For each key, all
+ * ranges precede all deferred records, so a range never depends on the index.
+ *
+ * <p>The leader calls {@link SharePartition#promote} before it reads or delivers. While {@link #offsetToIndex} returns
+ * an offset, it reads the log there and calls {@link #index}.
+ */
+public final class Schedule {
+    private static final long SOON_MILLIS = 60_000;
+
+    /** Records are promoted in steps of this size. One step is promoted even if no worker asks. */
+    private static final int STEP = 256;
+
+    private final DeferredRecords deferred;
+    private final UnfinishedRanges ranges;
+    private final PageWrites writes;
+    private final Failures failures;
+    private final PartitionLimits limits;
+    private boolean defers;
+    private long retentionMillis = Long.MAX_VALUE;
+
+    Schedule(
+            DeferredRecords deferred,
+            UnfinishedRanges ranges,
+            PageWrites writes,
+            Failures failures,
+            PartitionLimits limits) {
+        this.deferred = deferred;
+        this.ranges = ranges;
+        this.writes = writes;
+        this.failures = failures;
+        this.limits = limits;
+        // The previous owner may have seen the feature level before this broker.
+        defers = deferred.records() > 0;
+    }
+
+    void allowDeferring() {
+        defers = true;
+    }
+
+    /** Sets the topic's retention by age; {@code Long.MAX_VALUE} if it has none. */
+    public void setRetentionMillis(long millis) {
+        retentionMillis = millis;
+    }
+
+    /** Returns the number of deferred records. */
+    public long records() {
+        return deferred.records();
+    }
+
+    /** Returns the longest time from the append of a deferred record until it is due, as far as it is known. */
+    public long longestDelayMillis() {
+        long millis = deferred.longestDelayMillis();
+        return millis == Long.MAX_VALUE ? 0 : millis;
+    }
+
+    /** Returns whether no record can be added until the keys of the deferred records are indexed. */
+    public boolean awaitsKeys() {
+        return deferred.firstWithUnknownKeys() != null;
+    }
+
+    private long dueByMillis(ShareTime now) {
+        return failures.settings().scheduled() ? now.wallMillis() : Long.MAX_VALUE - 1;
+    }
+
+    /** A record with a longer delay becomes a dead letter. */
+    private long maxDelayMillis() {
+        ShareSettings settings = failures.settings();
+        return settings.scheduled() && settings.deadLetterTopic() != null ? retentionMillis : Long.MAX_VALUE;
+    }
+
+    /** Returns whether a record that was just read has been deferred. */
+    boolean defer(DueRecord record, boolean early, ShareTime now) {
+        boolean waits =
+                defers && (early || (limits.keeps(ShareRule.DEFER_BEHIND_KEY) && deferred.hasKey(record.keyHash())));
+        if (waits) {
+            deferred.add(record, record.dueMillis() < now.wallMillis() + SOON_MILLIS);
+        }
+        return waits;
+    }
+
+    void promote(int wanted, int maxUnfinished, ShareTime now) {
+        reviewScheduledRanges();
+        long maxDelay = maxDelayMillis();
+        long dueBy = dueByMillis(now);
+        while (deferred.records() > 0 && ranges.records() < maxUnfinished) {
+            int step = Math.min(STEP, maxUnfinished - ranges.records());
+            DeferredBlock due = dueBlock(wanted, now);
+            DeferredBlock late = blockBeyondRetention();
+            if (due != null && due.isIndexed()) {
+                deferred.take(due, record -> record.dueMillis() <= dueBy, step).forEach(record -> add(record, now));
+            } else if (late != null && late.isIndexed()) {
+                deferred.take(late, record -> record.delayMillis() > maxDelay, step)
+                        .forEach(record -> add(record, now));
+            } else {
+                return;
+            }
+        }
+    }
+
+    private @Nullable DeferredBlock dueBlock(int wanted, ShareTime now) {
+        return ranges.availableRecords() < wanted || ranges.records() < STEP
+                ? deferred.firstDueBy(dueByMillis(now))
+                : null;
+    }
+
+    private @Nullable DeferredBlock blockBeyondRetention() {
+        return ranges.dying() < 4 * STEP ? deferred.firstDelayedBeyond(maxDelayMillis()) : null;
+    }
+
+    private void add(DueRecord record, ShareTime now) {
+        boolean due = record.dueMillis() <= dueByMillis(now);
+        var range = new UnfinishedRange(
+                record.offset(),
+                record.offset(),
+                due ? Math.min(record.dueMillis(), now.wallMillis()) : record.dueMillis());
+        range.keyHash = record.keyHash();
+        if (due) {
+            ranges.addWaiting(range);
+        } else {
+            ranges.add(range);
+            failures.giveUp(range, DyingRecord.Reason.DUE_AFTER_RETENTION, "");
+        }
+    }
+
+    /** Such ranges were read below feature level 4, or were dying when the group lost its dead-letter topic. */
+    private void reviewScheduledRanges() {
+        if (ranges.in(State.SCHEDULED).isEmpty()) {
+            return;
+        }
+        if (!failures.settings().scheduled()) {
+            for (UnfinishedRange range : List.copyOf(ranges.in(State.SCHEDULED))) {
+                ranges.move(range, State.WAITING, 0);
+                ranges.changed(range);
+            }
+        } else if (defers && ranges.count(State.WRITING_DEAD_LETTER) == 0) {
+            deferred.dropIndex();
+            UnfinishedRange first;
+            while ((first = ranges.firstUpTo(State.SCHEDULED, Long.MAX_VALUE)) != null) {
+                deferFrom(first);
+            }
+        }
+    }
+
+    /** Defers a range and the later records of its key. Their delays are unknown until they are indexed. */
+    private void deferFrom(UnfinishedRange first) {
+        for (UnfinishedRange range = first; range != null; range = range.next) {
+            ranges.remove(range);
+            for (long offset = range.first; offset <= range.last; offset++) {
+                deferred.addUnindexed(new DueRecord(offset, range.keyHash, range.dueMillis, Long.MAX_VALUE));
+            }
+        }
+    }
+
+    /**
+     * Returns where the log must be read for {@link #index}.
+     *
+     * @param wanted how many records the workers ask for
+     */
+    public OptionalLong offsetToIndex(int wanted, ShareTime now) {
+        DeferredBlock block = dueBlock(wanted, now);
+        if (block == null || block.isIndexed()) {
+            block = blockBeyondRetention();
+        }
+        if (awaitsKeys() && (wanted > 0 || (block != null && !block.isIndexed()))) {
+            block = deferred.firstWithUnknownKeys();
+        }
+        return block == null || block.isIndexed() ? OptionalLong.empty() : OptionalLong.of(block.nextUnindexed());
+    }
+
+    /**
+     * Indexes the deferred records from {@code first} to below {@code end}, and finishes those that the log lacks.
+     *
+     * @param found all records that the log has there, in offset order
+     * @return false if the index has run out of space
+     */
+    public boolean index(long first, long end, List<DueRecord> found) {
+        return deferred.index(first, end, found);
+    }
+
+    /** Returns the first deferred offset at or after this one; {@code Long.MAX_VALUE} if there is none. */
+    public long next(long offset) {
+        return deferred.next(offset);
+    }
+
+    /** Finishes a deferred record, and returns whether there was one. */
+    public boolean cancel(long offset) {
+        writes.request();
+        return offset >= 0 && offset < Long.MAX_VALUE && deferred.remove(offset, offset) > 0;
+    }
+
+    /** Returns the lowest offset whose content is worth caching. */
+    public long firstNeededOffset(long readPosition, ShareTime now) {
+        DeferredBlock soon = deferred.firstDueBy(now.wallMillis() + SOON_MILLIS);
+        return Math.min(ranges.startOffset(readPosition), soon == null ? readPosition : soon.next(0));
+    }
+
+    /** A record that is already due waits for a worker, for room or for the index, and not for a timer. */
+    long millisUntilDue(ShareTime now) {
+        long millis = deferred.earliestMillis();
+        return millis == Long.MAX_VALUE || millis <= dueByMillis(now) ? Long.MAX_VALUE : millis - now.wallMillis();
+    }
+
+    long notDue(ShareTime now) {
+        return failures.settings().scheduled() ? deferred.notDueAt(now.wallMillis()) : 0;
+    }
+
+    /** Frees the index. Call it when the state is discarded. */
+    public void close() {
+        deferred.dropIndex();
+    }
+}
