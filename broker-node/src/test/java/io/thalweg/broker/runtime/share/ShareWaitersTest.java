@@ -1,6 +1,5 @@
 package io.thalweg.broker.runtime.share;
 
-import io.thalweg.broker.share.ShareOutcome;
 import static io.thalweg.broker.runtime.share.LeaderRig.GROUP;
 import static io.thalweg.broker.runtime.share.LeaderRig.HOUR;
 import static io.thalweg.broker.runtime.share.LeaderRig.KEY;
@@ -15,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.runtime.access.Subscription;
 import io.thalweg.broker.share.ShareError;
+import io.thalweg.broker.share.ShareOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -183,10 +183,12 @@ final class ShareWaitersTest {
 
     @Test
     void shouldNotWakeAnyoneForRecordsThatCannotBeReadYet() {
-        
+
         LeaderRig rig = new LeaderRig();
         rig.produce(3, 1, 1);
-        Acquired acquired = rig.receive(3); rig.ack(acquired, ACCEPT, 0, 1); rig.ack(acquired, ShareOutcome.UNLOCK, 2);
+        Acquired acquired = rig.receive(3);
+        rig.ack(acquired, ACCEPT, 0, 1);
+        rig.ack(acquired, ShareOutcome.UNLOCK, 2);
         rig.failOver();
         rig.log.uncommitted = 2;
         assertThat(rig.receive(1).parts()).isEmpty();

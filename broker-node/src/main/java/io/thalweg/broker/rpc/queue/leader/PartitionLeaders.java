@@ -6,7 +6,7 @@ import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.SharedBytes;
 import io.thalweg.broker.rpc.exchange.CallProtocol;
-import io.thalweg.broker.rpc.exchange.PeerCall;
+import io.thalweg.broker.rpc.exchange.LeaderCall;
 import io.thalweg.broker.rpc.exchange.PeerCalls;
 import io.thalweg.broker.rpc.peer.PeerChannels;
 import io.thalweg.broker.runtime.access.AppendRequest;
@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -36,7 +37,7 @@ import java.util.function.Supplier;
  * Calls the leader of a partition, whichever broker that is. Each method makes one attempt. Futures complete on a
  * thread that must not be blocked, and fail with a {@link RejectedException}. Thread-safe, never blocks.
  */
-public final class PartitionLeaders implements AutoCloseable {
+public final class PartitionLeaders extends PeerCalls<PeerQueueRequest, PeerQueueResponse> {
     /** Longer than a watch, and than a forwarded append. */
     private static final int TIMEOUT_SECONDS = LocalLeader.WATCH_SECONDS + 5;
 
@@ -52,15 +53,14 @@ public final class PartitionLeaders implements AutoCloseable {
     private final BrokerId self;
     private final ImageView view;
     private final Supplier<LocalLeader> local;
-    private final PeerCalls<PeerQueueRequest, PeerQueueResponse> calls;
 
     /** @param local is first asked when a call is made, because the local leader itself writes dead letters */
     public PartitionLeaders(
             BrokerId self, ImageView view, Supplier<LocalLeader> local, PeerChannels channels, LongSupplier nanos) {
+        super(self, PROTOCOL, channels, nanos);
         this.self = self;
         this.view = view;
         this.local = local;
-        this.calls = new PeerCalls<>(self, PROTOCOL, channels, nanos);
     }
 
     public CompletableFuture<PeerQueueResponse.Records> acquire(ShareKey key, PeerQueueRequest.Acquire acquire) {
@@ -139,13 +139,11 @@ public final class PartitionLeaders implements AutoCloseable {
     /** Completes when the leader responds. Otherwise fails with a definite reason. */
     CompletableFuture<Void> probe(ClusterImage image, PartitionId partition, long timeoutNanos) {
         var request = PeerQueueRequest.newBuilder().setProbe(PeerQueueRequest.Probe.getDefaultInstance());
-        Call call = send(image, partition, request, ErrorReason.ERROR_REASON_NOT_LEADER);
+        var call = send(image, partition, request, ErrorReason.ERROR_REASON_NOT_LEADER);
         CompletableFuture<Boolean> timeout =
                 new CompletableFuture<Boolean>().completeOnTimeout(true, timeoutNanos, TimeUnit.NANOSECONDS);
-        timeout.thenRun(() -> call.fail("did not respond"));
-        return call.response
-                .whenComplete((response, problem) -> timeout.cancel(false))
-                .thenAccept(response -> {});
+        timeout.thenRun(() -> fail(call, partition, ErrorReason.ERROR_REASON_NOT_LEADER, "did not respond"));
+        return call.whenComplete((response, problem) -> timeout.cancel(false)).thenAccept(response -> {});
     }
 
     /** Fails with {@code LEADERSHIP_LOST}, which is indefinite, if the leader does not respond. */
@@ -160,7 +158,6 @@ public final class PartitionLeaders implements AutoCloseable {
                 .setBatch(SharedBytes.of(List.of(append.batch())));
         append.expectedLogEnd().ifPresent(encoded::setExpectedLogEnd);
         return send(image, append.partition(), request, ErrorReason.ERROR_REASON_LEADERSHIP_LOST)
-                .response
                 .thenApply(PeerQueueResponse::getAppended);
     }
 
@@ -174,72 +171,33 @@ public final class PartitionLeaders implements AutoCloseable {
 
     private CompletableFuture<PeerQueueResponse> call(ShareKey key, PeerQueueRequest.Builder request) {
         request.setGroup(key.group().value());
-        return send(view.image(), key.partition(), request, ErrorReason.ERROR_REASON_NOT_LEADER).response;
+        return send(view.image(), key.partition(), request, ErrorReason.ERROR_REASON_NOT_LEADER);
     }
 
-    private Call send(
+    private CompletableFuture<PeerQueueResponse> send(
             ClusterImage image, PartitionId partition, PeerQueueRequest.Builder request, ErrorReason unanswered) {
         request.setTopicId(UnsafeByteOperations.unsafeWrap(partition.topic().toBytes()))
                 .setPartition(partition.index());
-        Call call = new Call(partition, request, unanswered);
-        calls.send(
-                image,
-                partition,
-                call,
-                () -> local.get().handle(request.build()).thenAccept(response -> call.onResponse(response.build())));
-        return call;
-    }
-
-    /** Fails the calls to brokers that have been fenced or have restarted. */
-    public void onImage(ClusterImage image) {
-        calls.onImage(image);
-    }
-
-    /** To be called every {@link PeerCalls#EXPIRY_INTERVAL_MILLIS}. */
-    public void expire() {
-        calls.expire();
-    }
-
-    @Override
-    public void close() {
-        calls.close();
-    }
-
-    private final class Call implements PeerCall<PeerQueueRequest, PeerQueueResponse> {
-        private final PartitionId partition;
-        private final PeerQueueRequest.Builder request;
-        private final ErrorReason unanswered;
-        private final CompletableFuture<PeerQueueResponse> response = new CompletableFuture<>();
-
-        Call(PartitionId partition, PeerQueueRequest.Builder request, ErrorReason unanswered) {
-            this.partition = partition;
-            this.request = request;
-            this.unanswered = unanswered;
-        }
-
-        @Override
-        public PeerQueueRequest request(long number) {
-            return request.setCall(number).build();
-        }
-
-        @Override
-        public void onResponse(PeerQueueResponse received) {
-            if (received.hasProblem()) {
-                response.completeExceptionally(new RejectedException(QueueFailures.decode(received.getProblem())));
+        var result = new CompletableFuture<PeerQueueResponse>();
+        Consumer<PeerQueueResponse> responses = response -> {
+            if (response.hasProblem()) {
+                result.completeExceptionally(new RejectedException(QueueFailures.decode(response.getProblem())));
             } else {
-                response.complete(received);
+                result.complete(response);
             }
-        }
+        };
+        var call = new LeaderCall<PeerQueueRequest, PeerQueueResponse>(
+                result,
+                () -> local.get().handle(request.build()).thenAccept(response -> responses.accept(response.build())),
+                number -> request.setCall(number).build(),
+                responses,
+                cause -> fail(result, partition, unanswered, cause));
+        forward(image, partition, call);
+        return result;
+    }
 
-        @Override
-        public void fail(String cause) {
-            String message = "Partition " + view.image().nameOf(partition) + " " + cause + ".";
-            response.completeExceptionally(new RejectedException(Failure.of(unanswered, message)));
-        }
-
-        @Override
-        public CompletableFuture<?> decided() {
-            return response;
-        }
+    private void fail(CompletableFuture<?> call, PartitionId partition, ErrorReason reason, String cause) {
+        String message = "Partition " + view.image().nameOf(partition) + " " + cause + ".";
+        call.completeExceptionally(new RejectedException(Failure.of(reason, message)));
     }
 }
