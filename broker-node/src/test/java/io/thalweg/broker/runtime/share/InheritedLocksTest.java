@@ -1,8 +1,5 @@
 package io.thalweg.broker.runtime.share;
 
-import java.nio.ByteBuffer;
-import java.util.List;
-import io.thalweg.broker.record.PlainRecord;
 import static io.thalweg.broker.runtime.share.LeaderRig.KEY;
 import static io.thalweg.broker.runtime.share.LeaderRig.offsets;
 import static io.thalweg.broker.share.ShareOutcome.ACCEPT;
@@ -10,8 +7,11 @@ import static io.thalweg.broker.share.ShareSettingCatalogue.ORDER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.record.BatchBuilder;
+import io.thalweg.broker.record.PlainRecord;
 import io.thalweg.broker.share.AckResult;
 import io.thalweg.broker.share.ShareOutcome;
+import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -24,8 +24,10 @@ import io.thalweg.proto.v1.RecordAck;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
@@ -38,6 +40,7 @@ public final class LocalLeader {
     private final AcquiredRecords records;
     private final LocalAppends appends;
     private final Executor executor;
+    private final Map<Runnable, ShareKey> watches = new ConcurrentHashMap<>();
 
     /** @param executor builds the responses, so that the threads of {@code shares} do not */
     public LocalLeader(ImageView view, ShareAccess shares, LocalAppends appends, Executor executor) {
@@ -80,7 +83,8 @@ public final class LocalLeader {
                 acknowledge(key(request, partition), request.getAcknowledge()).thenApply(response::setResults);
             case WATCH -> watch(key(request, partition)).thenApply(response::setAvailable);
             case DESCRIBE ->
-                shares.figures(key(request, partition)).thenApply(figures -> response.setFigures(encode(figures)));
+                describe(key(request, partition), request.getDescribe())
+                        .thenApply(figures -> response.setFigures(encode(figures)));
             case LIST_SCHEDULED ->
                 shares.scheduled(
                                 key(request, partition),
@@ -116,12 +120,28 @@ public final class LocalLeader {
                         executor);
     }
 
+    private CompletableFuture<ShareFigures> describe(ShareKey key, PeerQueueRequest.Describe request) {
+        if (request.getEndWatches()) {
+            watches.forEach((watch, watched) -> {
+                if (watched.equals(key)) {
+                    watch.run();
+                }
+            });
+        }
+        return shares.figures(key);
+    }
+
     private CompletableFuture<Boolean> watch(ShareKey key) {
         CompletableFuture<Boolean> available = new CompletableFuture<>();
-        Subscription subscription = shares.awaitAvailable(key, 1, () -> available.complete(true));
+        Runnable wakeUp = () -> available.complete(true);
+        Subscription subscription = shares.awaitAvailable(key, 1, wakeUp);
+        watches.put(wakeUp, key);
         return available
                 .completeOnTimeout(false, WATCH_SECONDS, TimeUnit.SECONDS)
-                .whenComplete((woken, problem) -> subscription.close());
+                .whenComplete((woken, problem) -> {
+                    watches.remove(wakeUp);
+                    subscription.close();
+                });
     }
 
     private static AppendRequest decode(PartitionId partition, PeerQueueRequest.Append append)

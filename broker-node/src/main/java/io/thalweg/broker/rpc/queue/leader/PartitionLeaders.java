@@ -96,6 +96,12 @@ public final class PartitionLeaders extends PeerCalls<PeerQueueRequest, PeerQueu
                 .thenApply(response -> decode(response.getFigures()));
     }
 
+    /** Watches outlive their workers. After this call, only the brokers with a waiting worker watch again. */
+    public CompletableFuture<?> endWatches(ShareKey key) {
+        var describe = PeerQueueRequest.Describe.newBuilder().setEndWatches(true);
+        return call(key, PeerQueueRequest.newBuilder().setDescribe(describe));
+    }
+
     /** Lists records that are not due yet. Needs feature level 4. */
     public CompletableFuture<ScheduledRecords> scheduled(ShareKey key, long fromOffset, int maxRecords) {
         var list = PeerQueueRequest.ListScheduled.newBuilder()
