@@ -5,7 +5,6 @@ import io.thalweg.broker.metrics.MemoryMeters;
 import io.thalweg.broker.metrics.MetricsRegistry;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.RequestListener;
-import io.thalweg.broker.rpc.exchange.PeerCalls;
 import io.thalweg.broker.rpc.group.CoordinatorTopic;
 import io.thalweg.broker.rpc.peer.PeerChannels;
 import io.thalweg.broker.rpc.peer.PeerSettings;
@@ -32,7 +31,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -97,13 +95,8 @@ final class NodeQueues implements AutoCloseable {
 
     /** To be called before the first image arrives. */
     void start(ScheduledExecutorService timer, MetricsRegistry metrics) {
-        sources.view().subscribe((image, changes) -> {
-            coordinators.onImage(image);
-            leaders.onImage(image);
-        });
-        long interval = PeerCalls.EXPIRY_INTERVAL_MILLIS;
-        timer.scheduleWithFixedDelay(coordinators::expire, interval, interval, TimeUnit.MILLISECONDS);
-        timer.scheduleWithFixedDelay(leaders::expire, interval, interval, TimeUnit.MILLISECONDS);
+        coordinators.start(sources.view(), timer);
+        leaders.start(sources.view(), timer);
         router.start();
         MemoryMeters.register(metrics, "receives", router::heldBytes, receiveBytes);
     }
