@@ -63,6 +63,10 @@ public final class CoordinatorRules {
         OFFSETS_AFTER_ADDED,
         /** Pending offsets of a number that has ended in the group's partition are refused. */
         OFFSETS_ABOVE_ENDED,
+        /** Pending offsets of a member that has been replaced are refused. */
+        OFFSETS_OF_CURRENT_MEMBER,
+        /** A fetch of stable offsets waits for pending ones. */
+        FETCH_STABLE_OFFSETS,
         /** A group's partition asks the coordinator about the transactions of its pending offsets. */
         OFFSETS_ASK
     }

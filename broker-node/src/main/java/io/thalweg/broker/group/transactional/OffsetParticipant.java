@@ -98,7 +98,11 @@ public final class OffsetParticipant {
 
     /** Reads offsets as soon as none of the partitions has a pending offset, or after a short wait. */
     public void fetch(GroupId group, Set<PartitionId> partitions, Consumer<StableOffsets> response) {
-        fetches.fetch(group, partitions, response);
+        if (rules.keeps(Rule.FETCH_STABLE_OFFSETS)) {
+            fetches.fetch(group, partitions, response);
+        } else {
+            response.accept(new StableOffsets(groups.shard().offsets(group, partitions), Set.of()));
+        }
     }
 
     /** Call once per second, and ten times while {@link #needsNextTick}. */
@@ -165,7 +169,7 @@ public final class OffsetParticipant {
                         "Coordinator partition " + self.index() + " would exceed its limit of "
                                 + limits.maxParticipants()
                                 + " offsets in open transactions; see `thalweg transaction list`.");
-            } else {
+            } else if (rules.keeps(Rule.OFFSETS_OF_CURRENT_MEMBER)) {
                 OffsetsResult stale = checkMember();
                 if (stale != null) {
                     responded = true;

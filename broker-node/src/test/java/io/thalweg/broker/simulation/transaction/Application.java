@@ -50,7 +50,7 @@ final class Application {
     }
 
     int groupShard() {
-        return group.coordinatorPartition(World.SHARDS);
+        return group.coordinatorPartition(world.cluster.shards.size());
     }
 
     /** Starts another producer. The earlier ones continue until they are fenced. */

@@ -1,12 +1,20 @@
 package io.thalweg.broker.simulation.transaction;
 
 import io.thalweg.broker.group.CommittedOffset;
+import io.thalweg.broker.group.JoinRequest;
 import io.thalweg.broker.group.MemberId;
+import io.thalweg.broker.group.MemberOrigin;
+import io.thalweg.broker.group.TopicSubscription;
 import io.thalweg.broker.group.transactional.Committer;
 import io.thalweg.broker.group.transactional.OffsetsRequest;
 import io.thalweg.broker.group.transactional.OffsetsResult;
 import io.thalweg.broker.group.transactional.StableOffsets;
+import io.thalweg.broker.runtime.group.GroupAccess;
+import io.thalweg.broker.runtime.group.GroupListener;
+import io.thalweg.broker.runtime.group.GroupRefusal;
+import io.thalweg.broker.runtime.group.MemberStream;
 import io.thalweg.broker.simulation.Violation;
+import io.thalweg.broker.simulation.coordinator.SimTopics;
 import io.thalweg.broker.simulation.transaction.Application.Fencing;
 import io.thalweg.broker.transaction.Enlistment;
 import io.thalweg.broker.transaction.TransactionError;
@@ -24,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,10 +75,13 @@ final class ModelProducer {
         calls.<Committer.Native>persistently(
                 "join",
                 application.groupShard(),
-                (term, connection, respond) ->
-                        term.join(application.group, new MemberId("m" + world.nextId()), respond),
+                (groups, connection, listener) -> join(groups, listener),
                 response -> {
-                    Committer.Native member = Objects.requireNonNull(response.value());
+                    Committer.Native member = response.value();
+                    if (member == null) {
+                        stop();
+                        return;
+                    }
                     committer = member;
                     if (application.fencing == Fencing.OWNED) {
                         id = TransactionalId.ofMember(
@@ -79,6 +91,40 @@ final class ModelProducer {
                 });
     }
 
+    private void join(GroupAccess groups, GroupListener<Committer.Native> listener) {
+        var member = new MemberId("m" + world.nextId());
+        var origin = new MemberOrigin("client", "host", 300_000, World.USER);
+        var request = new JoinRequest(
+                application.group,
+                "",
+                World.STATIC_ID,
+                origin,
+                TopicSubscription.toTopics(List.of(World.INPUT_NAME)),
+                member);
+        groups.join(request, groups.newConnection(), new MemberStream() {
+            private boolean responded;
+
+            @Override
+            public void joined(MemberId joined, int heartbeatIntervalMillis) {}
+
+            @Override
+            public void assigned(long memberEpoch, List<PartitionId> partitions) {
+                if (!responded) {
+                    responded = true;
+                    listener.done(new Committer.Native(member, memberEpoch));
+                }
+            }
+
+            @Override
+            public void ended(GroupRefusal reason) {
+                if (!responded) {
+                    responded = true;
+                    listener.refused(reason);
+                }
+            }
+        });
+    }
+
     void stop() {
         world.clock.note("%s: stops", name);
         calls.stop();
@@ -86,7 +132,7 @@ final class ModelProducer {
     }
 
     private int shard() {
-        return id.coordinatorPartition(World.SHARDS);
+        return id.coordinatorPartition(world.cluster.shards.size());
     }
 
     private void init() {
@@ -95,8 +141,8 @@ final class ModelProducer {
         calls.<TransactionRef>persistently(
                 "init",
                 shard(),
-                (term, connection, respond) ->
-                        term.init(new InitRequest(id, timeoutMillis, previous, World.USER, connection), respond),
+                (groups, connection, listener) -> groups.transactions()
+                        .init(new InitRequest(id, timeoutMillis, previous, World.USER, connection), listener),
                 response -> {
                     TransactionRef next = response.value();
                     if (next == null) {
@@ -136,11 +182,20 @@ final class ModelProducer {
 
     /** With one id for all producers, the init has waited for the markers, so pending offsets do not matter. */
     private void fetch() {
-        boolean stableOnly = application.fencing != Fencing.BY_ID && !world.breaks(Mutation.UNSTABLE_FETCH);
+        boolean stableOnly = application.fencing != Fencing.BY_ID;
         calls.<StableOffsets>persistently(
                 "fetch",
                 application.groupShard(),
-                (term, connection, respond) -> term.fetch(application.group, stableOnly, respond),
+                (groups, connection, listener) -> {
+                    if (stableOnly) {
+                        world.cluster.reachIf(
+                                groups.transactions().figures().pendingOffsets() > 0, Situation.UNSTABLE_OFFSET);
+                        groups.transactions().stableOffsets(application.group, Set.of(World.INPUT), listener);
+                    } else {
+                        groups.offsets(
+                                application.group, Set.of(), listener.mapping(all -> new StableOffsets(all, Set.of())));
+                    }
+                },
                 response -> {
                     StableOffsets found = Objects.requireNonNull(response.value());
                     if (found.unstable().isEmpty()) {
@@ -177,9 +232,10 @@ final class ModelProducer {
         calls.<Boolean>briefly(
                 "add partitions",
                 shard(),
-                (term, connection, respond) -> term.transactions.addPartitions(
-                        new AddPartitionsRequest(id, attempt.ref, partitions, World.USER, connection),
-                        Response.reply(respond)),
+                (groups, connection, listener) -> groups.transactions()
+                        .addPartitions(
+                                new AddPartitionsRequest(id, attempt.ref, partitions, World.USER, connection),
+                                listener),
                 response -> {
                     if (response.error() == null) {
                         next.run();
@@ -222,7 +278,7 @@ final class ModelProducer {
             if (attempt.position.isEmpty() || application.fencing == Fencing.OWNED) {
                 decide(attempt);
             } else {
-                var groupPartition = new PartitionId(World.COORDINATOR_TOPIC, application.groupShard());
+                var groupPartition = new PartitionId(SimTopics.COORDINATOR, application.groupShard());
                 addPartitions(attempt, List.of(groupPartition), () -> addOffsets(attempt));
             }
         }
@@ -248,14 +304,20 @@ final class ModelProducer {
     }
 
     private void addOffsets(Attempt attempt) {
-        Committer named = world.breaks(Mutation.MEMBER_NOT_CHECKED) ? new Committer.Anyone() : committer;
+
         calls.<OffsetsResult>briefly(
                 "add offsets",
                 application.groupShard(),
-                (term, connection, respond) -> term.offsets.commit(
-                        new OffsetsRequest(
-                                application.group, named, offsets(attempt), attempt.ref, context(), connection),
-                        Response.reply(respond)),
+                (groups, connection, listener) -> groups.transactions()
+                        .commitOffsets(
+                                new OffsetsRequest(
+                                        application.group,
+                                        committer,
+                                        offsets(attempt),
+                                        attempt.ref,
+                                        context(),
+                                        connection),
+                                listener),
                 response -> {
                     if (response.value() instanceof OffsetsResult.Pending) {
                         decide(attempt);
@@ -290,12 +352,13 @@ final class ModelProducer {
 
     private void end(Attempt attempt, Protocol protocol, boolean first) {
         boolean commit = attempt.commitRequested;
-        ProducerCalls.Request<TransactionRef> call = (term, connection, respond) -> {
+        ProducerCalls.Request<TransactionRef> call = (groups, connection, listener) -> {
             var request = new EndRequest(id, attempt.ref, commit, protocol, World.USER, connection);
-            if (application.fencing == Fencing.OWNED) {
-                term.end(request, application.group, (Committer.Native) committer, offsets(attempt), respond);
+            if (application.fencing == Fencing.OWNED && commit) {
+                groups.transactions()
+                        .end(request, ((Committer.Native) committer).memberEpoch(), offsets(attempt), listener);
             } else {
-                term.transactions.end(request, Response.reply(respond));
+                groups.transactions().end(request, listener);
             }
         };
         calls.once(commit ? "commit" : "abort", shard(), call, response -> {

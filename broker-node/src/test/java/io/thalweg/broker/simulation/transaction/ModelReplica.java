@@ -37,7 +37,7 @@ final class ModelReplica {
         this.seed = seed;
         this.store = emptyStore(seed);
         this.producers = producersIn(store);
-        this.tracker = new TransactionTracker(store, LOG);
+        this.tracker = new TransactionTracker(store, LOG, world.brokenRules);
     }
 
     private static MemoryLogStore emptyStore(BatchSeed seed) {
@@ -69,9 +69,7 @@ final class ModelReplica {
     }
 
     int lastStableOffset() {
-        return world.breaks(Mutation.READ_TO_HIGH_WATERMARK)
-                ? highWatermark
-                : (int) Math.max(logStart, view().stableUpTo(highWatermark));
+        return (int) Math.max(logStart, view().stableUpTo(highWatermark));
     }
 
     /** Whether the replica has lost its log, and copied it from a log start, or has moved its own start. */
@@ -113,7 +111,7 @@ final class ModelReplica {
 
     /** Retention or a trim on the leader. */
     void shorten(int wanted) {
-        moveStart(world.breaks(Mutation.START_PASSES_OPEN) ? wanted : (int) view().stableUpTo(wanted));
+        moveStart(world.breaks(Assumption.START_BELOW_OPEN) ? wanted : (int) view().stableUpTo(wanted));
     }
 
     private void moveStart(int offset) {
@@ -121,7 +119,7 @@ final class ModelReplica {
             logStart = offset;
             store();
             LogChanges changes = new LogChanges();
-            tracker.prune(world.breaks(Mutation.PRUNE_ABOVE_START) ? highWatermark : logStart, changes);
+            tracker.prune(logStart, changes);
             store.write(changes);
         }
     }
@@ -150,16 +148,14 @@ final class ModelReplica {
         world.reach(Situation.SUFFIX_TRUNCATED);
         log.subList(offset, log.size()).clear();
         producers.truncated(offset);
-        if (!world.breaks(Mutation.TRACKER_KEEPS_TRUNCATED)) {
-            tracker.truncated(offset);
-        }
+        tracker.truncated(offset);
     }
 
     /** Drops everything, and copies the leader's log from its start, with producer rows that are ahead of that. */
     void copyFromStart(ModelReplica leader) {
         copied = true;
         store = emptyStore(seed);
-        tracker = new TransactionTracker(store, LOG);
+        tracker = new TransactionTracker(store, LOG, world.brokenRules);
         producers = producersIn(store);
         ProducerRows piece = leader.producers.rows(ProducerRows.FIRST, Integer.MAX_VALUE);
         while (!piece.last()) {
@@ -179,10 +175,8 @@ final class ModelReplica {
     void restart() {
         highWatermark = storedHighWatermark;
         producers = producersIn(store);
-        tracker = new TransactionTracker(store, LOG);
-        if (!world.breaks(Mutation.RESTART_WITHOUT_ROWS)) {
-            tracker.recover(highWatermark);
-        }
+        tracker = new TransactionTracker(store, LOG, world.brokenRules);
+        tracker.recover(highWatermark);
         log.subList(highWatermark, log.size()).forEach(this::track);
         if (view().blocking() != null) {
             world.reach(Situation.RESTART_WITH_OPEN_TRANSACTION);

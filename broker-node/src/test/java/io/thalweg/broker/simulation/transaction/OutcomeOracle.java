@@ -1,8 +1,13 @@
 package io.thalweg.broker.simulation.transaction;
 
+import io.thalweg.broker.group.CommittedOffset;
 import io.thalweg.broker.simulation.Violation;
+import io.thalweg.broker.simulation.coordinator.CoordinatorProcess;
+import io.thalweg.metadata.model.PartitionId;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -32,8 +37,14 @@ final class OutcomeOracle {
                 throw new Violation("T6", attempt + " has processed input " + attempt.position.getAsLong() + " again");
             }
         }
+        CoordinatorProcess process =
+                world.cluster.shards.get(application.groupShard()).leader();
+        SortedMap<PartitionId, CommittedOffset> offsets = world.cluster.ask(
+                "the last fetch",
+                found -> process.groups.offsets(
+                        application.group, Set.of(), process.listener("fetch", found, refusal -> {})));
         long committed =
-                world.coordinators.get(application.groupShard()).current().committedOffset(application.group);
+                offsets.values().stream().mapToLong(CommittedOffset::offset).sum();
         if (processed.size() != committed || !processed.tailSet(committed).isEmpty()) {
             throw new Violation(
                     "T1", application.name + " has offset " + committed + " and the output for " + processed);

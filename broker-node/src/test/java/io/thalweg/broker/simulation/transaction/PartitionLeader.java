@@ -11,7 +11,6 @@ import io.thalweg.broker.transaction.TransactionError;
 import io.thalweg.broker.transaction.TransactionalWrite;
 import io.thalweg.broker.transaction.partition.TransactionGate;
 import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
 
@@ -36,7 +35,7 @@ final class PartitionLeader implements TransactionGate.Host {
         this.partition = partition;
         this.replica = replica;
         this.epoch = epoch;
-        this.gate = new TransactionGate(partition.id, this);
+        this.gate = new TransactionGate(partition.id, this, world.brokenRules);
     }
 
     void onWrite(RecordBatch batch, TransactionalWrite context, Consumer<Response<Boolean>> respond) {
@@ -49,7 +48,7 @@ final class PartitionLeader implements TransactionGate.Host {
 
     void onMarker(TransactionMarker marker, Consumer<Response<Boolean>> respond) {
         gate.onMarker(marker, world.clock.now());
-        if (world.breaks(Mutation.MARKER_ACK_BEFORE_COMMIT)) {
+        if (world.breaks(Assumption.MARKER_ACK_AFTER_COMMIT)) {
             respond.accept(Response.of(true));
         }
         append(ControlRecords.transactionMarker(partition.seed, marker), respond);
@@ -57,7 +56,7 @@ final class PartitionLeader implements TransactionGate.Host {
 
     private void admit(RecordBatch batch, Consumer<Response<Boolean>> respond) {
         if (batch.transactionNumber() <= lastEndedNumber(batch.producerId())
-                && !world.breaks(Mutation.BATCH_AFTER_MARKER)) {
+                && !world.breaks(Assumption.NO_BATCH_AFTER_MARKER)) {
             world.reach(Situation.BATCH_AFTER_MARKER_REFUSED);
             respond.accept(Response.unavailable());
             return;
@@ -115,8 +114,7 @@ final class PartitionLeader implements TransactionGate.Host {
     }
 
     void onTick() {
-        gate.onTick(
-                world.breaks(Mutation.NO_ASKING) ? List.of() : replica.view().open(), world.clock.now());
+        gate.onTick(replica.view().open(), world.clock.now());
     }
 
     void close() {
@@ -150,7 +148,7 @@ final class PartitionLeader implements TransactionGate.Host {
         private final TransactionalWrite context;
         private final Consumer<Response<Boolean>> receiver;
         private final long deadlineMillis = world.clock.now() + WRITE_TIMEOUT_MILLIS;
-        private boolean confirmed = world.breaks(Mutation.ACK_BEFORE_ADDED);
+        private boolean confirmed;
         private boolean replicated;
         private boolean responded;
 

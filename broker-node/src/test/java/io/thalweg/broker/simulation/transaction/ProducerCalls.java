@@ -4,10 +4,15 @@ import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.PlainRecord;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.TransactionFixtures;
+import io.thalweg.broker.runtime.group.GroupAccess;
+import io.thalweg.broker.runtime.group.GroupListener;
+import io.thalweg.broker.simulation.coordinator.CoordinatorProcess;
 import io.thalweg.broker.transaction.TransactionError;
 import io.thalweg.broker.transaction.TransactionalWrite;
 import io.thalweg.broker.transaction.coordinator.Connections;
 import io.thalweg.broker.transaction.coordinator.TransactionRef;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -19,13 +24,13 @@ final class ProducerCalls {
 
     /** A request to a coordinator. */
     interface Request<T> {
-        void run(CoordinatorTerm term, long connection, Consumer<Response<T>> respond);
+        void run(GroupAccess groups, long connection, GroupListener<T> listener);
     }
 
     private final World world;
     private final String name;
     private final boolean kafka;
-    private final long[] connections = new long[World.BROKERS];
+    private final Map<CoordinatorProcess, Long> connections = new HashMap<>();
     private boolean stopped;
 
     ProducerCalls(World world, String name, boolean kafka) {
@@ -58,20 +63,26 @@ final class ProducerCalls {
 
     /** Makes one attempt. */
     <T> void once(String title, int shard, Request<T> request, Consumer<Response<T>> receiver) {
-        ModelCoordinator coordinator = world.coordinators.get(shard);
-        int broker = coordinator.route();
-        if (kafka && connections[broker] == Connections.NONE) {
-            connections[broker] = world.nextId();
-        }
-        long connection = connections[broker];
-        world.clock.note("%s: %s to broker %d", name, title, broker);
-        world.messages.call(
-                coordinator.<T>server(broker, (term, respond) -> request.run(term, connection, respond)), response -> {
+        CoordinatorProcess process = world.cluster.shards.get(shard).route();
+        long connection = kafka
+                ? connections.computeIfAbsent(
+                        process, first -> process.groups.transactions().nextConnection())
+                : Connections.NONE;
+        world.clock.note("%s: %s", name, title);
+        world.messages.<T>call(
+                respond -> request.run(
+                        process.groups,
+                        connection,
+                        process.listener(
+                                title,
+                                result -> respond.accept(Response.of(result)),
+                                refusal -> respond.accept(Response.failed(refusal)))),
+                response -> {
                     if (response.error() == TransactionError.STALE_CONNECTION) {
                         world.reach(Situation.STALE_CONNECTION);
-                        connections[broker] = Connections.NONE;
+                        connections.remove(process);
                     } else if (response.timedOut()) {
-                        connections[broker] = Connections.NONE;
+                        connections.remove(process);
                     }
                     receive(title, response, receiver);
                 });

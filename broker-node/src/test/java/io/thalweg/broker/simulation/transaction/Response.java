@@ -1,8 +1,7 @@
 package io.thalweg.broker.simulation.transaction;
 
+import io.thalweg.broker.runtime.group.GroupRefusal;
 import io.thalweg.broker.transaction.TransactionError;
-import io.thalweg.broker.transaction.coordinator.Reply;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,18 +25,11 @@ record Response<T>(@Nullable T value, @Nullable TransactionError error, boolean 
         return new Response<>(null, TransactionError.COORDINATOR_UNAVAILABLE, true);
     }
 
-    static <T> Reply<T> reply(Consumer<Response<T>> receiver) {
-        return new Reply<>() {
-            @Override
-            public void done(T result) {
-                receiver.accept(of(result));
-            }
-
-            @Override
-            public void refused(TransactionError error, String message) {
-                receiver.accept(Response.refused(error));
-            }
-        };
+    static <T> Response<T> failed(GroupRefusal refusal) {
+        if (refusal instanceof GroupRefusal.ByTransaction rule) {
+            return refused(rule.error());
+        }
+        return refusal instanceof GroupRefusal.ByGroup ? refused(TransactionError.FENCED) : unavailable();
     }
 
     boolean isRetriable() {

@@ -1,11 +1,11 @@
 package io.thalweg.broker.simulation.transaction;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.thalweg.broker.coordinator.CoordinatorRules;
 import io.thalweg.broker.coordinator.CoordinatorRules.Rule;
-import io.thalweg.broker.simulation.Violation;
+import io.thalweg.broker.transaction.partition.ParticipantRule;
 import io.thalweg.harness.Slow;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -14,28 +14,40 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("simulator")
 @Slow
 final class TransactionMutationTest {
-    private static final int MAX_SEEDS = 10_000;
+    private static final Map<Rule, Integer> KNOWN_SEEDS = Map.of(
+            Rule.RESOLVE_BEFORE_SERVING,
+            202,
+            Rule.PROVE_BEFORE_ABORT,
+            2171,
+            Rule.NEWEST_CONNECTION,
+            2305,
+            Rule.OFFSETS_ABOVE_ENDED,
+            1251);
 
-    /** The excluded rule affects only unacknowledged batches, which may have either outcome. */
+    /**
+     * The first excluded rule affects only unacknowledged batches, which may have either outcome. {@code
+     * CombinedSimulationTest} covers the others.
+     */
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "COMMIT_ONLY_LISTED")
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"COMMIT_ONLY_LISTED", "LEASE_WITHOUT_ROWS", "AWAIT_EARLIER_ROWS"})
     void shouldNeedEachRuleOfCoordinators(Rule rule) {
-        expectViolation(rule, CoordinatorRules.without(rule), Mutation.NONE);
+        TransactionSimulation.seeds(CoordinatorRules.without(rule), Set.of(), Set.of())
+                .expectViolation(rule, "", KNOWN_SEEDS.getOrDefault(rule, 1));
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-    void shouldNeedEachRuleOfPartitionsAndClients(Mutation mutation) {
-        expectViolation(mutation, CoordinatorRules.ALL, mutation);
+    @EnumSource
+    void shouldNeedEachRuleOfParticipants(ParticipantRule rule) {
+        TransactionSimulation.seeds(CoordinatorRules.ALL, Set.of(rule), Set.of())
+                .expectViolation(rule, "", 1);
     }
 
-    private static void expectViolation(Enum<?> broken, CoordinatorRules rules, Mutation mutation) {
-        TransactionSimulation.Result result = TransactionSimulation.run(1, rules, mutation, false);
-        for (long seed = 2; seed <= MAX_SEEDS && result.failure() == null; seed++) {
-            result = TransactionSimulation.run(seed, rules, mutation, false);
-        }
-
-        System.out.println(broken + ", seed " + result.seed() + ": " + result.failure());
-        assertThat(result.failure()).as("with %s broken", broken).isInstanceOf(Violation.class);
+    @ParameterizedTest
+    @EnumSource
+    void shouldNeedEachAssumption(Assumption assumption) {
+        TransactionSimulation.seeds(CoordinatorRules.ALL, Set.of(), Set.of(assumption))
+                .expectViolation(assumption, "", 1);
     }
 }

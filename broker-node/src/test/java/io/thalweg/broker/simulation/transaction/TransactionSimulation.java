@@ -1,104 +1,81 @@
 package io.thalweg.broker.simulation.transaction;
 
 import io.thalweg.broker.coordinator.CoordinatorRules;
+import io.thalweg.broker.group.classic.ClassicIdentity;
 import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.PlainRecord;
-import io.thalweg.broker.simulation.SimClock;
-import io.thalweg.broker.simulation.Violation;
+import io.thalweg.broker.runtime.group.TransactionAccess;
+import io.thalweg.broker.runtime.group.TransactionFigures;
+import io.thalweg.broker.simulation.coordinator.CoordinatorLog;
+import io.thalweg.broker.simulation.coordinator.CoordinatorProcess;
+import io.thalweg.broker.simulation.coordinator.Seeds;
+import io.thalweg.broker.simulation.coordinator.SimCluster;
+import io.thalweg.broker.simulation.coordinator.SimTopics;
+import io.thalweg.broker.simulation.coordinator.Workload;
+import io.thalweg.broker.transaction.TransactionNumbers;
+import io.thalweg.broker.transaction.coordinator.TransactionDescription;
+import io.thalweg.broker.transaction.coordinator.TransactionState;
+import io.thalweg.broker.transaction.partition.ParticipantRule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 
 /**
- * One run: three applications under faults; then the faults end, and each application must commit again; then all
- * producers crash, and nothing may stay open.
+ * Three applications under faults. When the faults end, each application must commit again; then all producers crash,
+ * and nothing may stay open.
  */
-final class TransactionSimulation {
+public final class TransactionSimulation implements Workload {
     private static final int APPLICATIONS = 3;
-    private static final long FAULTY_MILLIS = 2_200;
     private static final long TICK_MILLIS = 200;
+
     /** The longest transaction timeout, plus the period in which participants ask, plus the last late messages. */
     private static final long SETTLE_MILLIS = 20_000;
 
-    /** @param failure null if all invariants held */
-    record Result(long seed, @Nullable RuntimeException failure, Set<Situation> reached, String trace) {}
-
-    private final SimClock clock;
+    private final SimCluster cluster;
     private final World world;
     private final List<Application> applications = new ArrayList<>();
+    private boolean finished;
 
-    private TransactionSimulation(long seed, CoordinatorRules rules, Mutation mutation, boolean tracing) {
-        this.clock = new SimClock(seed, tracing);
-        this.world = new World(clock, rules, mutation);
+    public TransactionSimulation(SimCluster cluster) {
+        this(cluster, Set.of(), Set.of());
     }
 
-    static Result run(long seed, CoordinatorRules rules, Mutation mutation, boolean tracing) {
-        var simulation = new TransactionSimulation(seed, rules, mutation, tracing);
-        RuntimeException failure = null;
-        try {
-            simulation.run();
-        } catch (RuntimeException e) {
-            failure = e;
-        }
-        return new Result(seed, failure, simulation.world.reached, simulation.clock.trace());
+    private TransactionSimulation(SimCluster cluster, Set<ParticipantRule> brokenRules, Set<Assumption> dropped) {
+        this.cluster = cluster;
+        world = new World(cluster, brokenRules, dropped);
+        cluster.transactionPorts = world.ports();
+        cluster.topics.apply(SimTopics.creation(World.INPUT.topic(), World.INPUT_NAME, 1, Map.of()));
     }
 
-    private void run() {
-        start();
-        scheduleFaults();
-        runUntil(FAULTY_MILLIS);
-        world.messages.heal();
-        applications.forEach(Application::stopAfterNextCommit);
-        await("an application does not commit", () -> applications.stream().allMatch(Application::isStopped));
-        runUntil(clock.now() + Messages.MAX_LATE_MILLIS);
-        await(
-                "a transaction or an offset stays open",
-                () -> world.partitions.stream().allMatch(ModelPartition::isSettled)
-                        && world.coordinators.stream().allMatch(ModelCoordinator::isSettled));
-        world.partitions.forEach(ModelPartition::checkAll);
-        // The next terms see only what was stored.
-        world.coordinators.forEach(ModelCoordinator::startTerm);
-        applications.forEach(new OutcomeOracle(world)::check);
+    static Seeds seeds(CoordinatorRules rules, Set<ParticipantRule> brokenRules, Set<Assumption> dropped) {
+        return new Seeds("thalweg.transactions", cluster -> {
+            cluster.rules = rules;
+            cluster.run(2, 2_200, List.of(new TransactionSimulation(cluster, brokenRules, dropped)));
+        });
     }
 
-    private void start() {
+    @Override
+    public void start() {
         for (int index = 0; index < World.PARTITIONS; index++) {
             world.partitions.add(new ModelPartition(world, index));
         }
-        for (int index = 0; index < World.SHARDS; index++) {
-            world.coordinators.add(new ModelCoordinator(world, index));
-        }
-        world.coordinators.forEach(ModelCoordinator::startTerm);
+        world.watchPendingOffsets();
         for (int index = 0; index < APPLICATIONS; index++) {
             applications.add(new Application(world, index));
         }
         applications.forEach(Application::startProducer);
         tick();
-    }
-
-    private void tick() {
-        world.partitions.forEach(ModelPartition::onTick);
-        world.coordinators.forEach(ModelCoordinator::onTick);
-        clock.in(TICK_MILLIS, this::tick);
-    }
-
-    /** Each seed has its own mix, so that some runs have many faults of one kind and none of another. */
-    private void scheduleFaults() {
-        schedule(7, () -> any(world.partitions).failOver());
-        schedule(7, () -> any(world.coordinators).failOver());
-        schedule(4, () -> any(world.partitions).shorten());
-        schedule(4, () -> any(world.partitions).disturbFollower());
-        schedule(5, () -> any(applications).startProducer());
-        schedule(2, () -> any(applications).crash());
-        schedule(3, () -> any(world.coordinators).abortOne());
-        schedule(2, () -> {
-            Application application = any(applications);
-            world.coordinators.get(application.groupShard()).removeMembers(application.group);
-        });
-        schedule(5, () -> {
-            ModelPartition partition = any(world.partitions);
+        cluster.schedule(0.8, 7, () -> cluster.any(world.partitions).failOver());
+        cluster.schedule(0.8, 4, () -> cluster.any(world.partitions).shorten());
+        cluster.schedule(0.8, 4, () -> cluster.any(world.partitions).disturbFollower());
+        cluster.schedule(0.8, 5, () -> cluster.any(applications).startProducer());
+        cluster.schedule(0.8, 2, () -> cluster.any(applications).crash());
+        cluster.schedule(0.8, 3, this::abortOne);
+        cluster.schedule(0.8, 2, this::removeMember);
+        cluster.schedule(0.8, 5, () -> {
+            ModelPartition partition = cluster.any(world.partitions);
             PlainRecord record = PlainRecord.of(null, null, world.nextId());
             partition
                     .route()
@@ -106,30 +83,80 @@ final class TransactionSimulation {
         });
     }
 
-    private void schedule(int maxCount, Runnable event) {
-        for (int count = clock.chance(0.2) ? 0 : 1 + clock.pick(maxCount); count > 0; count--) {
-            clock.at(clock.between(0, FAULTY_MILLIS), event);
+    private void tick() {
+        if (!finished) {
+            world.partitions.forEach(ModelPartition::onTick);
+            cluster.shards.forEach(shard -> cluster.reachIf(figures(shard).timedOut() > 0, Situation.TIMEOUT));
+            cluster.clock.in(TICK_MILLIS, this::tick);
         }
     }
 
-    private <T> T any(List<T> choices) {
-        return choices.get(clock.pick(choices.size()));
+    private static TransactionFigures figures(CoordinatorLog shard) {
+        return shard.leader().groups.transactions().figures();
     }
 
-    private void await(String problem, BooleanSupplier condition) {
-        long deadline = clock.now() + SETTLE_MILLIS;
-        while (!condition.getAsBoolean()) {
-            if (clock.now() >= deadline) {
-                throw new Violation("L4", problem + " after the faults have ended");
-            }
-            runUntil(clock.now() + TICK_MILLIS);
+    /** An operator aborts some transaction. */
+    private void abortOne() {
+        CoordinatorProcess process = cluster.any(cluster.shards).leader();
+        TransactionAccess transactions = process.groups.transactions();
+        Consumer<List<TransactionDescription>> abort = open -> transactions.abort(
+                cluster.any(open).id(),
+                TransactionNumbers.UNKNOWN,
+                process.listener("abort", done -> {}, refusal -> {}));
+        for (var listed : transactions
+                .list("", id -> id.state() == TransactionState.OPEN, 100)
+                .values()) {
+            cluster.expect(
+                    "list",
+                    process::isRunning,
+                    listed,
+                    found -> found.filter(open -> !open.isEmpty()).ifPresent(abort),
+                    failure -> {});
         }
     }
 
-    private void runUntil(long millis) {
-        boolean more = true;
-        while (more) {
-            more = clock.step(millis);
-        }
+    /** An operator removes the member of some group, as the end of its session would. */
+    private void removeMember() {
+        Application application = cluster.any(applications);
+        CoordinatorProcess process =
+                cluster.shards.get(application.groupShard()).leader();
+        process.groups
+                .classic()
+                .leave(
+                        application.group,
+                        List.of(new ClassicIdentity("", World.STATIC_ID)),
+                        process.listener("leave", left -> {}, refusal -> {}));
+    }
+
+    @Override
+    public void heal() {
+        world.messages.heal();
+        applications.forEach(Application::stopAfterNextCommit);
+    }
+
+    @Override
+    public void finish() {
+        cluster.await(
+                "L4",
+                () -> "an application does not commit",
+                SETTLE_MILLIS,
+                () -> applications.stream().allMatch(Application::isStopped));
+        cluster.runFor(2 * Messages.MAX_LATE_MILLIS);
+        cluster.await(
+                "L4",
+                () -> "a transaction or an offset stays open",
+                SETTLE_MILLIS,
+                () -> world.partitions.stream().allMatch(ModelPartition::isSettled)
+                        && cluster.shards.stream().allMatch(TransactionSimulation::isIdle));
+        cluster.runFor(TICK_MILLIS);
+        finished = true;
+        world.partitions.forEach(ModelPartition::checkAll);
+        cluster.shards.forEach(CoordinatorLog::replaceLeader);
+        applications.forEach(new OutcomeOracle(world)::check);
+    }
+
+    private static boolean isIdle(CoordinatorLog shard) {
+        TransactionFigures figures = figures(shard);
+        return shard.isSettled() && figures.open() + figures.ending() + figures.pendingOffsets() == 0;
     }
 }

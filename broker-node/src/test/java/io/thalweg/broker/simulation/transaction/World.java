@@ -1,61 +1,82 @@
 package io.thalweg.broker.simulation.transaction;
 
-import io.thalweg.broker.coordinator.CoordinatorRules;
+import io.thalweg.broker.record.BatchRecords;
+import io.thalweg.broker.record.PlainRecord;
 import io.thalweg.broker.record.TransactionMarker;
+import io.thalweg.broker.runtime.group.TransactionPorts;
 import io.thalweg.broker.simulation.SimClock;
+import io.thalweg.broker.simulation.Violation;
+import io.thalweg.broker.simulation.coordinator.CoordinatorLog;
+import io.thalweg.broker.simulation.coordinator.CoordinatorProcess;
+import io.thalweg.broker.simulation.coordinator.SimCluster;
 import io.thalweg.broker.transaction.EnlistResponse;
 import io.thalweg.broker.transaction.Enlistment;
 import io.thalweg.broker.transaction.coordinator.TransactionLimits;
+import io.thalweg.broker.transaction.partition.ParticipantRule;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** What all parts of one run share: time, the network, the servers, and the rules in force. */
 final class World {
     static final int PARTITIONS = 2;
-    static final int SHARDS = 2;
-    static final int BROKERS = 3;
+    static final String INPUT_NAME = "input";
+
+    /** All members of a group have this id, so each takes the input over from the one before. */
+    static final String STATIC_ID = "static";
+
     static final int MAX_EPOCH = 3;
     static final String USER = "user";
     static final TopicId OUTPUT_TOPIC = new TopicId(new UUID(0, 1));
-    static final TopicId COORDINATOR_TOPIC = new TopicId(new UUID(0, 2));
+
     /** Groups commit offsets in this partition. Its records are not simulated. */
     static final PartitionId INPUT = new PartitionId(new TopicId(new UUID(0, 3)), 0);
 
+    private static final byte PENDING_OFFSET_ROW = 11;
+
+    final SimCluster cluster;
     final SimClock clock;
     final Messages messages;
-    final CoordinatorRules rules;
+
     final TransactionLimits limits;
     /** Whether coordinators have room for so few ids that they evict idle ones. */
     final boolean evictsIds;
 
     final List<ModelPartition> partitions = new ArrayList<>();
-    final List<ModelCoordinator> coordinators = new ArrayList<>();
-    final Set<Situation> reached = EnumSet.noneOf(Situation.class);
 
-    private final Mutation mutation;
+    final Set<ParticipantRule> brokenRules;
+
+    private final Set<Assumption> dropped;
+    private final Set<Marked> marked = new HashSet<>();
     private long lastId;
 
-    World(SimClock clock, CoordinatorRules rules, Mutation mutation) {
-        this.clock = clock;
+    /** A transaction whose marker a coordinator partition has acknowledged. */
+    private record Marked(int shard, long producerId, long number) {}
+
+    World(SimCluster cluster, Set<ParticipantRule> brokenRules, Set<Assumption> dropped) {
+        this.cluster = cluster;
+        this.clock = cluster.clock;
         this.messages = new Messages(clock);
-        this.rules = rules;
-        this.mutation = mutation;
+        this.brokenRules = brokenRules;
+        this.dropped = dropped;
         this.evictsIds = clock.chance(0.15);
         this.limits = new TransactionLimits(60_000, MAX_EPOCH, 100, 1_000, 1_000, evictsIds ? 3 : 1_000);
     }
 
-    boolean breaks(Mutation rule) {
-        return mutation == rule;
+    boolean breaks(Assumption assumption) {
+        return dropped.contains(assumption);
     }
 
     void reach(Situation situation) {
-        reached.add(situation);
+        cluster.reachIf(true, situation);
     }
 
     /** A number above all earlier ones, for producer ids, connections, members and records. */
@@ -63,18 +84,54 @@ final class World {
         return ++lastId;
     }
 
+    TransactionPorts ports() {
+        return new TransactionPorts(this::writeMarker, this::enlist, this::producerId, cluster::wallMillis, limits);
+    }
+
+    private CompletableFuture<Long> producerId() {
+        var id = new CompletableFuture<Long>();
+        if (messages.fails()) {
+            id.completeExceptionally(new IllegalStateException("no metadata leader"));
+        } else {
+            clock.in(clock.chance(0.8) ? 0 : messages.delay(), () -> id.complete(nextId()));
+        }
+        return id;
+    }
+
+    void watchPendingOffsets() {
+        for (int index = 0; index < cluster.shards.size(); index++) {
+            int shard = index;
+            cluster.shards.get(shard).observe(batch -> {
+                if (!batch.isControl()) {
+                    BatchRecords.decode(batch).forEach(row -> checkRow(shard, row));
+                }
+            });
+        }
+    }
+
+    private void checkRow(int shard, PlainRecord row) {
+        ByteBuffer key = Objects.requireNonNull(row.key()).duplicate();
+        if (row.value() != null && key.get() == PENDING_OFFSET_ROW) {
+            var owner = new Marked(shard, key.getLong(), key.getLong());
+            if (marked.contains(owner)) {
+                throw new Violation("T3", "a pending offset follows the marker of " + owner);
+            }
+        }
+    }
+
     /** From a participant to a coordinator. */
     void enlist(Enlistment enlistment, Consumer<EnlistResponse> responses) {
-        ModelCoordinator coordinator = coordinators.get(enlistment.shard());
-        int broker = enlistment.kind() == Enlistment.Kind.OPEN ? coordinator.routeQuestion() : coordinator.route();
+        CoordinatorLog shard = cluster.shards.get(enlistment.shard());
+        CoordinatorProcess process = enlistment.kind() == Enlistment.Kind.OPEN ? shard.routeStale() : shard.route();
         messages.enlist(
                 respond -> {
-                    CoordinatorTerm term = coordinator.on(broker);
-                    if (term == null) {
-                        respond.accept(Messages.UNREACHABLE);
-                    } else {
-                        term.transactions.enlist(enlistment, respond);
-                    }
+                    Consumer<EnlistResponse> last = cluster.expect("enlist", process::isRunning, respond);
+                    process.groups
+                            .transactions()
+                            .enlist(
+                                    enlistment,
+                                    response -> (response instanceof EnlistResponse.Accepted ? respond : last)
+                                            .accept(response));
                 },
                 response -> {
                     clock.note("%s: %s", enlistment, response);
@@ -83,15 +140,29 @@ final class World {
     }
 
     /** From a coordinator to a participant. */
-    void writeMarker(PartitionId participant, TransactionMarker marker, Consumer<Boolean> stored) {
+    private CompletableFuture<Boolean> writeMarker(PartitionId participant, TransactionMarker marker) {
         Consumer<Consumer<Response<Boolean>>> server;
         if (participant.topic().equals(OUTPUT_TOPIC)) {
             ModelPartition partition = partitions.get(participant.index());
             server = respond -> partition.route().onMarker(marker, respond);
         } else {
-            ModelCoordinator coordinator = coordinators.get(participant.index());
-            server = coordinator.server(coordinator.route(), (term, respond) -> term.onMarker(marker, respond));
+            CoordinatorProcess process = cluster.shards.get(participant.index()).route();
+            server = respond -> cluster.expect(
+                    "marker",
+                    process::isRunning,
+                    process.groups.transactions().writeMarker(participant.index(), marker),
+                    written -> {
+                        if (written) {
+                            marked.add(new Marked(participant.index(), marker.producerId(), marker.number()));
+                        }
+                        respond.accept(written ? Response.of(true) : Response.unavailable());
+                    },
+                    failure -> {
+                        throw new IllegalStateException(failure);
+                    });
         }
-        messages.callPeer(server, response -> stored.accept(response.error() == null));
+        var stored = new CompletableFuture<Boolean>();
+        messages.callPeer(server, response -> stored.complete(response.error() == null));
+        return stored;
     }
 }

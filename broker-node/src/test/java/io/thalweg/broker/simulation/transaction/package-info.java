@@ -1,6 +1,6 @@
 /**
- * A deterministic simulation of transactions. The coordinator, pending offsets, groups, gate, tracker, filter and
- * producer table are production code. Replication, the runtime that connects these parts, and the clients are models.
+ * A deterministic simulation of transactions. The coordinators with their runtime, the gate, the tracker, the filter
+ * and the producer table are production code. Replication, the partition loop and the clients are models.
  * Start at {@code TransactionSimulation}.
  */
 @NullMarked
