@@ -1,18 +1,27 @@
 package io.thalweg.broker.simulation.share;
 
+import io.thalweg.broker.record.BatchBuilder;
+import io.thalweg.broker.record.BatchSeed;
+import io.thalweg.broker.record.CopiedBatches;
+import io.thalweg.broker.record.PlainRecord;
+import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.simulation.SimClock;
-import java.util.ArrayList;
+import io.thalweg.metadata.model.TopicId;
 import java.util.Collection;
-import java.util.List;
+import java.util.HashSet;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 
-/** The committed records of the partition. The gaps between batches stand for markers and aborted records. */
+/** The committed records of a partition. The gaps between batches stand for markers and aborted records. */
 final class ModelLog {
     static final int NO_KEY = -1;
-    /** Some records are scheduled beyond it. */
-    static final long RETENTION_MILLIS = 4_000;
+
+    /** Records with this delay stay scheduled until the end of the run. */
+    static final long DISTANT_MILLIS = 3_600_000;
+
+    private static final BatchSeed SEED = new BatchSeed(1, 2, 0);
 
     /** What workers do with a record while there are faults. */
     enum Kind {
@@ -23,37 +32,31 @@ final class ModelLog {
     }
 
     /** A record. */
-    static final class Job {
-        final long offset;
-        final int key;
-        final Kind kind;
-        final long appendMillis;
-        final long timestampMillis;
-        boolean compacted;
-
-        Job(long offset, int key, Kind kind, long appendMillis, long timestampMillis) {
-            this.offset = offset;
-            this.key = key;
-            this.kind = kind;
-            this.appendMillis = appendMillis;
-            this.timestampMillis = timestampMillis;
-        }
-
-        boolean isDueAfterRetention() {
-            return timestampMillis > appendMillis + RETENTION_MILLIS;
+    record Job(long offset, int key, Kind kind, long appendMillis, long timestampMillis) {
+        boolean isDueAfter(long retentionMillis) {
+            return timestampMillis - appendMillis > retentionMillis;
         }
     }
 
+    private final World world;
     private final SimClock clock;
+    private final TopicId topic;
     private final int keys;
+    private final double scheduledRate;
+    private final double distantRate;
     private final NavigableMap<Long, Job> jobs = new TreeMap<>();
-    private final NavigableMap<Long, List<Job>> batchesByLastOffset = new TreeMap<>();
+    private final NavigableMap<Long, RecordBatch> batchesByLastOffset = new TreeMap<>();
+    private final Set<Job> compacted = new HashSet<>();
     private long start;
     private long end;
 
-    ModelLog(SimClock clock) {
-        this.clock = clock;
+    ModelLog(World world, TopicId topic) {
+        this.topic = topic;
+        this.world = world;
+        clock = world.clock;
         keys = 1 + clock.pick(12);
+        scheduledRate = clock.chance(0.7) ? 0.15 : 0.7;
+        distantRate = clock.chance(0.5) ? 0 : 0.3;
     }
 
     long start() {
@@ -68,31 +71,43 @@ final class ModelLog {
         return Objects.requireNonNull(jobs.get(offset), "no record has this offset");
     }
 
-    /** Returns the records from {@code first} to {@code last}, including those that were removed. */
-    Collection<Job> jobs(long first, long last) {
-        return first > last ? List.of() : jobs.subMap(first, true, last, true).values();
+    /** Includes the records that were removed. */
+    Collection<Job> jobsFrom(long offset) {
+        return jobs.tailMap(offset).values();
     }
 
-    /** Returns the first batch that ends at or after the offset; empty if there is none. */
-    List<Job> batchFrom(long offset) {
-        var batch = batchesByLastOffset.ceilingEntry(offset);
-        return batch == null ? List.of() : batch.getValue();
+    boolean isRemoved(Job job) {
+        return job.offset() < start || compacted.contains(job);
+    }
+
+    Collection<RecordBatch> batchesFrom(long offset) {
+        return batchesByLastOffset.tailMap(offset).values();
     }
 
     void append() {
-        end += clock.chance(0.3) ? clock.between(1, 300) : 0;
-        long now = World.wallMillis(clock.now());
-        List<Job> batch = new ArrayList<>();
+        if (clock.chance(0.3)) {
+            put(CopiedBatches.gap(end, end + clock.between(1, 300), SEED), end);
+        }
+        long now = world.wallMillis();
+        var batch = new BatchBuilder(SEED);
         for (int left = 1 + clock.pick(clock.chance(0.1) ? 16 : 4); left > 0; left--) {
             int key = clock.chance(0.1) ? NO_KEY : clock.pick(keys);
             Kind kind = clock.chance(0.9) ? Kind.ORDINARY : Kind.values()[clock.pick(Kind.values().length)];
-            long timestamp = now + (clock.chance(0.15) ? clock.between(0, RETENTION_MILLIS + 1_000) : -5);
-            var job = new Job(end++, key, kind, now, timestamp);
-            jobs.put(job.offset, job);
-            batch.add(job);
+            long delay = clock.between(0, 5_000) + (clock.chance(distantRate) ? DISTANT_MILLIS : 0);
+            var job = new Job(
+                    end + batch.recordCount(), key, kind, now, now + (clock.chance(scheduledRate) ? delay : -5));
+            clock.note("log: %s", job);
+            jobs.put(job.offset(), job);
+            batch.add(PlainRecord.of(
+                    key == NO_KEY ? null : new byte[] {(byte) key}, topic.toBytes(), job.timestampMillis()));
         }
-        batchesByLastOffset.put(end - 1, batch);
-        clock.note("log: appended %d to %d", batch.get(0).offset, end - 1);
+        put(batch.build(), end);
+    }
+
+    private void put(RecordBatch batch, long offset) {
+        batch.stamp(offset, 1, world.wallMillis());
+        batchesByLastOffset.put(batch.lastOffset(), batch);
+        end = Math.max(end, batch.nextOffset());
     }
 
     void trim() {
@@ -100,12 +115,11 @@ final class ModelLog {
         clock.note("log: starts at %d", start);
     }
 
-    void compactOne() {
-        List<Job> batch = batchFrom(clock.between(start, end));
-        if (!batch.isEmpty()) {
-            Job job = batch.get(clock.pick(batch.size()));
-            job.compacted = true;
-            clock.note("log: compacted %d", job.offset);
-        }
+    void compactOneBatch() {
+        batchesFrom(clock.between(start, end)).stream().findFirst().ifPresent(batch -> {
+            compacted.addAll(jobs.subMap(batch.baseOffset(), batch.nextOffset()).values());
+            put(CopiedBatches.gap(batch.baseOffset(), batch.nextOffset(), SEED), batch.baseOffset());
+            clock.note("log: compacted %d to %d", batch.baseOffset(), batch.lastOffset());
+        });
     }
 }

@@ -1,9 +1,9 @@
 package io.thalweg.broker.simulation.share;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.thalweg.broker.simulation.Violation;
+import io.thalweg.broker.share.ShareRule;
 import io.thalweg.harness.Slow;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -12,24 +12,27 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("simulator")
 @Slow
 final class ShareMutationTest {
-    private static final int MAX_SEEDS = 10_000;
+    private static final Map<ShareRule, Integer> KNOWN_SEEDS = Map.of();
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-    void shouldNeedEachRule(Mutation mutation) {
-        ShareSimulation.Result result = ShareSimulation.run(1, mutation, false);
-        for (long seed = 2; seed <= MAX_SEEDS && !violates(result, mutation.invariant); seed++) {
-            result = ShareSimulation.run(seed, mutation, false);
-        }
-
-        System.out.println(mutation + ", seed " + result.seed() + ": " + result.failure());
-        assertThat(violates(result, mutation.invariant))
-                .as("%s fails with %s", mutation.invariant, mutation)
-                .isTrue();
+    @EnumSource
+    void shouldNeedEachRule(ShareRule rule) {
+        ShareSimulation.seeds(Set.of(rule)).expectViolation(rule, invariantOf(rule), KNOWN_SEEDS.getOrDefault(rule, 1));
     }
 
-    private static boolean violates(ShareSimulation.Result result, String invariant) {
-        return result.failure() instanceof Violation violation
-                && String.valueOf(violation.getMessage()).startsWith(invariant);
+    private static String invariantOf(ShareRule rule) {
+        return switch (rule) {
+            case FINISH_AFTER_DEAD_LETTER, STORE_START, CHECK_STATE_EPOCH -> "Q1";
+            case ACK_AFTER_WRITE,
+                    EVERY_ACK_AFTER_WRITE,
+                    REPEAT_FAILED_WRITE,
+                    STOP_WHEN_FENCED,
+                    NUMBER_WRITES,
+                    DELIVER_WITH_LEASE,
+                    TIME_FOR_RESERVATIONS -> "Q2";
+            case ORDER_BY_KEY -> "Q4";
+            case WAIT_UNTIL_DUE, BACK_OFF -> "Q5";
+            default -> "Q3";
+        };
     }
 }

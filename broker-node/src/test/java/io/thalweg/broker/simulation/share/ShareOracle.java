@@ -1,19 +1,29 @@
 package io.thalweg.broker.simulation.share;
 
-import io.thalweg.broker.share.DyingRecord;
+import io.thalweg.broker.runtime.share.Acquired;
 import io.thalweg.broker.share.ShareOutcome;
 import io.thalweg.broker.share.ShareSettings;
+import io.thalweg.broker.share.ShareState;
+import io.thalweg.broker.share.ShareWrite;
 import io.thalweg.broker.simulation.SimClock;
 import io.thalweg.broker.simulation.Violation;
 import io.thalweg.broker.simulation.share.ModelLog.Job;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks Q1 to Q5 from what workers have sent and what leaders have promised. It never reads a leader's state. Each
+ * Checks Q1 to Q5 from what workers have sent and what leaders have promised. It sees only their messages. Each
  * state epoch has its own history, because a reset discards locks and delivers records again.
  */
 final class ShareOracle {
@@ -35,35 +45,45 @@ final class ShareOracle {
 
     private static final class History {
         final List<Lock> locks = new ArrayList<>();
-        int grants;
+        int deliveries;
         int storedCount;
         long notBeforeMillis;
         boolean acceptSent;
         boolean acceptAnswered;
         boolean rejectSent;
+        boolean rejectSentByMember;
         boolean deadLetter;
     }
 
     private static final class Epoch {
         final Map<Long, History> records = new HashMap<>();
         long startOffset = Long.MAX_VALUE;
+        boolean ordered;
+        int owners;
 
         History of(long offset) {
             return records.computeIfAbsent(offset, unused -> new History());
         }
     }
 
+    private final World world;
     private final SimClock clock;
     private final ModelLog log;
-    private final Map<Long, Epoch> epochs = new HashMap<>();
-    private int minDeliveryLimit = Integer.MAX_VALUE;
-    private boolean hadDeadLetterTopic;
-    private boolean lackedDeadLetterTopic;
-    private boolean scheduled;
+    private final SettingHistory settings;
+    private final boolean mustReadAll;
+    private final NavigableMap<Long, Epoch> epochs = new TreeMap<>();
+    private final Set<Job> canceled = new HashSet<>();
+    private boolean started;
+    private boolean reset;
+    private @Nullable Receipt lastReceipt;
+    private @Nullable ShareWrite lastWrite;
 
-    ShareOracle(SimClock clock, ModelLog log) {
-        this.clock = clock;
+    ShareOracle(World world, ModelLog log, boolean mustReadAll) {
+        this.world = world;
         this.log = log;
+        this.mustReadAll = mustReadAll;
+        clock = world.clock;
+        settings = world.settings;
     }
 
     private Epoch epoch(long stateEpoch) {
@@ -74,34 +94,94 @@ final class ShareOracle {
         return epoch(receipt.stateEpoch()).of(receipt.offset());
     }
 
-    /** An owner has received these settings. */
-    void settings(ShareSettings settings) {
-        if (settings.deliveryLimit() > 0) {
-            minDeliveryLimit = Math.min(minDeliveryLimit, settings.deliveryLimit());
+    boolean hasStarted() {
+        return started;
+    }
+
+    void mayBeReset() {
+        reset = true;
+    }
+
+    Optional<Receipt> lastReceipt() {
+        return Optional.ofNullable(lastReceipt);
+    }
+
+    void takenOver(ShareState state) {
+        Epoch epoch = epoch(state.stateEpoch());
+        epoch.ordered = state.settings().orderedByKey();
+        epoch.owners++;
+        epoch.startOffset = Math.min(epoch.startOffset, state.readPosition().orElse(Long.MAX_VALUE));
+        if (!reset
+                && epochs.size() == 1
+                && (mustReadAll || state.settings().startAgeMillis() == ShareSettings.EARLIEST)) {
+            epoch.startOffset = 0;
         }
-        hadDeadLetterTopic |= settings.deadLetterTopic() != null;
-        lackedDeadLetterTopic |= settings.deadLetterTopic() == null;
-        scheduled = settings.scheduled();
+        world.reachIf(epoch.ordered != epochs.firstEntry().getValue().ordered, Situation.ORDER_CHANGED);
+        world.reachIf(
+                epoch.records.values().stream()
+                        .flatMap(history -> history.locks.stream())
+                        .anyMatch(lock -> lock.keyed && isHeld(lock)),
+                Situation.LOCK_INHERITED);
     }
 
-    /** An owner that began at this offset has answered a receive, so the group must get all later records. */
-    void started(long stateEpoch, long startOffset) {
-        Epoch epoch = epoch(stateEpoch);
-        epoch.startOffset = Math.min(epoch.startOffset, startOffset);
+    void writes(ShareWrite write) {
+        // Scheduled records are outside the limit.
+        if (!settings.everScheduled && write.unfinished() > world.limits.maxUnfinished()) {
+            world.cluster.fail(new Violation("B1", write.unfinished() + " records are unfinished"));
+        }
+        world.reachIf(write.unfinished() == world.limits.maxUnfinished(), Situation.READ_POSITION_WAITS);
+        // A repetition sends the same arrays again.
+        world.reachIf(
+                lastWrite != null && !write.pages().isEmpty() && write.pages().equals(lastWrite.pages()),
+                Situation.WRITE_REPEATED);
+        world.reachIf(
+                lastWrite != null
+                        && lastWrite.ownerEpoch() == write.ownerEpoch()
+                        && lastWrite.readPosition() % 256 == 0
+                        && !lastWrite.pages().isEmpty()
+                        && lastWrite.readPosition() < write.readPosition()
+                        && world.limits.maxWriteBytes() == 1,
+                Situation.SNAPSHOT_IN_SEVERAL_WRITES);
+        lastWrite = write;
     }
 
-    /** A record was locked. That can count as a failure even if no worker receives it. */
-    void granted(long stateEpoch, long offset) {
-        epoch(stateEpoch).of(offset).grants++;
+    /**
+     * A leader responds to a receive, so the group must get all later records.
+     *
+     * @return the deliveries that reach the worker; with a stale lease, only those whose locks are stored
+     */
+    List<Receipt> acquired(Acquired acquired, @Nullable String member, boolean staleLease) {
+        Epoch epoch = epoch(acquired.stateEpoch());
+        started = true;
+        epoch.startOffset = Math.min(epoch.startOffset, log.end());
+        List<Receipt> sent = new ArrayList<>();
+        for (Receipt receipt : Receipt.allOf(acquired)) {
+            epoch.startOffset = Math.min(epoch.startOffset, receipt.offset());
+            history(receipt).deliveries++;
+            if (!staleLease
+                    || member == null
+                    || (epoch.ordered && log.job(receipt.offset()).key() != ModelLog.NO_KEY)) {
+                clock.note("delivered to %s: %s", member, receipt);
+                world.reachIf(staleLease, Situation.DEPOSED_LEADER_DELIVERS);
+                world.reachIf(
+                        epoch.owners == 1 && receipt.deliveryCount() > history(receipt).deliveries,
+                        Situation.RESERVATION_LAPSED);
+                delivered(receipt, member, epoch.ordered);
+                sent.add(receipt);
+                lastReceipt = receipt;
+            }
+        }
+        return sent;
     }
 
-    void delivered(Receipt receipt, @Nullable String member, boolean ordered) {
+    private void delivered(Receipt receipt, @Nullable String member, boolean ordered) {
         Job job = log.job(receipt.offset());
         History history = history(receipt);
-        boolean keyed = ordered && job.key != ModelLog.NO_KEY;
-        require(!history.acceptAnswered, "Q2", receipt, "comes again after its accept was answered");
+        boolean keyed = ordered && job.key() != ModelLog.NO_KEY;
+        require(!history.acceptAnswered, "Q2", receipt, "comes again after its accept or cancellation was answered");
         for (Lock lock : history.locks) {
-            if (keyed || lock.receipt.ownerEpoch() == receipt.ownerEpoch()) {
+            // Only the locks of a member on records without order end with their owner.
+            if (keyed || lock.member == null || lock.receipt.ownerEpoch() == receipt.ownerEpoch()) {
                 require(!isHeld(lock), "Q3", receipt, "is still locked");
                 require(receipt.deliveryCount() > lock.receipt.deliveryCount(), "Q5", receipt, "repeats a count");
             }
@@ -110,22 +190,26 @@ final class ShareOracle {
             checkKey(receipt, job);
         }
         require(receipt.deliveryCount() > history.storedCount, "Q5", receipt, "has lost a stored count");
-        require(clock.now() >= history.notBeforeMillis, "Q5", receipt, "comes before the end of its back-off");
-        require(!scheduled || World.wallMillis(clock.now()) >= job.timestampMillis, "Q5", receipt, "is not due");
+        require(
+                clock.now() + world.skippedMillis >= history.notBeforeMillis,
+                "Q5",
+                receipt,
+                "comes before the end of its back-off");
+        require(!settings.alwaysScheduled || world.wallMillis() >= job.timestampMillis(), "Q5", receipt, "is not due");
         history.locks.add(new Lock(receipt, member, keyed, clock.now() + receipt.lockMillis()));
     }
 
     private void checkKey(Receipt receipt, Job job) {
         Epoch epoch = epoch(receipt.stateEpoch());
-        for (Job other : log.jobs(0, log.end())) {
-            if (other.key != job.key || other.offset == job.offset) {
+        for (Job other : log.jobsFrom(0)) {
+            if (other.key() != job.key() || other.offset() == job.offset()) {
                 continue;
             }
-            History history = epoch.of(other.offset);
-            if (other.offset > job.offset) {
+            History history = epoch.of(other.offset());
+            if (other.offset() > job.offset()) {
                 require(history.locks.isEmpty(), "Q4", receipt, "comes after a later record of its key");
-            } else if (other.offset >= epoch.startOffset) {
-                require(mayBeFinished(other, history), "Q4", receipt, "overtakes an unfinished record of its key");
+            } else if (other.offset() >= epoch.startOffset) {
+                require(mayBeFinished(other, epoch), "Q4", receipt, "overtakes an unfinished record of its key");
             }
             require(history.locks.stream().noneMatch(this::isHeld), "Q3", receipt, "has a key that is locked");
         }
@@ -135,27 +219,36 @@ final class ShareOracle {
         return !lock.givenUp && clock.now() < lock.untilMillis;
     }
 
-    private boolean mayBeFinished(Job job, History history) {
+    /** Without a dead-letter topic, only a delivery limit and the reject of a Kafka client drop a record. */
+    private boolean mayBeFinished(Job job, Epoch epoch) {
+        History history = epoch.of(job.offset());
+        world.reachIf(
+                history.deliveries == 0 && job.offset() >= log.start() && log.isRemoved(job), Situation.COMPACTED);
         return history.acceptSent
+                || canceled.contains(job)
                 || history.deadLetter
-                || job.offset < log.start()
-                || job.compacted
-                || (lackedDeadLetterTopic && mayBeGivenUp(job, history));
+                || log.isRemoved(job)
+                || maxFailures(job, epoch) >= settings.minDroppingLimit
+                || (settings.lackedDeadLetterTopic && history.rejectSentByMember);
     }
 
-    private boolean mayBeGivenUp(Job job, History history) {
-        return history.rejectSent
-                || history.grants >= minDeliveryLimit
-                || (scheduled && hadDeadLetterTopic && job.isDueAfterRetention());
+    /** Each later owner may inherit a stored lock that no worker has received. */
+    private static int maxFailures(Job job, Epoch epoch) {
+        return epoch.of(job.offset()).deliveries + epoch.owners - 1;
     }
 
     /** A worker sends an outcome. That of a member applies to whichever lock the member has on the record. */
     void sent(Receipt receipt, @Nullable String member, ShareOutcome outcome) {
-        History history = history(receipt);
-        history.acceptSent |= outcome == ShareOutcome.ACCEPT;
-        history.rejectSent |= outcome == ShareOutcome.REJECT;
-        for (Lock lock : history.locks) {
-            lock.givenUp |= outcome != ShareOutcome.RENEW && isNamed(lock, receipt, member);
+        for (Epoch epoch : epochs.values()) {
+            History history = epoch.of(receipt.offset());
+            for (Lock lock : history.locks) {
+                if (isNamed(lock, receipt, member)) {
+                    history.acceptSent |= outcome == ShareOutcome.ACCEPT;
+                    history.rejectSent |= outcome == ShareOutcome.REJECT;
+                    history.rejectSentByMember |= outcome == ShareOutcome.REJECT && member != null;
+                    lock.givenUp |= outcome != ShareOutcome.RENEW;
+                }
+            }
         }
     }
 
@@ -201,17 +294,70 @@ final class ShareOracle {
         }
     }
 
-    void deadLetter(long stateEpoch, DyingRecord letter) {
-        History history = epoch(stateEpoch).of(letter.offset());
-        require(mayBeGivenUp(log.job(letter.offset()), history), "Q1", letter, "is a dead letter without a cause");
-        history.deadLetter = true;
+    /** The administrator asks for a cancellation. The result takes the state epoch that confirms it. */
+    LongConsumer canceling(Job job) {
+        canceled.add(job);
+        return stateEpoch -> epoch(stateEpoch).of(job.offset()).acceptAnswered = true;
     }
 
-    /** Checks the final epoch, when the group reports that nothing is unfinished. */
-    void checkAllFinished(long stateEpoch) {
-        Epoch epoch = epoch(stateEpoch);
-        for (Job job : log.jobs(epoch.startOffset, log.end())) {
-            require(mayBeFinished(job, epoch.of(job.offset)), "Q1", job.offset, "was lost");
+    /** A dead letter names no state epoch, so it counts in each one in which it has a cause. */
+    void deadLetter(long offset, String reason) {
+        clock.note("dead letter of %d: %s", offset, reason);
+        Job job = log.job(offset);
+        List<Epoch> causing = epochs.values().stream()
+                .filter(epoch -> switch (reason) {
+                    case "rejected" -> epoch.of(offset).rejectSent;
+                    case "delivery_limit" -> maxFailures(job, epoch) >= settings.minDeliveryLimit;
+                    case "retention" -> settings.everScheduled && job.isDueAfter(settings.minRetentionMillis);
+                    default -> false;
+                })
+                .toList();
+        require(!causing.isEmpty(), "Q1", job, "is a dead letter without a cause: " + reason);
+        world.reachIf(causing.get(0).of(offset).deadLetter, Situation.DEAD_LETTER_REPEATED);
+        world.reachIf(reason.equals("retention"), Situation.DUE_AFTER_RETENTION);
+        world.reachIf(reason.equals("delivery_limit"), Situation.DELIVERY_LIMIT_REACHED);
+        causing.forEach(epoch -> epoch.of(offset).deadLetter = true);
+    }
+
+    /**
+     * Returns the first job that is neither finished nor entitled to wait. A job waits for its time or for its key.
+     * With a dead-letter topic, it must not wait for a time at which retention has removed it.
+     */
+    @Nullable
+    Job firstOverdue(ShareSettings current, long retentionMillis) {
+        Collection<Epoch> relevant = reset ? List.of(epochs.lastEntry().getValue()) : epochs.values();
+        Set<Integer> waitingKeys = new HashSet<>();
+        for (Job job : log.jobsFrom(
+                relevant.stream().mapToLong(epoch -> epoch.startOffset).min().orElseThrow())) {
+            boolean early =
+                    current.scheduled() && job.timestampMillis() > world.wallMillis() + ModelLog.DISTANT_MILLIS / 2;
+            boolean doomed = early && current.deadLetterTopic() != null && job.isDueAfter(retentionMillis);
+            boolean waits = !doomed && (early || waitingKeys.contains(job.key()));
+            if (!waits && relevant.stream().noneMatch(epoch -> mayBeFinished(job, epoch))) {
+                return job;
+            }
+            if (waits && current.orderedByKey() && job.key() != ModelLog.NO_KEY && job.offset() >= log.start()) {
+                waitingKeys.add(job.key());
+            }
+        }
+        return null;
+    }
+
+    /** Checks a list of the scheduled jobs, at a time when only the distant ones are not due. */
+    void checkScheduled(List<Long> listed) {
+        Epoch epoch = epochs.lastEntry().getValue();
+        require(listed.equals(List.copyOf(new TreeSet<>(listed))), "A3", listed, "is not in order");
+        for (Job job : log.jobsFrom(epoch.startOffset)) {
+            boolean early = job.isDueAfter(ModelLog.DISTANT_MILLIS / 2);
+            if (listed.contains(job.offset())) {
+                require(early && !epoch.of(job.offset()).acceptAnswered, "A3", job, "is listed as scheduled");
+            } else {
+                require(
+                        !early || mayBeFinished(job, epoch) || job.isDueAfter(settings.minRetentionMillis),
+                        "A3",
+                        job,
+                        "is not listed as scheduled");
+            }
         }
     }
 

@@ -1,132 +1,191 @@
 package io.thalweg.broker.simulation.share;
 
 import io.thalweg.broker.share.ShareFigures;
-import io.thalweg.broker.share.SharePartition;
+import io.thalweg.broker.share.ShareRule;
+import io.thalweg.broker.share.ShareSettingCatalogue;
+import io.thalweg.broker.share.ShareSettings;
 import io.thalweg.broker.share.ShareState;
+import io.thalweg.broker.share.coordinator.ShardLimits;
 import io.thalweg.broker.simulation.SimClock;
 import io.thalweg.broker.simulation.Violation;
-import java.util.ArrayList;
+import io.thalweg.broker.simulation.coordinator.Seeds;
+import io.thalweg.broker.simulation.coordinator.SimCluster;
+import io.thalweg.broker.simulation.coordinator.Workload;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
-/** One run: load and faults, then a period without faults in which the group must finish every record. */
-final class ShareSimulation {
-    private static final int WORKERS = 3;
-    private static final long FAULTY_MILLIS = 10_000;
+/**
+ * A queue under faults. When they end, every job must be finished, unless it waits for its time. Then that time comes,
+ * or the schedule is turned off, and nothing may remain.
+ */
+public final class ShareSimulation implements Workload {
+    public static final String TOPIC = "jobs";
+
+    private static final int BROKERS = 3;
     private static final long SETTLE_MILLIS = 120_000;
-    private static final long STEP_MILLIS = 500;
 
-    /** @param failure null if all invariants held */
-    record Result(long seed, @Nullable RuntimeException failure, Set<Situation> reached, String trace) {}
-
+    private final SimCluster cluster;
     private final SimClock clock;
     private final World world;
-    private final ModelCoordinator coordinator;
-    private final ModelPartition partition;
-    private final List<ModelWorker> workers = new ArrayList<>();
+    private final Administrator administrator;
+    private final boolean changesTopics;
 
-    private ShareSimulation(long seed, Mutation mutation, boolean tracing) {
-        clock = new SimClock(seed, tracing);
-        world = new World(clock, mutation);
-        coordinator = new ModelCoordinator(world);
-        partition = new ModelPartition(world, coordinator);
+    private ShareSimulation(SimCluster cluster, Set<ShareRule> brokenRules, boolean changesTopics) {
+        this.cluster = cluster;
+        this.changesTopics = changesTopics;
+        clock = cluster.clock;
+        world = new World(cluster, brokenRules);
+        administrator = new Administrator(world);
+        if (clock.chance(0.15)) {
+            cluster.shareLimits = new ShardLimits(400, 10, 10, 10, 1 << 20);
+        }
     }
 
-    static Result run(long seed, Mutation mutation, boolean tracing) {
-        var simulation = new ShareSimulation(seed, mutation, tracing);
-        RuntimeException failure = null;
-        try {
-            simulation.run();
-        } catch (RuntimeException e) {
-            failure = e;
-        }
-        return new Result(seed, failure, simulation.world.reached, simulation.clock.trace());
+    public static Workload withTopicChanges(SimCluster cluster) {
+        return new ShareSimulation(cluster, Set.of(), true);
     }
 
-    private void run() {
-        for (int index = 0; index < WORKERS; index++) {
-            workers.add(new ModelWorker(world, partition, index));
+    static Seeds seeds(Set<ShareRule> brokenRules) {
+        return new Seeds(
+                "thalweg.queues",
+                cluster -> cluster.run(1, 10_000, List.of(new ShareSimulation(cluster, brokenRules, false))));
+    }
+
+    @Override
+    public void start() {
+        for (int index = 0; index < BROKERS; index++) {
+            world.brokers.add(new QueueBroker(world, index));
         }
-        workers.forEach(ModelWorker::poll);
-        scheduleEvents();
-        runUntil(FAULTY_MILLIS);
-        world.faulty = false;
-        partition.forEachLeader(leader -> leader.clockErrorMillis = 0);
-        runUntil(clock.now() + World.MAX_LATE_MILLIS);
-        while (!isSettled()) {
-            if (clock.now() > FAULTY_MILLIS + SETTLE_MILLIS) {
-                throw new Violation("Q1", "records stay unfinished after the faults have ended");
+        administrator.setUp();
+        if (!cluster.isFaulty()) {
+            return;
+        }
+        for (int count = 2 + clock.pick(10); count > 0; count--) {
+            clock.in(clock.between(0, 1_000), () -> anyPartition().change(ModelLog::append));
+        }
+        cluster.schedule(1, 20, () -> anyPartition().change(ModelLog::append));
+        cluster.schedule(0.25, 3, () -> anyPartition().change(ModelLog::trim));
+        cluster.schedule(0.2, 3, () -> anyPartition().change(ModelLog::compactOneBatch));
+        cluster.schedule(0.8, 6, () -> anyPartition().failOver());
+        cluster.schedule(0.5, 3, () -> restart(anyPartition().leader()));
+        cluster.schedule(0.7, 5, () -> cluster.any(anyPartition().workers).stop(clock.chance(0.5)));
+        cluster.schedule(0.3, 3, () -> anyPartition().leader().setClock());
+        cluster.schedule(0.5, 6, () -> anyPartition().forgeReceipts());
+        administrator.scheduleQueueChanges();
+        if (changesTopics) {
+            administrator.scheduleTopicChanges();
+        }
+    }
+
+    private ModelPartition anyPartition() {
+        return cluster.any(world.partitions);
+    }
+
+    private void restart(QueueBroker broker) {
+        broker.stop(clock.chance(0.5));
+        int index = world.brokers.indexOf(broker);
+        world.brokers.set(index, new QueueBroker(world, index));
+        world.partitions.stream()
+                .filter(partition -> partition.leader().equals(broker))
+                .forEach(ModelPartition::failOver);
+    }
+
+    @Override
+    public void finish() {
+        cluster.runFor(World.MAX_LATE_MILLIS);
+        ShareSettings settings = ShareSettingCatalogue.parse(
+                world.ask("describe", Administrator::describe).storedSettings());
+        for (ModelPartition partition : world.partitions) {
+            cluster.await("L7", () -> "no receive succeeds", SETTLE_MILLIS, partition.oracle::hasStarted);
+        }
+        // In a full coordinator partition, scheduled jobs may hold up the others.
+        boolean mayStall = settings.scheduled() && !cluster.shareLimits.equals(ShardLimits.DEFAULT);
+        if (administrator.hasBrokenDeadLetterTopic(settings) && !mayStall) {
+            awaitDiagnosis(settings);
+        }
+        administrator.repairDeadLetterTopic();
+        if (!mayStall) {
+            awaitJobs(settings);
+            if (world.settings.alwaysScheduled) {
+                world.partitions.forEach(partition -> partition.oracle.checkScheduled(partition.scheduled()));
             }
-            runUntil(clock.now() + STEP_MILLIS);
         }
-        checkStoredState();
+        if (settings.scheduled()) {
+            if (clock.chance(0.5)) {
+                clock.note("all jobs become due");
+                world.skippedMillis = 2 * ModelLog.DISTANT_MILLIS;
+            } else {
+                settings = ShareSettingCatalogue.parse(cluster.ask(
+                        "alter", done -> administrator.alter(ShareSettingCatalogue.SCHEDULE, "none", done)));
+            }
+            awaitJobs(settings);
+        }
+        for (ModelPartition partition : world.partitions) {
+            cluster.await(
+                    "L7",
+                    () -> "the backlog stays at " + partition.figures(),
+                    SETTLE_MILLIS,
+                    () -> partition.figures().backlog() == 0);
+        }
+        cluster.runFor(2_000);
+        checkStoredStates();
     }
 
-    /** Each seed has its own mix, so that some runs have many faults of one kind and none of another. */
-    private void scheduleEvents() {
-        for (int count = 5 + clock.pick(25); count > 0; count--) {
-            clock.at(clock.between(0, clock.chance(0.4) ? 1_000 : FAULTY_MILLIS), world.log::append);
-        }
-        schedule(0.8, 8, partition::failOver);
-        schedule(0.7, 8, coordinator::failOver);
-        schedule(0.3, 3, () -> partition.current().discard());
-        schedule(0.7, 5, () -> workers.get(clock.pick(WORKERS)).stop(clock.chance(0.5)));
-        schedule(0.4, 8, coordinator::changeSetting);
-        schedule(0.25, 2, coordinator::reset);
-        schedule(0.25, 3, world.log::trim);
-        schedule(0.2, 4, world.log::compactOne);
-        schedule(0.3, 3, partition::setClock);
-        schedule(0.5, 6, this::forgeReceipt);
+    private long retentionMillis() {
+        return Objects.requireNonNull(cluster.topics.image().topic(TOPIC))
+                .config()
+                .retentionMillis();
     }
 
-    private void schedule(double probability, int maxCount, Runnable event) {
-        for (int count = clock.chance(probability) ? 1 + clock.pick(maxCount) : 0; count > 0; count--) {
-            clock.at(clock.between(0, FAULTY_MILLIS), event);
+    private void awaitDiagnosis(ShareSettings settings) {
+        for (ModelPartition partition : world.partitions) {
+            cluster.await(
+                    "A2",
+                    () -> "jobs wait without a reported cause: " + partition.figures(),
+                    SETTLE_MILLIS,
+                    () -> partition.oracle.firstOverdue(settings, retentionMillis()) == null
+                            || !partition.figures().diagnosis().problem().isEmpty());
         }
     }
 
-    private void forgeReceipt() {
-        Owner owner = partition.current().owner();
-        if (owner != null) {
-            owner.acceptForged(owner.partition.startOffset() + clock.pick(3));
+    /** Asks no leader before the deadline, because a request could make up for a missing wake-up. */
+    private void awaitJobs(ShareSettings settings) {
+
+        long deadline = clock.now() + SETTLE_MILLIS;
+        for (ModelPartition partition : world.partitions) {
+            ModelLog.Job job;
+            while ((job = partition.oracle.firstOverdue(settings, retentionMillis())) != null) {
+                if (clock.now() > deadline) {
+                    ShareFigures figures = partition.figures();
+                    String subject =
+                            job + " of partition " + partition.key.partition().index();
+                    throw figures.startOffset() > job.offset()
+                            ? new Violation("Q1", subject + " was lost: " + figures)
+                            : new Violation("L7", subject + " stays unfinished: " + figures);
+                }
+                cluster.runFor(1_000);
+            }
         }
     }
 
-    /** The owner must also be the last one, which a write after all late messages shows. */
-    private boolean isSettled() {
-        Owner owner = partition.current().owner();
-        if (owner == null || partition.hasDeposedLeaders() || owner.figures().backlog() > 0) {
-            return false;
-        }
-        long ticket = owner.partition.requestWrite();
-        runUntil(clock.now() + STEP_MILLIS);
-        return owner.partition.isStored(ticket);
-    }
-
-    /** The next owner sees only what was stored: no unfinished record, and no row but the totals. */
-    private void checkStoredState() {
-        ShareState state = coordinator.committedState();
-        var next = new SharePartition(World.KEY, state, 0, partition.current().now());
-        if (next.unfinished() > 0 || next.readPosition() != world.log.end()) {
-            throw new Violation("Q1", "the stored state is unfinished at " + next.startOffset());
-        }
-        if (state.pages().size() > 1) {
-            throw new Violation(
-                    "B2", "rows remain for the pages " + state.pages().keySet());
-        }
-        ShareFigures figures =
-                next.figures(0, OptionalLong.empty(), partition.current().now());
-        world.reachIf(figures.dropped() > 0, Situation.DROPPED);
-        world.reachIf(figures.expired() > 0, Situation.EXPIRED);
-        world.oracle.checkAllFinished(state.stateEpoch());
-    }
-
-    private void runUntil(long millis) {
-        boolean more = true;
-        while (more) {
-            more = clock.step(millis);
+    /** New processes see only what was stored: no unfinished record, and no row but the totals. */
+    private void checkStoredStates() {
+        world.partitions.forEach(partition -> partition.workers.forEach(ModelWorker::retire));
+        List.copyOf(world.brokers).forEach(this::restart);
+        world.coordinator().replaceLeader();
+        for (ModelPartition partition : world.partitions) {
+            ShareFigures figures = partition.figures();
+            if (figures.backlog() > 0) {
+                throw new Violation("Q2", "the stored state is unfinished: " + figures);
+            }
+            world.reachIf(figures.dropped() > 0, Situation.DROPPED);
+            world.reachIf(figures.expired() > 0, Situation.EXPIRED);
+            ShareState state = world.ask("take-over", (shard, now) -> shard.takeOver(partition.key, Long.MAX_VALUE));
+            if (state.pages().size() > 1) {
+                throw new Violation(
+                        "B2", "rows remain for the pages " + state.pages().keySet());
+            }
         }
     }
 }

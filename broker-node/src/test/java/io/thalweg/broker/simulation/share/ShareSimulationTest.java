@@ -1,59 +1,22 @@
 package io.thalweg.broker.simulation.share;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.util.EnumMap;
-import java.util.Map;
+import io.thalweg.broker.simulation.coordinator.Seeds;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Share groups keep Q1 to Q5. {@code -Dthalweg.queues.seeds} and {@code .first} select the seeds, and
- * {@code -Dthalweg.queues.seed} replays one with a trace.
- */
+/** Share groups keep Q1 to Q5, L6 and L7. {@link Seeds} describes the options. */
 @Tag("simulator")
 final class ShareSimulationTest {
-    private static final double SCALE = Double.parseDouble(System.getProperty("thalweg.simulation.scale", "1"));
-    private static final long FIRST = Long.getLong("thalweg.queues.first", 1);
-    private static final long SEEDS = Long.getLong("thalweg.queues.seeds", Math.max(300, (long) (300 * SCALE)));
-    /** A short run continues until it has reached every situation, but not beyond this number of seeds. */
-    private static final long MAX_SEEDS_FOR_SITUATIONS = 3_000;
+    private final Seeds seeds = ShareSimulation.seeds(Set.of());
 
     @Test
     void shouldKeepEveryInvariantUnderFaults() {
-        Long replayed = Long.getLong("thalweg.queues.seed");
-        if (replayed != null) {
-            ShareSimulation.Result result = run(replayed, true);
-            System.out.println(result.trace());
-            check(result);
-            return;
-        }
-        Map<Situation, Integer> seedsBySituation = new EnumMap<>(Situation.class);
-
-        long done = 0;
-        while (done < SEEDS
-                || (done < MAX_SEEDS_FOR_SITUATIONS && seedsBySituation.size() < Situation.values().length)) {
-            ShareSimulation.Result result = run(FIRST + done++, false);
-            check(result);
-            result.reached().forEach(situation -> seedsBySituation.merge(situation, 1, Integer::sum));
-        }
-
-        System.out.println(done + " seeds: " + seedsBySituation);
-        assertThat(seedsBySituation).containsOnlyKeys(Situation.values());
+        seeds.explore(200, Situation.values());
     }
 
     @Test
     void shouldRepeatARunFromItsSeed() {
-        assertThat(run(7, true).trace()).isNotEmpty().isEqualTo(run(7, true).trace());
-    }
-
-    private static ShareSimulation.Result run(long seed, boolean tracing) {
-        return ShareSimulation.run(seed, Mutation.NONE, tracing);
-    }
-
-    private static void check(ShareSimulation.Result result) {
-        if (result.failure() != null) {
-            throw new AssertionError("replay with -Dthalweg.queues.seed=" + result.seed(), result.failure());
-        }
+        seeds.expectRepeatable();
     }
 }

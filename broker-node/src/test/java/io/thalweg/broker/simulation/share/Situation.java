@@ -2,8 +2,6 @@ package io.thalweg.broker.simulation.share;
 
 /** A rare situation that some seed must reach. */
 enum Situation {
-    DECISION_KEPT,
-    DECISION_LOST,
     OWNER_FENCED,
     WRITE_REPEATED,
     SNAPSHOT_IN_SEVERAL_WRITES,
@@ -22,5 +20,6 @@ enum Situation {
     EXPIRED,
     COMPACTED,
     RESET,
+    CANCELED,
     ORDER_CHANGED
 }

@@ -1,75 +1,91 @@
 package io.thalweg.broker.simulation.share;
 
 import io.thalweg.broker.group.GroupId;
+import io.thalweg.broker.runtime.group.ShareCoordinators;
 import io.thalweg.broker.share.PartitionLimits;
-import io.thalweg.broker.share.ShareKey;
+import io.thalweg.broker.share.ShareRule;
 import io.thalweg.broker.simulation.SimClock;
-import io.thalweg.metadata.model.PartitionId;
-import io.thalweg.metadata.model.TopicId;
-import java.util.EnumSet;
+import io.thalweg.broker.simulation.coordinator.CoordinatorLog;
+import io.thalweg.broker.simulation.coordinator.CoordinatorProcess;
+import io.thalweg.broker.simulation.coordinator.SimCluster;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
-import java.util.UUID;
+import java.util.function.Consumer;
 
-/** What all parts of one run share: time, the network, the log, the oracle, and the rules in force. */
+/** What all parts of the queue workload share: time, the network, the brokers and the partitions. */
 final class World {
-    static final ShareKey KEY = new ShareKey(new GroupId("jobs"), new PartitionId(new TopicId(new UUID(0, 1)), 0));
+    static final GroupId GROUP = new GroupId("queue");
+
     /** Longer than a reservation, so that a confirmation can arrive after it has lapsed. */
     static final long MAX_LATE_MILLIS = 7_000;
 
-    private static final long WALL_START_MILLIS = 1_800_000_000_000L;
-
+    final SimCluster cluster;
     final SimClock clock;
-    final ModelLog log;
-    final ShareOracle oracle;
     final PartitionLimits limits;
-    final Set<Situation> reached = EnumSet.noneOf(Situation.class);
-    /** Whether messages, workers and dead letters can fail. */
-    boolean faulty = true;
+    final SettingHistory settings = new SettingHistory();
+    final List<QueueBroker> brokers = new ArrayList<>();
 
-    private final Mutation mutation;
+    /** The partitions of the current topic. */
+    final List<ModelPartition> partitions = new ArrayList<>();
+
+    /** How far the true wall-clock time has jumped ahead. */
+    long skippedMillis;
+
+    /** The most by which any broker's clock has been behind. */
+    long maxClockLagMillis;
+
     private final double lossRate;
 
-    World(SimClock clock, Mutation mutation) {
-        this.clock = clock;
-        this.mutation = mutation;
+    World(SimCluster cluster, Set<ShareRule> brokenRules) {
+        this.cluster = cluster;
+        clock = cluster.clock;
         lossRate = clock.chance(0.3) ? 0.002 : 0.025;
-        limits =
-                new PartitionLimits(clock.chance(0.3) ? 3 + clock.pick(20) : 1_000, 2, clock.chance(0.4) ? 1 : 1 << 19);
-        log = new ModelLog(clock);
-        oracle = new ShareOracle(clock, log);
+        limits = new PartitionLimits(
+                clock.chance(0.3) ? 3 + clock.pick(20) : 1_000, 2, clock.chance(0.4) ? 1 : 1 << 19, brokenRules);
     }
 
-    /** Returns the true wall-clock time at a virtual time. */
-    static long wallMillis(long virtualMillis) {
-        return WALL_START_MILLIS + virtualMillis;
+    long wallMillis() {
+        return cluster.wallMillis() + skippedMillis;
     }
 
-    boolean breaks(Mutation rule) {
-        return mutation == rule;
-    }
-
-    void reach(Situation situation) {
-        reached.add(situation);
+    /** Whether messages, workers and dead letters can fail. */
+    boolean isFaulty() {
+        return cluster.isFaulty();
     }
 
     void reachIf(boolean condition, Situation situation) {
-        if (condition) {
-            reach(situation);
-        }
+        cluster.reachIf(condition, situation);
+    }
+
+    CoordinatorLog coordinator() {
+        return cluster.shards.get(0);
+    }
+
+    /** Runs an operation on the broker that the caller takes for the coordinator. */
+    <T> void decide(
+            String title, ShareCoordinators.Operation<T> operation, Consumer<T> done, Consumer<Throwable> failed) {
+        CoordinatorProcess process = coordinator().route();
+        cluster.expect(title, process::isRunning, process.groups.shares().commit(0, operation), done, failed);
+    }
+
+    /** Repeats an operation until it succeeds. Not for use within an event. */
+    <T> T ask(String title, ShareCoordinators.Operation<T> operation) {
+        return cluster.ask(title, done -> decide(title, operation, done, failure -> {}));
     }
 
     /** Sends a message, which may be lost, late or duplicated. */
     void send(Runnable arrival) {
-        if (!faulty || !clock.chance(lossRate)) {
+        if (!isFaulty() || !clock.chance(lossRate)) {
             clock.in(latency(), arrival);
         }
-        if (faulty && clock.chance(2 * lossRate)) {
+        if (isFaulty() && clock.chance(2 * lossRate)) {
             clock.in(clock.between(0, clock.chance(0.7) ? 100 : 2_000), arrival);
         }
     }
 
     private long latency() {
-        if (faulty && clock.chance(lossRate)) {
+        if (isFaulty() && clock.chance(lossRate)) {
             return clock.between(0, clock.chance(0.3) ? MAX_LATE_MILLIS : 600);
         }
         return clock.between(0, 15);

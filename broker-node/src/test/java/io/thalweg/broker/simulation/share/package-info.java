@@ -1,6 +1,6 @@
 /**
- * A deterministic simulation of a share group in one partition. {@code SharePartition} and {@code ShareShard} are
- * production code. The log, replication, the runtime that connects these parts, and the workers are models. Start at
+ * A deterministic simulation of a share group. The partition leaders and the coordinator are production code,
+ * with their runtimes. The logs, the network and the workers are models. Start at
  * {@code ShareSimulation}.
  */
 @NullMarked
