@@ -10,8 +10,13 @@ public final class SteppedLeaders {
 
     /** @param signal requests a turn */
     public SteppedLeaders(
-            ShareLeaderPorts ports, PartitionLimits partition, long cacheBytes, Executor readers, Runnable signal) {
-        var limits = new LeaderLimits(cacheBytes, 64 << 20, 1_000, 10_000, partition);
+            ShareLeaderPorts ports,
+            PartitionLimits partition,
+            long cacheBytes,
+            long stateBytes,
+            Executor readers,
+            Runnable signal) {
+        var limits = new LeaderLimits(cacheBytes, stateBytes, 1_000, 10_000, partition);
         loop = new ShareLoop(ports, limits, readers, signal);
         leaders = new ShareLeaders(loop, limits, loop::close);
     }

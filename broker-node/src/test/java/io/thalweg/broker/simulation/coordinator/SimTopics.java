@@ -31,12 +31,13 @@ import java.util.function.Supplier;
 public final class SimTopics {
     public static final TopicId COORDINATOR = new TopicId(new UUID(0, 2));
     private static final BrokerId BROKER = new BrokerId(1);
-    private static final ClusterImage WITHOUT_TOPICS = withoutTopics();
+    private static final ClusterImage WITHOUT_TOPICS = withoutTopics(FeatureLevel.SUPPORTED);
+    private static final ClusterImage BEFORE_UPGRADE = withoutTopics(FeatureLevel.SUPPORTED - 1);
 
     private final SimClock clock;
     private final LongSupplier delay;
     private final List<Feed> feeds = new ArrayList<>();
-    private ClusterImage image = WITHOUT_TOPICS;
+    private ClusterImage image;
 
     /** The image of one process. */
     public static final class Feed implements Supplier<ClusterImage> {
@@ -68,12 +69,13 @@ public final class SimTopics {
     SimTopics(SimClock clock, LongSupplier delay) {
         this.clock = clock;
         this.delay = delay;
+        image = WITHOUT_TOPICS;
     }
 
-    private static ClusterImage withoutTopics() {
-        var registration = new BrokerRegistration(
+    private static Command registration(int level) {
+        return new Command.RegisterBroker(new BrokerRegistration(
                 BROKER,
-                new UUID(4, 4),
+                new UUID(4, level),
                 new UUID(3, 3),
                 new TreeMap<>(Map.of("peer", new Endpoint("localhost", 7401))),
                 "",
@@ -81,15 +83,35 @@ public final class SimTopics {
                 BrokerEpoch.NONE,
                 0,
                 List.of(),
-                FeatureLevel.SUPPORTED);
-        ClusterImage registered = next(ClusterImage.empty(new UUID(1, 1)), new Command.RegisterBroker(registration))
-                .image();
+                level));
+    }
+
+    private static ClusterImage withoutTopics(int level) {
+        ClusterImage first =
+                next(ClusterImage.empty(new UUID(1, 1)), registration(level)).image();
+        ClusterImage registered =
+                next(first, registration(FeatureLevel.SUPPORTED)).image();
         var identity = Objects.requireNonNull(registered.broker(BROKER)).identity();
         return next(registered, new Command.ActivateBroker(identity)).image();
     }
 
     private static Applied next(ClusterImage image, Command command) {
         return CommandApply.apply(image, command, image.index() + 1);
+    }
+
+    /** Starts with the previous feature level, until {@link #upgrade}. Only before the first change. */
+    public void startBeforeUpgrade() {
+        image = BEFORE_UPGRADE;
+    }
+
+    public boolean isUpgraded() {
+        return image.counters().featureLevel() == FeatureLevel.SUPPORTED;
+    }
+
+    public void upgrade() {
+        if (isUpgraded() || !apply(new Command.FinaliseFeatures(FeatureLevel.SUPPORTED))) {
+            throw new IllegalStateException("the feature level cannot be raised");
+        }
     }
 
     public ClusterImage image() {

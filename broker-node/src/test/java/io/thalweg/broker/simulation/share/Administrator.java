@@ -13,6 +13,7 @@ import static io.thalweg.broker.share.ShareSettingCatalogue.SCHEDULE;
 import static io.thalweg.broker.simulation.share.ShareSimulation.TOPIC;
 
 import io.thalweg.broker.rpc.queue.admin.QueueConditions;
+import io.thalweg.broker.share.ResetFilter;
 import io.thalweg.broker.share.ShareFigures;
 import io.thalweg.broker.share.ShareGroupDescription;
 import io.thalweg.broker.share.ShareSettings;
@@ -90,6 +91,10 @@ final class Administrator {
             String name = cluster.any(CHANGING);
             alter(name, anyValue(name), done -> {});
         });
+        cluster.schedule(0.2, 6, () -> {
+            String name = clock.chance(0.7) ? DEAD_LETTER_TOPIC : SCHEDULE;
+            alter(name, anyValue(name), done -> {});
+        });
         cluster.schedule(0.25, 2, this::reset);
         cluster.schedule(0.4, 6, () -> cluster.any(world.partitions).cancelJob());
     }
@@ -134,10 +139,14 @@ final class Administrator {
         clock.note(
                 "administrator: reset of partition %d to %d",
                 partition.key.partition().index(), offset);
-        partition.oracle.mayBeReset();
+        var filter = new ResetFilter(partition.log.end(), world.wallMillis() - clock.between(0, clock.now()));
+        Map<PartitionId, ResetFilter> filters =
+                world.storesNativeLocks && clock.chance(0.5) ? Map.of(partition.key.partition(), filter) : Map.of();
+        clock.note("administrator: filter %s", filters.values());
+        partition.oracle.mayBeReset(filter);
         world.decide(
                 "reset",
-                (shard, now) -> shard.reset(World.GROUP, Map.of(partition.key.partition(), offset), now),
+                (shard, now) -> shard.reset(World.GROUP, Map.of(partition.key.partition(), offset), filters, now),
                 done -> world.reachIf(true, Situation.RESET),
                 refusal -> {});
     }

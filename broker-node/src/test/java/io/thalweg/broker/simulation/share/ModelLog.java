@@ -42,6 +42,7 @@ final class ModelLog {
     private final SimClock clock;
     private final TopicId topic;
     private final int keys;
+    private final int maxGap;
     private final double scheduledRate;
     private final double distantRate;
     private final NavigableMap<Long, Job> jobs = new TreeMap<>();
@@ -55,6 +56,7 @@ final class ModelLog {
         this.world = world;
         clock = world.clock;
         keys = 1 + clock.pick(12);
+        maxGap = clock.chance(0.5) ? 300 : 6_000;
         scheduledRate = clock.chance(0.7) ? 0.15 : 0.7;
         distantRate = clock.chance(0.5) ? 0 : 0.3;
     }
@@ -86,7 +88,7 @@ final class ModelLog {
 
     void append() {
         if (clock.chance(0.3)) {
-            put(CopiedBatches.gap(end, end + clock.between(1, 300), SEED), end);
+            put(CopiedBatches.gap(end, end + clock.between(1, maxGap), SEED), end);
         }
         long now = world.wallMillis();
         var batch = new BatchBuilder(SEED);

@@ -114,9 +114,11 @@ final class ModelPartition {
     /** Sends accepts with receipts that the leader has not issued. If one finishes its record, Q1 fails. */
     void forgeReceipts() {
         oracle.lastReceipt().ifPresent(real -> {
-            long offset = real.offset() + clock.pick(2);
+            long offset = real.offset();
+            // Without order, a later owner cannot know how often an earlier one has delivered a record.
+            int count = oracle.isKeyed(real) ? 1_000 : 0;
             List<Acknowledgement> forged = Stream.<LockClaim>of(
-                            new LockClaim.Delivery(real.stateEpoch(), real.ownerEpoch(), 0),
+                            new LockClaim.Delivery(real.stateEpoch(), real.ownerEpoch(), count),
                             new LockClaim.Delivery(real.stateEpoch(), Long.MAX_VALUE, real.deliveryCount()),
                             new LockClaim.Delivery(0, real.ownerEpoch(), real.deliveryCount()),
                             new LockClaim.Delivery(Long.MAX_VALUE, real.ownerEpoch(), real.deliveryCount()),

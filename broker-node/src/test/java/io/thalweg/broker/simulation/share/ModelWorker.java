@@ -82,6 +82,10 @@ final class ModelWorker {
         var request = new AcquireRequest(
                 partition.key, member, 1 + clock.pick(MAX_RECORDS), 1 << 20, lockMillis, isMember && clock.chance(0.5));
         broker.call("receive", leaders -> leaders.acquire(request), acquired -> {
+            if (member != null && !member.equals(memberId()) && acquired.parts().isEmpty()) {
+                // The end of the session has canceled the request.
+                return;
+            }
             respond.accept(partition.oracle.acquired(acquired, member, partition.hasStaleLease(broker)));
             if (acquired.parts().isEmpty() && waits && !broker.equals(waitingAt)) {
                 waitingAt = broker;

@@ -8,6 +8,7 @@ import io.thalweg.broker.runtime.share.ShareLeaderPorts;
 import io.thalweg.broker.runtime.share.ShareLeaders;
 import io.thalweg.broker.runtime.share.ShareStates;
 import io.thalweg.broker.runtime.share.SteppedLeaders;
+import io.thalweg.broker.share.IndexSpace;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareKey;
@@ -19,6 +20,7 @@ import io.thalweg.broker.simulation.coordinator.SimTopics;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
+import java.nio.LongBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** A broker process with the production {@link ShareLeaders}. Its clocks, threads and connections are simulated. */
 final class QueueBroker implements ShareStates, DeadLetterWriter {
@@ -62,9 +65,10 @@ final class QueueBroker implements ShareStates, DeadLetterWriter {
                 () -> world.wallMillis() - (world.isFaulty() ? clockLagMillis : 0),
                 () -> (origin + clock.now()) * 1_000_000);
         stepped = new SteppedLeaders(
-                new ShareLeaderPorts(partitions, this, this, image, clocks),
+                new ShareLeaderPorts(partitions, this, this, image, clocks, new IndexDisk(world)),
                 world.limits,
                 clock.chance(0.2) ? 4 << 10 : 64 << 20,
+                world.lacksMemory && clock.chance(0.5) ? 16 << 10 : 64 << 20,
                 read -> clock.in(world.isFaulty() ? clock.delay(5, 300) : 1, read),
                 () -> turnIn(world.isFaulty() ? clock.delay(1, 100) : 0));
     }
@@ -150,14 +154,19 @@ final class QueueBroker implements ShareStates, DeadLetterWriter {
                     write.readPosition());
             oracle(write.key().partition()).ifPresent(oracle -> oracle.writes(write));
         }
-        return send("write", (shard, now) -> shard.write(writes), results -> results.forEach(this::written));
+        return send("write", (shard, now) -> shard.write(writes), results -> {
+            for (int i = 0; i < writes.size(); i++) {
+                written(writes.get(i), results.get(i));
+            }
+        });
     }
 
-    private void written(ShareWriteResult result) {
+    private void written(ShareWrite write, ShareWriteResult result) {
         clock.note("%s: %s", this, result.getClass().getSimpleName());
         world.reachIf(result instanceof ShareWriteResult.Fenced, Situation.OWNER_FENCED);
         if (result instanceof ShareWriteResult.Stored stored) {
             world.settings.add(stored.settings());
+            oracle(write.key().partition()).ifPresent(oracle -> oracle.stored(write));
             world.reachIf(stored.shardFull(), Situation.SHARD_FULL);
         }
     }
@@ -217,6 +226,19 @@ final class QueueBroker implements ShareStates, DeadLetterWriter {
         oracle(source)
                 .ifPresent(oracle ->
                         oracle.deadLetter(Long.parseLong(header(letter, "offset")), header(letter, "reason")));
+    }
+
+    /** Small segments for the index of scheduled jobs, on a disk that is sometimes full. */
+    private record IndexDisk(World world) implements IndexSpace.Segments {
+        @Override
+        public @Nullable LongBuffer push() {
+            boolean full = world.isFaulty() && world.clock.chance(0.05);
+            world.reachIf(full, Situation.INDEX_DISK_FULL);
+            return full ? null : LongBuffer.allocate(1_024);
+        }
+
+        @Override
+        public void pop() {}
     }
 
     private static String header(PlainRecord letter, String name) {

@@ -5,6 +5,7 @@ import io.thalweg.harness.Slow;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -20,6 +21,12 @@ final class ShareMutationTest {
         ShareSimulation.seeds(Set.of(rule)).expectViolation(rule, invariantOf(rule), KNOWN_SEEDS.getOrDefault(rule, 1));
     }
 
+    @Test
+    void shouldNeedAWriteForARenewal() {
+        ShareRule rule = ShareRule.EVERY_ACK_AFTER_WRITE;
+        ShareSimulation.seeds(Set.of(rule)).expectViolation(rule, "Q3", 1);
+    }
+
     private static String invariantOf(ShareRule rule) {
         return switch (rule) {
             case FINISH_AFTER_DEAD_LETTER, STORE_START, CHECK_STATE_EPOCH -> "Q1";
@@ -30,7 +37,7 @@ final class ShareMutationTest {
                     NUMBER_WRITES,
                     DELIVER_WITH_LEASE,
                     TIME_FOR_RESERVATIONS -> "Q2";
-            case ORDER_BY_KEY -> "Q4";
+            case ORDER_BY_KEY, DEFER_BEHIND_KEY -> "Q4";
             case WAIT_UNTIL_DUE, BACK_OFF -> "Q5";
             default -> "Q3";
         };

@@ -1,6 +1,7 @@
 package io.thalweg.broker.simulation.share;
 
 import io.thalweg.broker.runtime.share.Acquired;
+import io.thalweg.broker.share.ResetFilter;
 import io.thalweg.broker.share.ShareOutcome;
 import io.thalweg.broker.share.ShareSettings;
 import io.thalweg.broker.share.ShareState;
@@ -9,6 +10,7 @@ import io.thalweg.broker.simulation.SimClock;
 import io.thalweg.broker.simulation.Violation;
 import io.thalweg.broker.simulation.share.ModelLog.Job;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -61,6 +63,15 @@ final class ShareOracle {
         boolean ordered;
         int owners;
 
+        @Nullable
+        ResetFilter filter;
+
+        boolean skips(Job job, boolean scheduled) {
+            return filter != null
+                    && job.offset() < filter.endOffset()
+                    && Math.max(job.appendMillis(), scheduled ? job.timestampMillis() : 0) < filter.timeMillis();
+        }
+
         History of(long offset) {
             return records.computeIfAbsent(offset, unused -> new History());
         }
@@ -73,8 +84,9 @@ final class ShareOracle {
     private final boolean mustReadAll;
     private final NavigableMap<Long, Epoch> epochs = new TreeMap<>();
     private final Set<Job> canceled = new HashSet<>();
+    private final List<ResetFilter> resets = new ArrayList<>();
     private boolean started;
-    private boolean reset;
+
     private @Nullable Receipt lastReceipt;
     private @Nullable ShareWrite lastWrite;
 
@@ -98,8 +110,12 @@ final class ShareOracle {
         return started;
     }
 
-    void mayBeReset() {
-        reset = true;
+    boolean hasFilter() {
+        return epochs.lastEntry().getValue().filter != null;
+    }
+
+    void mayBeReset(ResetFilter filter) {
+        resets.add(filter);
     }
 
     Optional<Receipt> lastReceipt() {
@@ -110,8 +126,14 @@ final class ShareOracle {
         Epoch epoch = epoch(state.stateEpoch());
         epoch.ordered = state.settings().orderedByKey();
         epoch.owners++;
+        for (ResetFilter filter : resets) {
+            filter.pages()
+                    .forEach((number, page) ->
+                            epoch.filter = Arrays.equals(page, state.pages().get(number)) ? filter : epoch.filter);
+        }
+        world.reachIf(epoch.filter != null, Situation.RESET_TO_TIME);
         epoch.startOffset = Math.min(epoch.startOffset, state.readPosition().orElse(Long.MAX_VALUE));
-        if (!reset
+        if (resets.isEmpty()
                 && epochs.size() == 1
                 && (mustReadAll || state.settings().startAgeMillis() == ShareSettings.EARLIEST)) {
             epoch.startOffset = 0;
@@ -122,6 +144,11 @@ final class ShareOracle {
                         .flatMap(history -> history.locks.stream())
                         .anyMatch(lock -> lock.keyed && isHeld(lock)),
                 Situation.LOCK_INHERITED);
+    }
+
+    void stored(ShareWrite write) {
+        Epoch epoch = epoch(write.stateEpoch());
+        epoch.startOffset = Math.min(epoch.startOffset, write.startOffset());
     }
 
     void writes(ShareWrite write) {
@@ -158,15 +185,13 @@ final class ShareOracle {
         for (Receipt receipt : Receipt.allOf(acquired)) {
             epoch.startOffset = Math.min(epoch.startOffset, receipt.offset());
             history(receipt).deliveries++;
-            if (!staleLease
-                    || member == null
-                    || (epoch.ordered && log.job(receipt.offset()).key() != ModelLog.NO_KEY)) {
+            if (!staleLease || (member == null && world.storesNativeLocks) || isKeyed(receipt)) {
                 clock.note("delivered to %s: %s", member, receipt);
                 world.reachIf(staleLease, Situation.DEPOSED_LEADER_DELIVERS);
                 world.reachIf(
                         epoch.owners == 1 && receipt.deliveryCount() > history(receipt).deliveries,
                         Situation.RESERVATION_LAPSED);
-                delivered(receipt, member, epoch.ordered);
+                delivered(receipt, member);
                 sent.add(receipt);
                 lastReceipt = receipt;
             }
@@ -174,14 +199,21 @@ final class ShareOracle {
         return sent;
     }
 
-    private void delivered(Receipt receipt, @Nullable String member, boolean ordered) {
+    boolean isKeyed(Receipt receipt) {
+        return epoch(receipt.stateEpoch()).ordered && log.job(receipt.offset()).key() != ModelLog.NO_KEY;
+    }
+
+    private void delivered(Receipt receipt, @Nullable String member) {
         Job job = log.job(receipt.offset());
         History history = history(receipt);
-        boolean keyed = ordered && job.key() != ModelLog.NO_KEY;
+        boolean keyed = isKeyed(receipt);
+        require(!epoch(receipt.stateEpoch()).skips(job, true), "Q2", receipt, "was due before the time of the reset");
         require(!history.acceptAnswered, "Q2", receipt, "comes again after its accept or cancellation was answered");
         for (Lock lock : history.locks) {
             // Only the locks of a member on records without order end with their owner.
-            if (keyed || lock.member == null || lock.receipt.ownerEpoch() == receipt.ownerEpoch()) {
+            if (keyed
+                    || (lock.member == null && world.storesNativeLocks)
+                    || lock.receipt.ownerEpoch() == receipt.ownerEpoch()) {
                 require(!isHeld(lock), "Q3", receipt, "is still locked");
                 require(receipt.deliveryCount() > lock.receipt.deliveryCount(), "Q5", receipt, "repeats a count");
             }
@@ -226,6 +258,7 @@ final class ShareOracle {
                 history.deliveries == 0 && job.offset() >= log.start() && log.isRemoved(job), Situation.COMPACTED);
         return history.acceptSent
                 || canceled.contains(job)
+                || epoch.skips(job, settings.alwaysScheduled)
                 || history.deadLetter
                 || log.isRemoved(job)
                 || maxFailures(job, epoch) >= settings.minDroppingLimit
@@ -325,7 +358,8 @@ final class ShareOracle {
      */
     @Nullable
     Job firstOverdue(ShareSettings current, long retentionMillis) {
-        Collection<Epoch> relevant = reset ? List.of(epochs.lastEntry().getValue()) : epochs.values();
+        Collection<Epoch> relevant =
+                !resets.isEmpty() ? List.of(epochs.lastEntry().getValue()) : epochs.values();
         Set<Integer> waitingKeys = new HashSet<>();
         for (Job job : log.jobsFrom(
                 relevant.stream().mapToLong(epoch -> epoch.startOffset).min().orElseThrow())) {

@@ -37,7 +37,7 @@ public final class ShareSimulation implements Workload {
         clock = cluster.clock;
         world = new World(cluster, brokenRules);
         administrator = new Administrator(world);
-        if (clock.chance(0.15)) {
+        if (world.lacksMemory && clock.chance(0.7)) {
             cluster.shareLimits = new ShardLimits(400, 10, 10, 10, 1 << 20);
         }
     }
@@ -47,9 +47,13 @@ public final class ShareSimulation implements Workload {
     }
 
     static Seeds seeds(Set<ShareRule> brokenRules) {
-        return new Seeds(
-                "thalweg.queues",
-                cluster -> cluster.run(1, 10_000, List.of(new ShareSimulation(cluster, brokenRules, false))));
+        return new Seeds("thalweg.queues", cluster -> {
+            if (cluster.clock.chance(0.15)) {
+                cluster.topics.startBeforeUpgrade();
+                cluster.clock.at(cluster.clock.between(0, 10_000), cluster.topics::upgrade);
+            }
+            cluster.run(1, 10_000, List.of(new ShareSimulation(cluster, brokenRules, false)));
+        });
     }
 
     @Override
@@ -99,8 +103,7 @@ public final class ShareSimulation implements Workload {
         for (ModelPartition partition : world.partitions) {
             cluster.await("L7", () -> "no receive succeeds", SETTLE_MILLIS, partition.oracle::hasStarted);
         }
-        // In a full coordinator partition, scheduled jobs may hold up the others.
-        boolean mayStall = settings.scheduled() && !cluster.shareLimits.equals(ShardLimits.DEFAULT);
+        boolean mayStall = settings.scheduled() && world.lacksMemory;
         if (administrator.hasBrokenDeadLetterTopic(settings) && !mayStall) {
             awaitDiagnosis(settings);
         }
@@ -169,7 +172,7 @@ public final class ShareSimulation implements Workload {
         }
     }
 
-    /** New processes see only what was stored: no unfinished record, and no row but the totals. */
+    /** New processes see only what was stored: no unfinished record, and no row but the totals and a filter. */
     private void checkStoredStates() {
         world.partitions.forEach(partition -> partition.workers.forEach(ModelWorker::retire));
         List.copyOf(world.brokers).forEach(this::restart);
@@ -182,7 +185,7 @@ public final class ShareSimulation implements Workload {
             world.reachIf(figures.dropped() > 0, Situation.DROPPED);
             world.reachIf(figures.expired() > 0, Situation.EXPIRED);
             ShareState state = world.ask("take-over", (shard, now) -> shard.takeOver(partition.key, Long.MAX_VALUE));
-            if (state.pages().size() > 1) {
+            if (state.pages().size() > (partition.oracle.hasFilter() ? 2 : 1)) {
                 throw new Violation(
                         "B2", "rows remain for the pages " + state.pages().keySet());
             }

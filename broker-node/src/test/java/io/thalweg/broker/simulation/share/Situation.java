@@ -20,6 +20,8 @@ enum Situation {
     EXPIRED,
     COMPACTED,
     RESET,
+    RESET_TO_TIME,
     CANCELED,
+    INDEX_DISK_FULL,
     ORDER_CHANGED
 }

@@ -23,6 +23,13 @@ final class World {
     final SimCluster cluster;
     final SimClock clock;
     final PartitionLimits limits;
+
+    /** False if the run begins at a feature level that stores only the locks of keyed records. */
+    final boolean storesNativeLocks;
+
+    /** Whether the coordinator or the leaders have so little memory that scheduled jobs may hold up others. */
+    final boolean lacksMemory;
+
     final SettingHistory settings = new SettingHistory();
     final List<QueueBroker> brokers = new ArrayList<>();
 
@@ -40,6 +47,8 @@ final class World {
     World(SimCluster cluster, Set<ShareRule> brokenRules) {
         this.cluster = cluster;
         clock = cluster.clock;
+        storesNativeLocks = cluster.topics.isUpgraded();
+        lacksMemory = clock.chance(0.2);
         lossRate = clock.chance(0.3) ? 0.002 : 0.025;
         limits = new PartitionLimits(
                 clock.chance(0.3) ? 3 + clock.pick(20) : 1_000, 2, clock.chance(0.4) ? 1 : 1 << 19, brokenRules);
