@@ -144,7 +144,7 @@ final class ClientServices {
                 groups(listenerName),
                 transactions(listenerName),
                 queues.forClients(),
-                NodeQueueAdmin.service(sources, queues),
+                NodeQueueAdmin.service(sources, queues, clock.wallMillis()),
                 access(),
                 statistics.forClients());
     }

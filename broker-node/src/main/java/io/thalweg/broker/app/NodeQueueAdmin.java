@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /** Puts together the administration of queues: the admin service, the meters and the periodic upkeep. */
 final class NodeQueueAdmin {
@@ -22,18 +23,19 @@ final class NodeQueueAdmin {
 
     private NodeQueueAdmin() {}
 
-    static BindableService service(ClientServices.Sources sources, NodeQueues queues) {
+    static BindableService service(ClientServices.Sources sources, NodeQueues queues, LongSupplier wallMillis) {
         return new QueueAdminEndpoint(
                 sources.view(),
                 sources.coordinatorTopic().images(),
                 queues.groups(),
                 census(sources, queues),
                 guard(sources, queues),
-                queues.leaders());
+                queues.leaders(),
+                wallMillis);
     }
 
     static QueueGuard guard(ClientServices.Sources sources, NodeQueues queues) {
-        return new QueueGuard(sources.view()::image, queues.groups(), census(sources, queues));
+        return new QueueGuard(sources.view()::image, queues.groups(), census(sources, queues), queues.leaders());
     }
 
     static void addMeters(

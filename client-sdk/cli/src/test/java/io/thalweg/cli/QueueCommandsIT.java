@@ -1,6 +1,7 @@
 package io.thalweg.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -9,6 +10,8 @@ import com.google.protobuf.Parser;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.queue.QueueAdmin;
 import io.thalweg.client.api.admin.queue.QueueDescription;
+import io.thalweg.client.api.producer.ProducerRecord;
+import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.client.internal.rpc.WireCalls;
 import io.thalweg.proto.v1.AckOutcome;
 import io.thalweg.proto.v1.AcknowledgeRequest;
@@ -17,6 +20,8 @@ import io.thalweg.proto.v1.ReceiveRequest;
 import io.thalweg.proto.v1.ReceiveResponse;
 import io.thalweg.proto.v1.ReceivedRecord;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -227,6 +232,101 @@ final class QueueCommandsIT {
         CommandRun.of(mirror).ended(0, "queue moved is ahead in the target");
     }
 
+    @Test
+    void shouldRejectChangesThatWouldDropOrBlockJobs() {
+        fill("kept");
+        source.run("queue reset kept --topic kept --to earliest --yes").ended(0);
+        source.run("queue alter kept --dead-letter-topic kept.dead --config share.delivery.count.limit=2")
+                .ended(0);
+        String unset = "queue alter kept --reset " + QueueAdmin.DEAD_LETTER_TOPIC;
+
+        source.run("topic delete kept.dead").ended(4, "queue kept writes its dead letters");
+        source.run("topic alter kept.dead --reset " + QueueAdmin.ACCEPTS_DEAD_LETTERS)
+                .ended(4, "queue kept");
+        source.run("topic alter kept.dead --config cleanup.policy=compact").ended(4, "queue kept");
+        source.run("topic alter kept --config retention.ms=10s").ended(4, "unfinished records");
+        source.run("topic alter kept --config retention.ms=1d --config message.timestamp.type=LogAppendTime")
+                .ended(0);
+        source.run("queue alter kept --config schedule=timestamp").ended(4, "LogAppendTime");
+        source.run(unset).ended(4, "would drop records");
+
+        source.run(unset + " --config share.delivery.count.limit=0").ended(0);
+        source.run("topic delete kept.dead").ended(0);
+    }
+
+    @Test
+    void shouldReadATopicThatWasCreatedAfterAWorkerAskedForIt() {
+        source.run("queue alter later --config share.auto.offset.reset=latest").ended(0);
+        assertThatThrownBy(() -> receive(source, "later", "later", 1)).hasMessageContaining("later");
+
+        fill("later");
+
+        assertThat(values(receive(source, "later", "later", 4))).containsExactly("a", "b", "c", "d");
+    }
+
+    @Test
+    void shouldSayWhyAJobFails() {
+        fill("failing");
+        source.run("queue reset failing --topic failing --to 3 --yes").ended(0);
+        for (int attempt = 0; attempt < 3; attempt++) {
+            acknowledge(
+                    source, "failing", receive(source, "failing", "failing", 1).get(0), AckOutcome.RELEASE);
+        }
+
+        for (String command : List.of("queue describe failing", "cluster health")) {
+            await().atMost(CopiedCluster.PATIENCE)
+                    .untilAsserted(() -> text(command)
+                            .ended(0, "has failed 3 times", "last Receive: 2", "last error: no such mailbox"));
+        }
+    }
+
+    @Test
+    void shouldListCancelAndResetScheduledJobs() {
+        source.run("topic create timed --partitions 1").ended(0);
+        source.run("queue alter timed --config schedule=timestamp").ended(0);
+        Instant time;
+        try (var producer =
+                source.client().producer(Serdes.string(), Serdes.string()).build()) {
+            for (int hours : List.of(24, 25, 0)) {
+                producer.sendAndWait(ProducerRecord.of("timed", "key" + hours, "before")
+                        .createdAt(Instant.now().plusSeconds(3_600L * hours)));
+            }
+            time = Instant.now().plusMillis(100);
+            producer.sendAndWait(ProducerRecord.of("timed", "key", "after").createdAt(time));
+        }
+        receive(source, "timed", "timed", 2).forEach(job -> acknowledge(source, "timed", job, AckOutcome.ACCEPT));
+
+        source.run("queue reset timed --yes --to " + time).ended(0);
+        assertThat(values(receive(source, "timed", "timed", 1))).containsExactly("after");
+
+        text("queue scheduled timed --limit 1").ended(0, "key24", "more jobs");
+        String cancel = "queue cancel timed --topic timed --partition 0 --offset 0";
+        source.run(cancel).ended(0);
+        source.run(cancel).ended(3, "no scheduled job");
+        assertThat(source.run("queue scheduled timed").ended(0, "key25").json()).hasSize(1);
+    }
+
+    @Test
+    void shouldDeleteAQueueOnlyAfterItsIdleWorkerHasStopped() {
+        source.run("topic create idle --partitions 1").ended(0);
+        var listener = source.client()
+                .listener(Serdes.string(), Serdes.string())
+                .group("idle")
+                .topics("idle")
+                .queue()
+                .start((job, out) -> {});
+        try (listener) {
+            await().atMost(CopiedCluster.PATIENCE).untilAsserted(() -> {
+                source.run("queue describe idle").ended(0, "\"startOffset\":0");
+                source.run("queue delete idle").ended(4, "are waiting for records");
+            });
+        }
+
+        // Less than the lifetime of the watch that the worker has left behind.
+        await().atMost(Duration.ofSeconds(25))
+                .untilAsserted(() -> source.run("queue delete idle").ended(0));
+    }
+
     private void fill(String topic) {
         source.run("topic create " + topic + " --partitions 1").ended(0);
         CommandRun.withInput("a\nb\nc\nd\n", source.command("produce " + topic)).ended(0);
@@ -273,7 +373,7 @@ final class QueueCommandsIT {
         request.addAcksBuilder()
                 .setReceipt(record.getReceipt())
                 .setOutcome(outcome)
-                .setMessage(outcome == AckOutcome.REJECT ? "no such mailbox" : "");
+                .setMessage(outcome != AckOutcome.ACCEPT ? "no such mailbox" : "");
         assertThat(call(cluster, "Acknowledge", request.build(), AcknowledgeResponse.parser())
                         .getResultsList())
                 .noneMatch(result -> result.hasError());

@@ -4,19 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.admin.NewTopic;
+import io.thalweg.client.api.admin.TopicAlteration;
+import io.thalweg.client.api.admin.queue.QueueAdmin;
 import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerBuilder;
 import io.thalweg.client.api.listener.ListenerBuilder;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.serde.Serdes;
 import java.time.Instant;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
 /** The contract of the fakes, and listeners that share one partition, on a real broker. */
-@ThalwegTest
+@ThalwegTest(topics = "declared.dead")
 final class RealQueuesIT extends QueueContract {
 
     private ThalwegClient client;
@@ -53,6 +57,21 @@ final class RealQueuesIT extends QueueContract {
 
     @Override
     void step() {}
+
+    /** The extension recreates its topics before the second repetition. */
+    @RepeatedTest(2)
+    void shouldRecreateADeclaredTopicThatAQueueUsesForDeadLetters() {
+        QueueAdmin queues = client.admin().queues();
+        client.admin()
+                .alterTopic(TopicAlteration.of("declared.dead").config(QueueAdmin.ACCEPTS_DEAD_LETTERS, "true"))
+                .join();
+        queues.create("declared", Map.of(QueueAdmin.DEAD_LETTER_TOPIC, "declared.dead"))
+                .join();
+
+        assertThat(queues.describeStored("declared").join().settings())
+                .containsEntry(QueueAdmin.DEAD_LETTER_TOPIC, "declared.dead")
+                .containsEntry("share.delivery.count.limit", "5");
+    }
 
     @Test
     void shouldShareOnePartitionAndOutlastARestartOfTheBroker(ThalwegCluster cluster) {

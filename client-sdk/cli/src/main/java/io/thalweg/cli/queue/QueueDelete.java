@@ -32,7 +32,7 @@ final class QueueDelete implements Callable<Integer> {
     @Parameters(paramLabel = "GROUP", description = "the name of the queue's share group")
     private String name = "";
 
-    @Option(names = "--force", description = "delete the queue even if records are locked")
+    @Option(names = "--force", description = "delete the queue even if records are locked or workers are waiting")
     private boolean force;
 
     QueueDelete(Terminal terminal) {

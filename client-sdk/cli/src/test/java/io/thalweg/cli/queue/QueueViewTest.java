@@ -7,8 +7,10 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.queue.QueueDescription;
 import io.thalweg.client.api.admin.queue.QueueFigures;
 import io.thalweg.client.api.admin.queue.QueuePartition;
+import io.thalweg.client.api.admin.queue.QueueStatus;
 import io.thalweg.client.api.admin.queue.QueueSummary;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -38,6 +40,16 @@ final class QueueViewTest {
                 """);
         assertThat(Json.text(QueueView.json(queue))).contains("\"partition\":1,\"startOffset\":null,\"figures\":null");
         assertThat(QueueView.warnings(queue)).contains("mails-1: the leader did not respond");
+    }
+
+    @Test
+    void shouldBoundTheWarningsOfTheHealthCheck() {
+        var queue = new QueueSummary("mail", List.of(), 0, TROUBLED, 0);
+        var status = new QueueStatus<>(queue, List.of("It fails."), 3, "two\nlines", null);
+
+        assertThat(QueueHealth.warnings(Collections.nCopies(500, status)))
+                .hasSize(11)
+                .startsWith("queue mail: It fails. (failed attempts: 3; last Receive: unknown; last error: two lines)");
     }
 
     @Test

@@ -5,12 +5,16 @@ import io.thalweg.broker.runtime.share.ShareGroups;
 import io.thalweg.broker.share.ResetFilter;
 import io.thalweg.broker.share.ShareGroupDescription;
 import io.thalweg.broker.share.ShareHeartbeat;
+import io.thalweg.broker.share.ShareSettingCatalogue;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** The share groups for the Kafka port, whose changes get the checks of the native API. Thread-safe. */
 public record GuardedGroups(ShareGroups groups, QueueGuard guard) implements ShareGroups {
@@ -21,26 +25,39 @@ public record GuardedGroups(ShareGroups groups, QueueGuard guard) implements Sha
             Map<String, String> set,
             Set<String> unset,
             boolean validateOnly) {
-        return guard.checkChange(group, set, unset)
-                .thenCompose(allowed -> groups.alter(group, initial, set, unset, validateOnly));
+        return guard.isNative(group).thenCompose(isNative -> {
+            Map<String, String> values = new HashMap<>(set);
+            Set<String> removed = new HashSet<>(unset);
+            if (isNative) {
+                // Kafka's defaults skip or drop records. Copying is kept, because enabling it needs a permission.
+                removed.remove(ShareSettingCatalogue.COPY_RECORD);
+                ShareSettingCatalogue.NATIVE_DEFAULTS.forEach((name, value) -> {
+                    if (removed.remove(name)) {
+                        values.putIfAbsent(name, value);
+                    }
+                });
+            }
+            return guard.checkChange(group, values, removed)
+                    .thenCompose(allowed -> groups.alter(group, initial, values, removed, validateOnly));
+        });
     }
 
     @Override
     public CompletableFuture<Void> reset(
             GroupId group, Map<PartitionId, Long> offsets, Map<PartitionId, ResetFilter> filters) {
-        return guard.ifNative(group, () -> guard.requireNoLocks(group, offsets::containsKey, false))
+        return ifNative(group, () -> guard.requireNoLocks(group, offsets::containsKey, false))
                 .thenCompose(idle -> groups.reset(group, offsets, filters));
     }
 
     @Override
     public CompletableFuture<Void> deleteOffsets(GroupId group, Set<TopicId> topics) {
-        return guard.ifNative(group, () -> guard.requireNoLocks(group, id -> topics.contains(id.topic()), false))
+        return ifNative(group, () -> guard.requireNoWorkers(group, id -> topics.contains(id.topic()), false))
                 .thenCompose(idle -> groups.deleteOffsets(group, topics));
     }
 
     @Override
     public CompletableFuture<Void> delete(GroupId group) {
-        return guard.ifNative(group, () -> guard.requireNoLocks(group, id -> true, false))
+        return ifNative(group, () -> guard.requireNoWorkers(group, id -> true, false))
                 .thenCompose(idle -> groups.delete(group));
     }
 
@@ -67,5 +84,9 @@ public record GuardedGroups(ShareGroups groups, QueueGuard guard) implements Sha
     @Override
     public CompletableFuture<Void> awaitTopics(GroupId group, List<String> names) {
         return groups.awaitTopics(group, names);
+    }
+
+    private CompletableFuture<Void> ifNative(GroupId group, Supplier<CompletableFuture<Void>> check) {
+        return guard.isNative(group).thenCompose(isNative -> isNative ? check.get() : CompletableFuture.allOf());
     }
 }

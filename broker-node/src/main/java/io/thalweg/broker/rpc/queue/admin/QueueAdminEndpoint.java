@@ -57,6 +57,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /** The service that manages share groups. Thread-safe. */
@@ -72,6 +73,7 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
     private final QueueCensus census;
     private final QueueGuard guard;
     private final PartitionLeaders leaders;
+    private final LongSupplier wallMillis;
 
     public QueueAdminEndpoint(
             ImageView view,
@@ -79,13 +81,15 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
             ShareGroups groups,
             QueueCensus census,
             QueueGuard guard,
-            PartitionLeaders leaders) {
+            PartitionLeaders leaders,
+            LongSupplier wallMillis) {
         this.view = view;
         this.images = images;
         this.groups = groups;
         this.census = census;
         this.guard = guard;
         this.leaders = leaders;
+        this.wallMillis = wallMillis;
     }
 
     @Override
@@ -162,8 +166,9 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
                                 .toList();
                         List<ShareGroupDescription> page = rest.subList(0, Math.min(rest.size(), PAGE_SIZE));
                         return census.progress(page, visibleTopic, !request.getSkipFigures())
-                                .thenApply(topics -> new QueueAdminMessages(view.image(), caller)
-                                        .page(page, topics, rest.size() > PAGE_SIZE));
+                                .thenApply(
+                                        topics -> new QueueAdminMessages(view.image(), caller, wallMillis.getAsLong())
+                                                .page(page, topics, rest.size() > PAGE_SIZE));
                     }));
         });
     }
@@ -174,7 +179,7 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
             Predicate<String> visibleTopic = caller.visible(ResourceType.TOPIC);
             return censuses.run(() -> groups.describe(group)
                     .thenCompose(found -> census.progress(List.of(found), visibleTopic, !request.getSkipFigures())
-                            .thenApply(topics -> new QueueAdminMessages(view.image(), caller)
+                            .thenApply(topics -> new QueueAdminMessages(view.image(), caller, wallMillis.getAsLong())
                                     .description(found, topics, visibleTopic))));
         });
     }
@@ -247,7 +252,7 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
     @Override
     public void deleteQueue(DeleteQueueRequest request, StreamObserver<DeleteQueueResponse> client) {
         respond(client, Operation.DELETE, request.getGroup(), (caller, group) -> {
-            CompletableFuture<Void> deleted = guard.requireNoLocks(group, partition -> true, request.getForce())
+            CompletableFuture<Void> deleted = guard.requireNoWorkers(group, partition -> true, request.getForce())
                     .thenCompose(idle -> groups.delete(group));
             return log.tell(deleted, done -> "Queue " + group + " deleted")
                     .thenApply(done -> DeleteQueueResponse.getDefaultInstance());

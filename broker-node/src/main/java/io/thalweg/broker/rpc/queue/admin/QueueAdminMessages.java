@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Builds the responses that describe share groups to one caller. */
-record QueueAdminMessages(ClusterImage image, Caller caller) {
+record QueueAdminMessages(ClusterImage image, Caller caller, long nowMillis) {
     static ListScheduledJobsResponse jobs(ScheduledRecords page) {
         var response = ListScheduledJobsResponse.newBuilder().setNextOffset(page.nextOffset());
         for (ScheduledRecords.Entry entry : page.records()) {
@@ -52,7 +52,7 @@ record QueueAdminMessages(ClusterImage image, Caller caller) {
                 .setFigures(figures(
                         topics.stream().map(TopicProgress::total).reduce(ShareFigures.NONE, ShareFigures::plus),
                         topics))
-                .addAllProblems(QueueConditions.problems(image, group, topics))
+                .addAllProblems(QueueConditions.problems(image, group, topics, nowMillis))
                 .setUnknownPartitions(topics.stream()
                         .mapToInt(TopicProgress::unknownPartitions)
                         .sum())
@@ -62,7 +62,7 @@ record QueueAdminMessages(ClusterImage image, Caller caller) {
     DescribeQueueResponse description(
             ShareGroupDescription group, List<TopicProgress> topics, Predicate<String> visibleTopic) {
         var response = DescribeQueueResponse.newBuilder()
-                .addAllProblems(QueueConditions.problems(image, group, topics))
+                .addAllProblems(QueueConditions.problems(image, group, topics, nowMillis))
                 .putAllSettings(ShareSettingCatalogue.effective(group.storedSettings()))
                 .putAllStoredSettings(ShareSettingCatalogue.withoutInternal(group.storedSettings()));
         group.members()

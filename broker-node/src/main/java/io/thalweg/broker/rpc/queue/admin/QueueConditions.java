@@ -114,7 +114,7 @@ public final class QueueConditions {
 
     /** Returns why a queue does not make progress, or soon will not. Each entry includes the remedy. */
     static List<String> problems(
-            ClusterImage image, ShareGroupDescription queue, List<QueueCensus.TopicProgress> topics) {
+            ClusterImage image, ShareGroupDescription queue, List<QueueCensus.TopicProgress> topics, long nowMillis) {
         ShareSettings settings = ShareSettingCatalogue.parse(queue.storedSettings());
         Set<String> problems = new LinkedHashSet<>();
         String deadLetterTopic = settings.deadLetterTopic();
@@ -134,12 +134,12 @@ public final class QueueConditions {
             if (settings.scheduled() && hasAppendTime(each.topic())) {
                 problems.add(unscheduled(each.topic()) + ".");
             }
-            addProblems(problems, name, each.total());
+            addProblems(problems, name, each.total(), nowMillis);
         }
         return List.copyOf(problems);
     }
 
-    private static void addProblems(Set<String> problems, String topic, ShareFigures figures) {
+    private static void addProblems(Set<String> problems, String topic, ShareFigures figures, long nowMillis) {
         ShareDiagnosis diagnosis = figures.diagnosis();
         if (!diagnosis.problem().isEmpty()) {
             problems.add(diagnosis.problem());
@@ -154,7 +154,8 @@ public final class QueueConditions {
         }
         if (figures.oldestDueAgeMillis() >= GRACE_MILLIS
                 && figures.inFlight() == 0
-                && diagnosis.waitingWorkers() == 0) {
+                && diagnosis.waitingWorkers() == 0
+                && nowMillis - diagnosis.lastReceiveMillis() >= GRACE_MILLIS) {
             problems.add("Records of topic " + topic + " are due, but no worker is receiving them; start a worker,"
                     + " or check the log and the permissions of the workers.");
         }

@@ -4,6 +4,7 @@ import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.admin.TopicRules;
 import io.thalweg.broker.rpc.authorization.Caller;
+import io.thalweg.broker.rpc.queue.leader.PartitionLeaders;
 import io.thalweg.broker.rpc.queue.leader.QueueFailures;
 import io.thalweg.broker.runtime.share.ShareGroups;
 import io.thalweg.broker.share.ShareError;
@@ -24,20 +25,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Checks changes of topics and queues against the {@link QueueConditions}, for both protocols. Thread-safe. */
 public final class QueueGuard {
+    /** Gives the brokers with a waiting worker time to watch their partitions again. */
+    private static final Executor AFTER_REWATCH = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
+
     private final Supplier<ClusterImage> image;
     private final ShareGroups groups;
     private final QueueCensus census;
+    private final PartitionLeaders leaders;
 
-    public QueueGuard(Supplier<ClusterImage> image, ShareGroups groups, QueueCensus census) {
+    public QueueGuard(Supplier<ClusterImage> image, ShareGroups groups, QueueCensus census, PartitionLeaders leaders) {
         this.image = image;
         this.groups = groups;
         this.census = census;
+        this.leaders = leaders;
     }
 
     public TopicRules.Guard forCaller() {
@@ -92,43 +100,77 @@ public final class QueueGuard {
     }
 
     CompletableFuture<Void> checkChange(GroupId group, Map<String, String> set, Set<String> unset) {
-        return ifExists(groups.describe(group)
-                .thenAccept(found -> QueueConditions.checkChange(image.get(), found, set, unset)));
+        return groups.describe(group)
+                .thenAccept(found -> QueueConditions.checkChange(image.get(), found, set, unset))
+                .exceptionallyCompose(problem ->
+                        isMissing(problem) ? CompletableFuture.allOf() : CompletableFuture.failedFuture(problem));
     }
 
-    /** Runs a check only for a group that the native API has created, so that Kafka's groups keep Kafka's rules. */
-    CompletableFuture<Void> ifNative(GroupId group, Supplier<CompletableFuture<Void>> check) {
+    /** Whether the native API has created the group. Other groups keep Kafka's rules on the Kafka port. */
+    CompletableFuture<Boolean> isNative(GroupId group) {
         Set<String> names = ShareSettingCatalogue.NATIVE_DEFAULTS.keySet();
-        return ifExists(groups.describe(group)
-                .thenCompose(found ->
-                        found.storedSettings().keySet().containsAll(names) ? check.get() : CompletableFuture.allOf()));
-    }
-
-    private static CompletableFuture<Void> ifExists(CompletableFuture<Void> check) {
-        return check.exceptionallyCompose(
-                problem -> isMissing(problem) ? CompletableFuture.allOf() : CompletableFuture.failedFuture(problem));
+        return groups.describe(group)
+                .thenApply(found -> found.storedSettings().keySet().containsAll(names))
+                .exceptionallyCompose(problem -> isMissing(problem)
+                        ? CompletableFuture.completedFuture(false)
+                        : CompletableFuture.failedFuture(problem));
     }
 
     static boolean isMissing(Throwable problem) {
         return QueueFailures.of(problem).reason() == ErrorReason.ERROR_REASON_GROUP_NOT_FOUND;
     }
 
-    /** A partition without a stored start offset has delivered nothing. */
     CompletableFuture<Void> requireNoLocks(GroupId group, Predicate<PartitionId> affected, boolean force) {
+        return force
+                ? CompletableFuture.allOf()
+                : unlockedFigures(group, affected).thenAccept(figures -> {});
+    }
+
+    /** Also rejects idle workers, which would create the deleted state again and repeat all records. */
+    CompletableFuture<Void> requireNoWorkers(GroupId group, Predicate<PartitionId> affected, boolean force) {
         if (force) {
             return CompletableFuture.allOf();
         }
+        return unlockedFigures(group, affected)
+                .thenCompose(figures -> figures.values().stream().anyMatch(QueueGuard::isWatched)
+                        ? requireNoNewWatch(group, affected, figures.keySet())
+                        : CompletableFuture.allOf());
+    }
+
+    private CompletableFuture<Void> requireNoNewWatch(
+            GroupId group, Predicate<PartitionId> affected, Set<ShareKey> keys) {
+        return CompletableFuture.allOf(keys.stream().map(leaders::endWatches).toArray(CompletableFuture<?>[]::new))
+                .thenComposeAsync(ended -> unlockedFigures(group, affected), AFTER_REWATCH)
+                .thenAccept(figures -> {
+                    if (figures.values().stream().anyMatch(QueueGuard::isWatched)) {
+                        throw new ShareException(
+                                ShareError.GROUP_NOT_EMPTY,
+                                "Workers of queue " + group + " are waiting for records, and would process all"
+                                        + " records again; stop them, or force the change (--force).");
+                    }
+                });
+    }
+
+    private static boolean isWatched(ShareFigures figures) {
+        return figures.diagnosis().waitingWorkers() > 0;
+    }
+
+    /** Fails if records may be locked. A partition without a stored start offset has delivered nothing. */
+    private CompletableFuture<Map<ShareKey, ShareFigures>> unlockedFigures(
+            GroupId group, Predicate<PartitionId> affected) {
         return groups.describe(group).thenCompose(found -> {
             List<ShareKey> keys = found.startOffsets().keySet().stream()
                     .filter(affected)
                     .map(partition -> new ShareKey(group, partition))
                     .toList();
-            return census.figures(keys)
-                    .thenAccept(figures -> requireNoLocks(group, figures.values(), keys.size() - figures.size()));
+            return census.figures(keys).thenApply(figures -> {
+                requireUnlocked(group, figures.values(), keys.size() - figures.size());
+                return figures;
+            });
         });
     }
 
-    private static void requireNoLocks(GroupId group, Collection<ShareFigures> figures, int unknownPartitions) {
+    private static void requireUnlocked(GroupId group, Collection<ShareFigures> figures, int unknownPartitions) {
         long locked = figures.stream().mapToLong(ShareFigures::inFlight).sum();
         if (locked > 0) {
             throw new ShareException(

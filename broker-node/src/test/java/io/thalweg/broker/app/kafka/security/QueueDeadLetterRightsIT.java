@@ -29,11 +29,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
@@ -129,6 +133,42 @@ final class QueueDeadLetterRightsIT {
                 .hasMessageContaining("Unknown");
     }
 
+    @Test
+    void shouldGuardANativeQueueAgainstKafkasAdminClient() throws Exception {
+        String dead = prepare("kept");
+        create(ROOT, "kept", Map.of(DEAD_LETTER_TOPIC, dead));
+        QueueServiceGrpc.newBlockingStub(kafka.channel())
+                .receive(ReceiveRequest.newBuilder()
+                        .setGroup("kept")
+                        .addTopics("kept")
+                        .setLockMillis(600_000)
+                        .setWaitMillis(40_000)
+                        .build());
+
+        assertThatThrownBy(() -> kafka.admin.deleteTopics(List.of(dead)).all().get())
+                .hasMessageContaining("queue kept");
+        try (RawKafka raw = kafka.rawWith(ROOT)) {
+            var requests = new ShareRequests("kept", "kept", Uuid.ZERO_UUID);
+            assertThat(ApiWalk.errors(ApiWalk.ask(raw, requests.reset(), 0))).contains(Errors.NON_EMPTY_GROUP);
+            assertThat(ApiWalk.errors(ApiWalk.ask(raw, requests.deleteOffsets(), 0)))
+                    .contains(Errors.NON_EMPTY_GROUP);
+        }
+        assertThatThrownBy(() ->
+                        kafka.admin.deleteShareGroups(List.of("kept")).all().get())
+                .hasMessageContaining("GroupNotEmpty");
+
+        String limit = "share.delivery.count.limit";
+        List<AlterConfigOp> deletions = Stream.of(limit, DEAD_LETTER_TOPIC)
+                .map(name -> new AlterConfigOp(new ConfigEntry(name, ""), AlterConfigOp.OpType.DELETE))
+                .toList();
+        kafka.admin
+                .incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, "kept"), deletions))
+                .all()
+                .get();
+        var describe = DescribeQueueRequest.newBuilder().setGroup("kept").build();
+        assertThat(queues(ROOT).describeQueue(describe).getSettingsMap()).containsEntry(limit, "0");
+    }
+
     /** Returns the name of the dead-letter topic. */
     private String prepare(String name) throws Exception {
         String dead = name + ".dead";
@@ -156,6 +196,9 @@ final class QueueDeadLetterRightsIT {
                         || !root.values(name + ".dead", 0, 0).isEmpty())
                 .isTrue());
         assertThat(root.values(name + ".dead", 0, 0)).isEmpty();
+        var describe = DescribeQueueRequest.newBuilder().setGroup(name).build();
+        soon(() -> assertThat(queues(ROOT).describeQueue(describe).getProblemsList())
+                .anyMatch(text -> text.contains(reason)));
     }
 
     private void create(String token, String group, Map<String, String> settings) {

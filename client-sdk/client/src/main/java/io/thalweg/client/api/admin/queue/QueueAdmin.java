@@ -67,7 +67,7 @@ public interface QueueAdmin {
      * Deletes a queue with its settings and progress. A worker that is still running creates the queue again. Fails
      * with {@code GROUP_NOT_EMPTY} while the queue has members.
      *
-     * @param force if false, the call also fails while workers hold records
+     * @param force if false, the call also fails while workers hold records or wait for records
      */
     CompletableFuture<Void> delete(String group, boolean force);
 

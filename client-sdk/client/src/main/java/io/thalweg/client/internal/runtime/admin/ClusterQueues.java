@@ -113,8 +113,7 @@ record ClusterQueues(ClientCore core, GroupAdmin groups) implements QueueAdmin {
             if (isScheduled(queue) && !mayBeScheduled) {
                 throw ThalwegException.of(
                         ErrorReason.INVALID_REQUEST,
-                        "the timestamps of scheduled queue " + group
-                                + " are not in offset order, so an offset would repeat older records; use planResetToTime",
+                        "the timestamps of scheduled queue " + group + " are not in offset order; use planResetToTime",
                         Map.of(),
                         null);
             }
