@@ -1,5 +1,6 @@
 package io.thalweg.broker.app;
 
+import io.thalweg.broker.runtime.access.ReadMode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -96,7 +97,7 @@ final class HungDiskTest {
         assertThat(pending).isNotDone();
         assertThat(append()).isCompletedExceptionally();
         assertThat(sick().access().positions(ORDERS)).isEqualTo(new Outcome.Refused<>(notLeader));
-        assertThat(sick().access().read(ORDERS, 0, OptionalLong.empty(), 100, ByteBuffer::allocate))
+        assertThat(sick().access().read(ORDERS, 0, OptionalLong.empty(), 100, ByteBuffer::allocate, ReadMode.COMMITTED))
                 .isEqualTo(new Outcome.Refused<>(notLeader));
         assertThat(coordinators.describeShards(group -> true).get(0)).isCompletedWithValue(Optional.empty());
         assertThat(deleteGroup()).containsExactly(new GroupRefusal.NotCoordinator(GROUPS));

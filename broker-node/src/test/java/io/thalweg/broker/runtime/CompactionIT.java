@@ -1,5 +1,6 @@
 package io.thalweg.broker.runtime;
 
+import io.thalweg.broker.runtime.access.ReadMode;
 import static io.thalweg.broker.runtime.testing.ReplicatedPartition.ID;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -191,7 +192,7 @@ final class CompactionIT {
         while (offset < partition.positions().highWatermark()) {
             CommittedBatches data = partition
                     .leader()
-                    .read(ID, offset, epoch, 1 << 20)
+                    .read(ID, offset, epoch, 1 << 20, ByteBuffer::allocate, ReadMode.COMMITTED)
                     .orElseThrow(refusal -> new IllegalStateException(refusal.toString()));
             for (ByteBuffer buffer : data.batches()) {
                 for (RecordBatch batch : RecordBatches.of(buffer)) {

@@ -1,5 +1,7 @@
 package io.thalweg.broker.runtime;
 
+import io.thalweg.broker.runtime.access.ReadMode;
+import java.nio.ByteBuffer;
 import static io.thalweg.broker.runtime.testing.Appends.append;
 import static io.thalweg.broker.runtime.testing.Appends.awaitPositions;
 import static io.thalweg.broker.runtime.testing.Appends.committed;
@@ -166,7 +168,7 @@ final class ReplicatedRuntimeTest {
         awaitInSync(3);
         awaitSameLogs();
         assertThat(alone).isCompletedExceptionally();
-        assertThat(broker(1).access().read(PARTITION, 0, OptionalLong.empty(), 1_000))
+        assertThat(broker(1).access().read(PARTITION, 0, OptionalLong.empty(), 1_000, ByteBuffer::allocate, ReadMode.COMMITTED))
                 .isInstanceOf(Outcome.Refused.class);
         assertThat(committed(broker(2).access(), PARTITION, 0)).hasSize(2);
     }
@@ -199,7 +201,7 @@ final class ReplicatedRuntimeTest {
         ((MemoryLogStore) store(1)).corrupt(log, 3);
 
         // when
-        Outcome<CommittedBatches> damaged = broker(1).access().read(PARTITION, 3, OptionalLong.empty(), 1_000);
+        Outcome<CommittedBatches> damaged = broker(1).access().read(PARTITION, 3, OptionalLong.empty(), 1_000, ByteBuffer::allocate, ReadMode.COMMITTED);
 
         // then
         assertThat(damaged).isInstanceOf(Outcome.Refused.class);

@@ -1,5 +1,7 @@
 package io.thalweg.broker.runtime;
 
+import io.thalweg.broker.runtime.access.ReadMode;
+import java.nio.ByteBuffer;
 import static io.thalweg.broker.runtime.testing.Appends.append;
 import static io.thalweg.broker.runtime.testing.Appends.committed;
 import static io.thalweg.broker.runtime.testing.Appends.positions;
@@ -135,7 +137,7 @@ final class SingleRuntimeTest {
             Outcome<CommittedBatches> same = read(broker, next, appended.leaderEpoch());
             Outcome<CommittedBatches> other = read(broker, next, appended.leaderEpoch() - 1);
             Outcome<CommittedBatches> future = read(broker, next, appended.leaderEpoch() + 1);
-            Outcome<CommittedBatches> beyond = broker.access().read(PARTITION, next + 100, OptionalLong.empty(), 1_000);
+            Outcome<CommittedBatches> beyond = broker.access().read(PARTITION, next + 100, OptionalLong.empty(), 1_000, ByteBuffer::allocate, ReadMode.COMMITTED);
 
             // then
             assertThat(same).isInstanceOf(Outcome.Found.class);
@@ -239,7 +241,7 @@ final class SingleRuntimeTest {
     }
 
     private static Outcome<CommittedBatches> read(LocalBroker broker, long offset, long positionEpoch) {
-        return broker.access().read(PARTITION, offset, OptionalLong.of(positionEpoch), 1_000);
+        return broker.access().read(PARTITION, offset, OptionalLong.of(positionEpoch), 1_000, ByteBuffer::allocate, ReadMode.COMMITTED);
     }
 
     private static Refusal refusal(Outcome<CommittedBatches> outcome) {

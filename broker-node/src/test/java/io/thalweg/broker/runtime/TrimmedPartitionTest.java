@@ -1,5 +1,7 @@
 package io.thalweg.broker.runtime;
 
+import io.thalweg.broker.runtime.access.ReadMode;
+import java.nio.ByteBuffer;
 import static io.thalweg.broker.runtime.testing.Appends.append;
 import static io.thalweg.broker.runtime.testing.Appends.committed;
 import static io.thalweg.broker.runtime.testing.ReplicatedPartition.ID;
@@ -50,7 +52,7 @@ final class TrimmedPartitionTest {
             assertThat(partition.positions().logEnd()).isEqualTo(6);
             assertThat(partition.leader().recordsFrom(ID, 0)).hasValue(2);
             assertThat(committed(partition.leader(), ID, 4)).containsExactly(3L);
-            assertThat(partition.leader().read(ID, 3, OptionalLong.empty(), 1_000))
+            assertThat(partition.leader().read(ID, 3, OptionalLong.empty(), 1_000, ByteBuffer::allocate, ReadMode.COMMITTED))
                     .isInstanceOfSatisfying(
                             Outcome.Refused.class,
                             refused -> assertThat(refused.refusal()).isInstanceOf(Refusal.OffsetOutOfRange.class));

@@ -34,64 +34,36 @@ public interface PartitionAccess {
      * @param positionEpoch leader epoch of the record before {@code offset} if the reader knows it; a reader that saw
      *     another history is refused
      * @param maxBytes bound on the bytes returned, but for the first batch
+     * @param memory returns an empty buffer of the given size; if it is called, the data is in its last buffer
+     * @param mode If it hides open transactions, the data is also empty from the last stable offset to the high
+     *     watermark. If it allows a follower, a follower serves the read under the conditions of
+     *     {@link #followerPositions}, and responds {@link Refusal.OffsetNotYetAvailable} above its high watermark.
      * @return data (empty if {@code offset} is the high watermark), or why not
-     */
-    default Outcome<CommittedBatches> read(
-            PartitionId partition, long offset, OptionalLong positionEpoch, int maxBytes) {
-        return read(partition, offset, positionEpoch, maxBytes, ByteBuffer::allocate);
-    }
-
-    /**
-     * As the other, with what comes from the disk in memory of the caller.
-     *
-     * @param memory gives an empty buffer of so many bytes; if it is asked, the data are in the buffer that it gave
-     *     last
      */
     Outcome<CommittedBatches> read(
             PartitionId partition,
             long offset,
             OptionalLong positionEpoch,
             int maxBytes,
-            IntFunction<ByteBuffer> memory);
-
-    /**
-     * As the others, which read in {@link ReadMode#COMMITTED}. If the mode hides open transactions, the data is also
-     * empty from the last stable offset to the high watermark. If it allows a follower, a follower serves the read
-     * under the conditions of {@link #followerPositions}, and responds {@link Refusal.OffsetNotYetAvailable} above its
-     * high watermark.
-     */
-    default Outcome<CommittedBatches> read(
-            PartitionId partition,
-            long offset,
-            OptionalLong positionEpoch,
-            int maxBytes,
             IntFunction<ByteBuffer> memory,
-            ReadMode mode) {
-        return read(partition, offset, positionEpoch, maxBytes, memory);
-    }
+            ReadMode mode);
 
     /**
      * As {@link #read}, but leaves the batches in their files, and their checksums to the receiver. Blocks likewise.
      *
      * @return null wherever that is impossible or slower, and instead of a refusal; then call {@link #read}
      */
-    default @Nullable CommittedFiles openFiles(
-            PartitionId partition, long offset, OptionalLong positionEpoch, int maxBytes, ReadMode mode) {
-        return null;
-    }
+    @Nullable CommittedFiles openFiles(
+            PartitionId partition, long offset, OptionalLong positionEpoch, int maxBytes, ReadMode mode);
 
     /**
      * Appends a transaction's marker to a partition that this broker leads, even on a nearly full disk, and whether or
      * not the transaction is open there. The listener is called as for {@link #append} with {@link Acks#ALL}.
      */
-    default void endTransaction(PartitionId partition, TransactionMarker marker, AppendListener listener) {
-        listener.refused(new Refusal.NotReady());
-    }
+    void endTransaction(PartitionId partition, TransactionMarker marker, AppendListener listener);
 
     /** The transactions that are open below the high watermark of this broker's replica, oldest first. */
-    default List<OpenTransaction> openTransactions(PartitionId partition) {
-        return List.of();
-    }
+    List<OpenTransaction> openTransactions(PartitionId partition);
 
     /**
      * First offset below the high watermark of a batch whose latest create time is at or after a time; the high
@@ -105,14 +77,10 @@ public interface PartitionAccess {
      *
      * @return empty if that is not known here, because another broker leads
      */
-    default OptionalLong recordsFrom(PartitionId partition, long offset) {
-        return OptionalLong.empty();
-    }
+    OptionalLong recordsFrom(PartitionId partition, long offset);
 
     /** Bytes of the batches that the replica keeps; empty if it is not here. */
-    default OptionalLong sizeBytes(PartitionId partition) {
-        return OptionalLong.empty();
-    }
+    OptionalLong sizeBytes(PartitionId partition);
 
     /**
      * Wakes the caller after the high watermark has grown, the log start has moved or the leadership has changed.
@@ -126,13 +94,13 @@ public interface PartitionAccess {
      * Asks the leader to drop what is below a committed batch boundary, as retention does. {@link #positions} shows
      * when it has; under load the wish may be dropped.
      */
-    default void startLog(PartitionId partition, long offset) {}
+    void startLog(PartitionId partition, long offset);
 
     /**
      * Asks the leader to hand off to a replica with disk space, as it does when its disk refuses an append. Under load
      * the request may be dropped.
      */
-    default void handOffFromFullDisk(PartitionId partition) {}
+    void handOffFromFullDisk(PartitionId partition);
 
     /**
      * Asks for a cleaning of a compacted log that a mirror writes. Repeat the call to learn when it has ended.
@@ -140,9 +108,7 @@ public interface PartitionAccess {
      * @param logEnd where the log ended at the first call
      * @return whether the cleaner has yet to finish with the request
      */
-    default boolean requestCleaning(PartitionId partition, long logEnd) {
-        return false;
-    }
+    boolean requestCleaning(PartitionId partition, long logEnd);
 
     /**
      * Makes the log begin at any offset up to the high watermark, also inside a batch; but no later than at
@@ -153,27 +119,19 @@ public interface PartitionAccess {
      *
      * @return the log start, which may have been higher already; or why not
      */
-    default CompletableFuture<Outcome<Long>> trim(PartitionId partition, long offset) {
-        return CompletableFuture.completedFuture(new Outcome.Refused<>(new Refusal.NotReady()));
-    }
+    CompletableFuture<Outcome<Long>> trim(PartitionId partition, long offset);
 
     /** The leader epoch of the batch before an offset; empty where {@link #read} does not validate it. */
-    default OptionalLong epochBefore(PartitionId partition, long offset) {
-        return OptionalLong.empty();
-    }
+    OptionalLong epochBefore(PartitionId partition, long offset);
 
     /** Where a leader epoch ends in the log of a partition that this broker leads. */
-    default Outcome<EpochEnd> endOfEpoch(PartitionId partition, long epoch) {
-        return new Outcome.Refused<>(new Refusal.NotReady());
-    }
+    Outcome<EpochEnd> endOfEpoch(PartitionId partition, long epoch);
 
     /**
      * Lists the idempotent producers that this broker's replica remembers. The future is completed on a thread that
      * must not be blocked.
      */
-    default CompletableFuture<Outcome<List<ActiveProducer>>> producers(PartitionId partition) {
-        return CompletableFuture.completedFuture(new Outcome.Refused<>(new Refusal.NotReady()));
-    }
+    CompletableFuture<Outcome<List<ActiveProducer>>> producers(PartitionId partition);
 
     /** The partition's positions now. */
     Outcome<PartitionPositions> positions(PartitionId partition);
@@ -186,9 +144,7 @@ public interface PartitionAccess {
      * <p>The high watermark may be below the offset; the consumer then waits. {@link #onCommitted} does not report
      * changes of the image or the lease, so ask again at least every few seconds.
      */
-    default Outcome<PartitionPositions> followerPositions(PartitionId partition, long offset) {
-        return new Outcome.Refused<>(new Refusal.NotReady());
-    }
+    Outcome<PartitionPositions> followerPositions(PartitionId partition, long offset);
 
     /**
      * The follower to which this broker, as leader, sends a consumer in a rack. Does not read from the disk.
@@ -196,16 +152,12 @@ public interface PartitionAccess {
      * @param rack empty for none
      * @return null if this broker does not lead, or should serve or reject the consumer itself
      */
-    default @Nullable BrokerId readReplica(PartitionId partition, String rack, long offset) {
-        return null;
-    }
+    @Nullable BrokerId readReplica(PartitionId partition, String rack, long offset);
 
     /** What this broker's replica of the partition has, or null if there is none. */
     @Nullable
     ReplicaReport replica(PartitionUid partition);
 
     /** The free space of this broker's data directory. */
-    default DiskSpace disk() {
-        return DiskSpace.UNLIMITED;
-    }
+    DiskSpace disk();
 }

@@ -78,16 +78,6 @@ public final class RuntimeAccess implements PartitionAccess {
     }
 
     @Override
-    public Outcome<CommittedBatches> read(
-            PartitionId partition,
-            long offset,
-            OptionalLong positionEpoch,
-            int maxBytes,
-            IntFunction<ByteBuffer> memory) {
-        return read(partition, offset, positionEpoch, maxBytes, memory, ReadMode.COMMITTED);
-    }
-
-    @Override
     public void endTransaction(PartitionId partition, TransactionMarker marker, AppendListener listener) {
         HostedPartition found = hosted.forLeader(partition);
         if (closed || found == null) {

@@ -1,5 +1,6 @@
 package io.thalweg.broker.rpc.admin;
 
+import io.thalweg.broker.runtime.access.FakePartitionAccess;
 import io.thalweg.broker.runtime.access.AppendListener;
 import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.broker.runtime.access.CommittedBatches;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A broker whose leaders have ten records and commit as many as it is told, and whose disk is as full as it is told.
  */
-final class StandingPartitions implements PartitionAccess, DiskSpace {
+final class StandingPartitions extends FakePartitionAccess implements DiskSpace {
     final List<Long> trims = new ArrayList<>();
     final List<Runnable> watchers = new CopyOnWriteArrayList<>();
     long committed = 10;
@@ -75,16 +76,6 @@ final class StandingPartitions implements PartitionAccess, DiskSpace {
 
     @Override
     public void append(AppendRequest request, AppendListener listener) {
-        throw new AssertionError("nobody writes to these partitions or reads them");
-    }
-
-    @Override
-    public Outcome<CommittedBatches> read(
-            PartitionId partition,
-            long offset,
-            OptionalLong positionEpoch,
-            int maxBytes,
-            IntFunction<ByteBuffer> memory) {
         throw new AssertionError("nobody writes to these partitions or reads them");
     }
 

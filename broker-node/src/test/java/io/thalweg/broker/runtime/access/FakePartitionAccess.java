@@ -33,16 +33,6 @@ public abstract class FakePartitionAccess implements PartitionAccess {
     }
 
     @Override
-    public Outcome<CommittedBatches> read(
-            PartitionId partition,
-            long offset,
-            OptionalLong positionEpoch,
-            int maxBytes,
-            IntFunction<ByteBuffer> memory) {
-        return read(partition, offset, positionEpoch, maxBytes, memory, ReadMode.COMMITTED);
-    }
-
-    @Override
     public Outcome<Long> offsetForTime(PartitionId partition, long timeMillis) {
         throw new UnsupportedOperationException();
     }

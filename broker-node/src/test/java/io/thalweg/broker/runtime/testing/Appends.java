@@ -1,5 +1,6 @@
 package io.thalweg.broker.runtime.testing;
 
+import io.thalweg.broker.runtime.access.ReadMode;
 import static org.awaitility.Awaitility.await;
 
 import io.thalweg.broker.record.BatchBuilder;
@@ -104,7 +105,7 @@ public final class Appends {
         long offset = fromOffset;
         while (true) {
             long at = offset;
-            CommittedBatches data = access.read(partition, offset, OptionalLong.empty(), 64 << 10)
+            CommittedBatches data = access.read(partition, offset, OptionalLong.empty(), 64 << 10, ByteBuffer::allocate, ReadMode.COMMITTED)
                     .orElseThrow(refusal -> new IllegalStateException("read at " + at + " was refused: " + refusal));
             if (data.batches().isEmpty()) {
                 return offsets;
