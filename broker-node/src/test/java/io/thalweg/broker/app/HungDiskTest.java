@@ -1,6 +1,5 @@
 package io.thalweg.broker.app;
 
-import io.thalweg.broker.runtime.access.ReadMode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,6 +12,7 @@ import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionPositions;
+import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.group.GroupCoordinators;
 import io.thalweg.broker.runtime.group.GroupListener;

@@ -1,6 +1,5 @@
 package io.thalweg.broker.runtime;
 
-import io.thalweg.broker.runtime.access.ReadMode;
 import static io.thalweg.broker.runtime.testing.ReplicatedPartition.ID;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -14,6 +13,7 @@ import io.thalweg.broker.record.RecordWalk;
 import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.action.Appended;
 import io.thalweg.broker.runtime.access.CommittedBatches;
+import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.runtime.partition.HostedName;
 import io.thalweg.broker.runtime.testing.Appends;
 import io.thalweg.broker.runtime.testing.ReplicatedPartition;

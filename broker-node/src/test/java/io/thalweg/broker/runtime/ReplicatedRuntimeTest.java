@@ -1,7 +1,5 @@
 package io.thalweg.broker.runtime;
 
-import io.thalweg.broker.runtime.access.ReadMode;
-import java.nio.ByteBuffer;
 import static io.thalweg.broker.runtime.testing.Appends.append;
 import static io.thalweg.broker.runtime.testing.Appends.awaitPositions;
 import static io.thalweg.broker.runtime.testing.Appends.committed;
@@ -17,6 +15,7 @@ import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.action.Appended;
 import io.thalweg.broker.runtime.access.CommittedBatches;
 import io.thalweg.broker.runtime.access.Outcome;
+import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.runtime.testing.DirectMetadata;
 import io.thalweg.broker.runtime.testing.LocalBroker;
 import io.thalweg.metadata.command.Command;
@@ -25,6 +24,7 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -168,7 +168,9 @@ final class ReplicatedRuntimeTest {
         awaitInSync(3);
         awaitSameLogs();
         assertThat(alone).isCompletedExceptionally();
-        assertThat(broker(1).access().read(PARTITION, 0, OptionalLong.empty(), 1_000, ByteBuffer::allocate, ReadMode.COMMITTED))
+        assertThat(broker(1)
+                        .access()
+                        .read(PARTITION, 0, OptionalLong.empty(), 1_000, ByteBuffer::allocate, ReadMode.COMMITTED))
                 .isInstanceOf(Outcome.Refused.class);
         assertThat(committed(broker(2).access(), PARTITION, 0)).hasSize(2);
     }
@@ -201,7 +203,9 @@ final class ReplicatedRuntimeTest {
         ((MemoryLogStore) store(1)).corrupt(log, 3);
 
         // when
-        Outcome<CommittedBatches> damaged = broker(1).access().read(PARTITION, 3, OptionalLong.empty(), 1_000, ByteBuffer::allocate, ReadMode.COMMITTED);
+        Outcome<CommittedBatches> damaged = broker(1)
+                .access()
+                .read(PARTITION, 3, OptionalLong.empty(), 1_000, ByteBuffer::allocate, ReadMode.COMMITTED);
 
         // then
         assertThat(damaged).isInstanceOf(Outcome.Refused.class);

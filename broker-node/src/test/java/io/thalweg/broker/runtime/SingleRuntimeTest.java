@@ -1,7 +1,5 @@
 package io.thalweg.broker.runtime;
 
-import io.thalweg.broker.runtime.access.ReadMode;
-import java.nio.ByteBuffer;
 import static io.thalweg.broker.runtime.testing.Appends.append;
 import static io.thalweg.broker.runtime.testing.Appends.committed;
 import static io.thalweg.broker.runtime.testing.Appends.positions;
@@ -15,6 +13,7 @@ import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.action.Appended;
 import io.thalweg.broker.runtime.access.CommittedBatches;
 import io.thalweg.broker.runtime.access.Outcome;
+import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.access.Subscription;
 import io.thalweg.broker.runtime.testing.DirectMetadata;
@@ -27,6 +26,7 @@ import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -137,7 +137,8 @@ final class SingleRuntimeTest {
             Outcome<CommittedBatches> same = read(broker, next, appended.leaderEpoch());
             Outcome<CommittedBatches> other = read(broker, next, appended.leaderEpoch() - 1);
             Outcome<CommittedBatches> future = read(broker, next, appended.leaderEpoch() + 1);
-            Outcome<CommittedBatches> beyond = broker.access().read(PARTITION, next + 100, OptionalLong.empty(), 1_000, ByteBuffer::allocate, ReadMode.COMMITTED);
+            Outcome<CommittedBatches> beyond = broker.access()
+                    .read(PARTITION, next + 100, OptionalLong.empty(), 1_000, ByteBuffer::allocate, ReadMode.COMMITTED);
 
             // then
             assertThat(same).isInstanceOf(Outcome.Found.class);
@@ -241,7 +242,14 @@ final class SingleRuntimeTest {
     }
 
     private static Outcome<CommittedBatches> read(LocalBroker broker, long offset, long positionEpoch) {
-        return broker.access().read(PARTITION, offset, OptionalLong.of(positionEpoch), 1_000, ByteBuffer::allocate, ReadMode.COMMITTED);
+        return broker.access()
+                .read(
+                        PARTITION,
+                        offset,
+                        OptionalLong.of(positionEpoch),
+                        1_000,
+                        ByteBuffer::allocate,
+                        ReadMode.COMMITTED);
     }
 
     private static Refusal refusal(Outcome<CommittedBatches> outcome) {

@@ -1,7 +1,5 @@
 package io.thalweg.broker.runtime;
 
-import io.thalweg.broker.runtime.access.ReadMode;
-import java.nio.ByteBuffer;
 import static io.thalweg.broker.runtime.testing.Appends.append;
 import static io.thalweg.broker.runtime.testing.Appends.committed;
 import static io.thalweg.broker.runtime.testing.ReplicatedPartition.ID;
@@ -13,8 +11,10 @@ import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionAccess;
+import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.testing.ReplicatedPartition;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -52,7 +52,9 @@ final class TrimmedPartitionTest {
             assertThat(partition.positions().logEnd()).isEqualTo(6);
             assertThat(partition.leader().recordsFrom(ID, 0)).hasValue(2);
             assertThat(committed(partition.leader(), ID, 4)).containsExactly(3L);
-            assertThat(partition.leader().read(ID, 3, OptionalLong.empty(), 1_000, ByteBuffer::allocate, ReadMode.COMMITTED))
+            assertThat(partition
+                            .leader()
+                            .read(ID, 3, OptionalLong.empty(), 1_000, ByteBuffer::allocate, ReadMode.COMMITTED))
                     .isInstanceOfSatisfying(
                             Outcome.Refused.class,
                             refused -> assertThat(refused.refusal()).isInstanceOf(Refusal.OffsetOutOfRange.class));

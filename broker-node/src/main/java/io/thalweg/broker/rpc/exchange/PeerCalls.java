@@ -22,9 +22,8 @@ import java.util.function.LongSupplier;
  * when its receiver is fenced, demoted or restarted, or after the protocol's timeout. Each protocol has a subclass,
  * which only builds its {@link LeaderCall}s. Thread-safe.
  */
-public class PeerCalls<Q, R> implements AutoCloseable {
-    /** How often {@link #expire} is to be called. */
-    public static final long EXPIRY_INTERVAL_MILLIS = 250;
+public abstract class PeerCalls<Q, R> implements AutoCloseable {
+    private static final long EXPIRY_INTERVAL_MILLIS = 250;
 
     /** For each broker. Leaves room for the markers of several transactions of the maximum size. */
     public static final int MAX_CALLS = 50_000;
@@ -37,20 +36,12 @@ public class PeerCalls<Q, R> implements AutoCloseable {
     private final Map<BrokerId, CallStream<Q, R>> streams = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
-    public PeerCalls(BrokerId self, CallProtocol<Q, R> protocol, PeerChannels channels, LongSupplier nanoClock) {
+    protected PeerCalls(BrokerId self, CallProtocol<Q, R> protocol, PeerChannels channels, LongSupplier nanoClock) {
         this.self = self;
         this.protocol = protocol;
         this.channels = channels;
         this.nanoClock = nanoClock;
         this.localCalls = new PendingCalls<>(protocol.timeoutSeconds());
-    }
-
-    /** @param runLocally starts the call on this broker, if it leads the partition */
-    public void send(ClusterImage image, PartitionId receiver, PeerCall<Q, R> call, Runnable runLocally) {
-        forward(
-                image,
-                receiver,
-                new LeaderCall<>(call.decided(), runLocally, call::request, call::onResponse, call::fail));
     }
 
     /** Starts following the metadata and timing out calls. To be called before the first image arrives. */

@@ -53,7 +53,8 @@ public interface PartitionAccess {
      *
      * @return null wherever that is impossible or slower, and instead of a refusal; then call {@link #read}
      */
-    @Nullable CommittedFiles openFiles(
+    @Nullable
+    CommittedFiles openFiles(
             PartitionId partition, long offset, OptionalLong positionEpoch, int maxBytes, ReadMode mode);
 
     /**
@@ -152,7 +153,8 @@ public interface PartitionAccess {
      * @param rack empty for none
      * @return null if this broker does not lead, or should serve or reject the consumer itself
      */
-    @Nullable BrokerId readReplica(PartitionId partition, String rack, long offset);
+    @Nullable
+    BrokerId readReplica(PartitionId partition, String rack, long offset);
 
     /** What this broker's replica of the partition has, or null if there is none. */
     @Nullable

@@ -1,11 +1,9 @@
 package io.thalweg.broker.rpc.admin;
 
-import io.thalweg.broker.runtime.access.FakePartitionAccess;
 import io.thalweg.broker.runtime.access.AppendListener;
 import io.thalweg.broker.runtime.access.AppendRequest;
-import io.thalweg.broker.runtime.access.CommittedBatches;
+import io.thalweg.broker.runtime.access.FakePartitionAccess;
 import io.thalweg.broker.runtime.access.Outcome;
-import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.access.ReplicaReport;
@@ -14,13 +12,10 @@ import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.broker.transaction.OpenTransaction;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.PartitionUid;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,5 @@
 package io.thalweg.broker.runtime.testing;
 
-import io.thalweg.broker.runtime.access.ReadMode;
 import static org.awaitility.Awaitility.await;
 
 import io.thalweg.broker.record.BatchBuilder;
@@ -15,6 +14,7 @@ import io.thalweg.broker.runtime.access.CommittedBatches;
 import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.access.PartitionPositions;
+import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.metadata.model.PartitionId;
 import java.nio.ByteBuffer;
@@ -105,7 +105,8 @@ public final class Appends {
         long offset = fromOffset;
         while (true) {
             long at = offset;
-            CommittedBatches data = access.read(partition, offset, OptionalLong.empty(), 64 << 10, ByteBuffer::allocate, ReadMode.COMMITTED)
+            CommittedBatches data = access.read(
+                            partition, offset, OptionalLong.empty(), 64 << 10, ByteBuffer::allocate, ReadMode.COMMITTED)
                     .orElseThrow(refusal -> new IllegalStateException("read at " + at + " was refused: " + refusal));
             if (data.batches().isEmpty()) {
                 return offsets;
