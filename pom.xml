@@ -118,6 +118,7 @@
     <jmh.version>1.37</jmh.version>
     <!-- The client of another rival of the benchmarks, profile benchmark. -->
     <jnats.version>2.26.2</jnats.version>
+    <jose4j.version>0.9.6</jose4j.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <!-- The protocol classes of the Kafka port, the clients that test it, and the first rival of the benchmarks. -->
@@ -381,6 +382,11 @@
         <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.bitbucket.b_c</groupId>
+        <artifactId>jose4j</artifactId>
+        <version>${jose4j.version}</version>
+      </dependency>
+      <dependency>
         <groupId>com.nimbusds</groupId>
         <artifactId>nimbus-jose-jwt</artifactId>
         <version>${nimbus.version}</version>
@@ -594,7 +600,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- For the serdes of Jackson 2 and Avro, and the models of Kubernetes; all else uses Jackson 3. -->
+      <!-- For two serdes, the models of Kubernetes and the OAuth login of Kafka; all else uses Jackson 3. -->
       <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-core</artifactId>
