@@ -200,7 +200,7 @@ final class QueueCommandsIT {
         assertThat(stored(target, "saved").settings())
                 .containsEntry("schedule", "timestamp")
                 .containsEntry(QueueAdmin.DEAD_LETTER_TOPIC, "old-saved.dead");
-        assertThat(values(receive(target, "saved", "old-saved", 3))).containsExactly("b", "c", "d");
+        assertThat(values(receive(target, "saved", "old-saved", 2))).containsExactly("b", "d");
 
         JsonNode before = source.run("queue describe saved").json().get("config");
         source.run("backup restore --prefix again-", store).ended(0, "keeps its values of");

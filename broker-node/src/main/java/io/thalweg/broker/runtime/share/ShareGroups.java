@@ -2,8 +2,10 @@ package io.thalweg.broker.runtime.share;
 
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.share.ResetFilter;
+import io.thalweg.broker.share.SavedState;
 import io.thalweg.broker.share.ShareGroupDescription;
 import io.thalweg.broker.share.ShareHeartbeat;
+import io.thalweg.broker.share.ShareKey;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import java.util.List;
@@ -62,4 +64,10 @@ public interface ShareGroups {
 
     /** Deletes a group without members, with its settings and state. */
     CompletableFuture<Void> delete(GroupId group);
+
+    /** The read position is negative if the group has not read the partition. Needs feature level 4. */
+    CompletableFuture<SavedState> exportState(ShareKey key);
+
+    /** Returns whether the group was ahead of the imported state. Needs feature level 4. */
+    CompletableFuture<Boolean> importState(ShareKey key, SavedState state, boolean replace);
 }

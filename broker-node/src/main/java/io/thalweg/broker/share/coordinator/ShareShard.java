@@ -5,6 +5,7 @@ import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.StateBudget;
 import io.thalweg.broker.group.classic.ListeningClock;
 import io.thalweg.broker.share.ResetFilter;
+import io.thalweg.broker.share.SavedState;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareGroupDescription;
@@ -101,6 +102,7 @@ public final class ShareShard {
     /** Makes the caller the only owner of a state. */
     public ShareDecision<ShareState> takeOver(ShareKey key, long leaderEpoch) {
         requireNotDeleted(key.partition());
+        StateTransfer.requireNotHeld(table.require(key.group()), key.partition());
         added.beforeTakeOver(key);
         ShareState state = states.takeOver(key, leaderEpoch);
         added.onRead(table.require(key.group()), List.of(key.partition()));
@@ -234,6 +236,21 @@ public final class ShareShard {
         });
         added.onRead(group, offsets.keySet());
         return table.decide(true);
+    }
+
+    /** The read position is negative if the group has not read the partition. */
+    public ShareDecision<SavedState> exportState(ShareKey key) {
+        return table.decide(StateTransfer.export(table.require(key.group()), key.partition()));
+    }
+
+    /** Merges a state into that of a group without members, and returns whether the group was ahead of it. */
+    public ShareDecision<Boolean> importState(ShareKey key, SavedState state, boolean replace) {
+        requireNotDeleted(key.partition());
+        ShareGroup group = table.require(key.group());
+        requireNoMembers(group);
+        boolean ahead = StateTransfer.store(table, group, key.partition(), state, replace);
+        added.onRead(group, List.of(key.partition()));
+        return table.decide(ahead);
     }
 
     /** Removes the state of a group without members in these topics. */

@@ -3,8 +3,10 @@ package io.thalweg.broker.rpc.queue.admin;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.runtime.share.ShareGroups;
 import io.thalweg.broker.share.ResetFilter;
+import io.thalweg.broker.share.SavedState;
 import io.thalweg.broker.share.ShareGroupDescription;
 import io.thalweg.broker.share.ShareHeartbeat;
+import io.thalweg.broker.share.ShareKey;
 import io.thalweg.broker.share.ShareSettingCatalogue;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
@@ -88,5 +90,15 @@ public record GuardedGroups(ShareGroups groups, QueueGuard guard) implements Sha
 
     private CompletableFuture<Void> ifNative(GroupId group, Supplier<CompletableFuture<Void>> check) {
         return guard.isNative(group).thenCompose(isNative -> isNative ? check.get() : CompletableFuture.allOf());
+    }
+
+    @Override
+    public CompletableFuture<SavedState> exportState(ShareKey key) {
+        return groups.exportState(key);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> importState(ShareKey key, SavedState state, boolean replace) {
+        return groups.importState(key, state, replace);
     }
 }

@@ -41,6 +41,10 @@ import io.thalweg.proto.v1.DeleteQueueRequest;
 import io.thalweg.proto.v1.DeleteQueueResponse;
 import io.thalweg.proto.v1.DescribeQueueRequest;
 import io.thalweg.proto.v1.DescribeQueueResponse;
+import io.thalweg.proto.v1.ExportQueueStateRequest;
+import io.thalweg.proto.v1.ExportQueueStateResponse;
+import io.thalweg.proto.v1.ImportQueueStateRequest;
+import io.thalweg.proto.v1.ImportQueueStateResponse;
 import io.thalweg.proto.v1.ListQueuesRequest;
 import io.thalweg.proto.v1.ListQueuesResponse;
 import io.thalweg.proto.v1.ListScheduledJobsRequest;
@@ -284,6 +288,30 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
                             .setCanceled(done)
                             .build());
         });
+    }
+
+    @Override
+    public void exportQueueState(ExportQueueStateRequest request, StreamObserver<ExportQueueStateResponse> client) {
+        respond(
+                client,
+                Operation.DESCRIBE,
+                request.getGroup(),
+                (caller, group) -> copies(caller, request.getTopic()).export(group, request));
+    }
+
+    @Override
+    public void importQueueState(ImportQueueStateRequest request, StreamObserver<ImportQueueStateResponse> client) {
+        respond(
+                client,
+                Operation.READ,
+                request.getGroup(),
+                (caller, group) -> copies(caller, request.getTopic()).store(group, request));
+    }
+
+    private QueueTransfers copies(Caller caller, String topic) throws RejectedException {
+        caller.require(Right.topic(Operation.READ, topic));
+        requireControlLevel("Copying the state of a queue needs");
+        return new QueueTransfers(view, images, groups, guard, censuses);
     }
 
     private PartitionId readable(Caller caller, String name, int index, long offset) throws RejectedException {

@@ -1,8 +1,10 @@
 package io.thalweg.broker.rpc.queue.coordinator;
 
+import com.google.protobuf.ByteString;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.runtime.group.ShareCoordinators;
 import io.thalweg.broker.share.ResetFilter;
+import io.thalweg.broker.share.SavedState;
 import io.thalweg.broker.share.ShareGroupDescription;
 import io.thalweg.broker.share.ShareHeartbeat;
 import io.thalweg.broker.share.ShareKey;
@@ -56,6 +58,8 @@ final class HostedShares {
             case CREATE -> create(index, request.getCreate());
             case ALTER -> alter(index, request.getAlter());
             case RESET -> reset(index, request.getReset());
+            case EXPORT_STATE -> exportState(index, request.getExportState());
+            case IMPORT_STATE -> importState(index, request.getImportState());
             case DELETE_OFFSETS -> deleteOffsets(index, request.getDeleteOffsets());
             case AWAIT_TOPICS -> {
                 var group = new GroupId(request.getAwaitTopics().getGroup());
@@ -127,5 +131,20 @@ final class HostedShares {
 
     private static CompletableFuture<PeerShareResponse.Builder> withoutResult(CompletableFuture<Boolean> done) {
         return done.thenApply(ignored -> PeerShareResponse.newBuilder());
+    }
+
+    private CompletableFuture<PeerShareResponse.Builder> exportState(int index, PeerShareRequest.Transfer request) {
+        ShareKey key = StateMessages.key(request.getGroup(), request.getPartition());
+        CompletableFuture<SavedState> saved = coordinators.run(index, (shard, now) -> shard.exportState(key));
+        return saved.thenApply(
+                state -> PeerShareResponse.newBuilder().setSavedState(ByteString.copyFrom(state.encode())));
+    }
+
+    private CompletableFuture<PeerShareResponse.Builder> importState(int index, PeerShareRequest.Transfer request) {
+        ShareKey key = StateMessages.key(request.getGroup(), request.getPartition());
+        SavedState state = SavedState.decode(request.getState().toByteArray());
+        CompletableFuture<Boolean> ahead =
+                coordinators.commit(index, (shard, now) -> shard.importState(key, state, request.getReplace()));
+        return ahead.thenApply(PeerShareResponse.newBuilder()::setAhead);
     }
 }

@@ -9,6 +9,7 @@ import io.thalweg.broker.runtime.group.ShareCoordinators;
 import io.thalweg.broker.runtime.share.ShareGroups;
 import io.thalweg.broker.runtime.share.ShareStates;
 import io.thalweg.broker.share.ResetFilter;
+import io.thalweg.broker.share.SavedState;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareGroupDescription;
@@ -171,6 +172,30 @@ public final class ShareRouter extends CoordinatorCalls implements ShareStates, 
                 .setGroup(group.value())
                 .addAllNames(names);
         return change(group, PeerShareRequest.newBuilder().setAwaitTopics(awaited));
+    }
+
+    @Override
+    public CompletableFuture<SavedState> exportState(ShareKey key) {
+        return ask(
+                key.group()::coordinatorPartition,
+                PeerShareRequest.newBuilder().setExportState(transfer(key)).build(),
+                response -> SavedState.decode(response.getSavedState().toByteArray()));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> importState(ShareKey key, SavedState state, boolean replace) {
+        var transfer =
+                transfer(key).setState(ByteString.copyFrom(state.encode())).setReplace(replace);
+        return ask(
+                key.group()::coordinatorPartition,
+                PeerShareRequest.newBuilder().setImportState(transfer).build(),
+                PeerShareResponse::getAhead);
+    }
+
+    private static PeerShareRequest.Transfer.Builder transfer(ShareKey key) {
+        return PeerShareRequest.Transfer.newBuilder()
+                .setGroup(key.group().value())
+                .setPartition(StateMessages.encode(key.partition()));
     }
 
     private CompletableFuture<Void> change(GroupId group, PeerShareRequest.Builder request) {

@@ -63,7 +63,7 @@ final class AuditIT {
             DescribeTopic DescribeCluster DescribePartitions DescribeVoters DescribeReplicas ReportReplicas
             PlanRebalance ListReassignments DescribeFeatures DescribeTopicUsage
             FindTransactionCoordinator InitTransactions EndTransaction ListTransactions DescribeTransaction
-            Receive Acknowledge ListQueues DescribeQueue ListScheduledJobs
+            Receive Acknowledge ListQueues DescribeQueue ListScheduledJobs ExportQueueState
             Login WhoAmI ListUsers ListTokens ListRules TestAccess ListQuotas DescribeAccess""";
 
     /**
@@ -94,6 +94,7 @@ final class AuditIT {
             AlterQueue           | group: "jobs" unset: "order"              | done group:jobs config=[] reset=[order]
             ResetQueue           | group: "jobs" offsets { topic: "grpc" }   | done group:jobs force=false partitions=1
             CancelScheduledJob   | group: "jobs" topic: "grpc" offset: 9     | done group:jobs topic=grpc partition=0
+            ImportQueueState     | group: "jobs" topic: "grpc"               | done group:jobs topic=grpc partition=0
             DeleteQueue          | group: "jobs" force: true                 | done group:jobs force=true
             CreateUser           | name: "ann"                               | done user:ann
             AlterUser            | name: "ann" super_user: true              | done user:ann super=true

@@ -68,6 +68,8 @@ abstract class RuleDoors {
             "Receive group: 'shop.jobs' topics: $",
             "ListScheduledJobs group: 'shop.jobs' topic: $",
             "CancelScheduledJob group: 'shop.jobs' topic: $",
+            "ExportQueueState group: 'shop.jobs' topic: $",
+            "ImportQueueState group: 'shop.jobs' topic: $",
             "ResetQueue group: 'shop.jobs' offsets {topic: $}",
             "AlterQueue group: 'shop.jobs' set {key: 'errors.deadletterqueue.topic.name' value: $}",
             "CreateQueue group: 'shop.new' settings {key: 'errors.deadletterqueue.topic.name' value: $}",
@@ -107,6 +109,8 @@ abstract class RuleDoors {
             "DescribeQueue group: $",
             "ListScheduledJobs group: $ topic: 'shop.orders'",
             "CancelScheduledJob group: $ topic: 'shop.orders'",
+            "ExportQueueState group: $ topic: 'shop.orders'",
+            "ImportQueueState group: $ topic: 'shop.orders'",
             "ResetQueue group: $",
             "DeleteQueue group: $");
 
