@@ -62,6 +62,10 @@ record AdminChange(String resource, String detail, boolean frequent) {
         return with(name, values.stream().limit(MAX_LISTED).map(format).toList());
     }
 
+    AdminChange withIf(boolean present, String name, Object value) {
+        return present ? with(name, value) : this;
+    }
+
     AdminChange withOffsets(List<OffsetCommit> offsets, Authorizer names) {
         Function<OffsetCommit, String> format =
                 each -> topicName(each.getTopicId(), names) + "-" + each.getPartition() + "=" + each.getOffset();

@@ -135,7 +135,8 @@ final class MethodTable {
                         .with(
                                 "offsets",
                                 request.getOffsetsList(),
-                                each -> each.getTopic() + "-" + each.getPartition() + "=" + each.getOffset()));
+                                each -> each.getTopic() + "-" + each.getPartition() + "=" + each.getOffset())
+                        .withIf(request.hasDueSinceMillis(), "due-since", request.getDueSinceMillis()));
         audited(
                 QueueAdminServiceGrpc.getDeleteQueueMethod(),
                 request -> group(request.getGroup()).with("force", request.getForce()));
