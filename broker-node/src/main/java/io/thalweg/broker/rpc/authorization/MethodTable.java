@@ -109,7 +109,15 @@ final class MethodTable {
     }
 
     private void queues(String service) {
-        handled(service, "ListQueues", "DescribeQueue", "ListScheduledJobs");
+        handled(service, "ListQueues", "DescribeQueue", "ListScheduledJobs", "ExportQueueState");
+        audited(
+                QueueAdminServiceGrpc.getImportQueueStateMethod(),
+                request -> group(request.getGroup())
+                        .with("topic", request.getTopic())
+                        .with("partition", request.getPartition())
+                        .with("position", request.getReadPosition())
+                        .with("replace", request.getReplace())
+                        .with("hold", request.getHold()));
         audited(
                 QueueAdminServiceGrpc.getCancelScheduledJobMethod(),
                 request -> group(request.getGroup())
