@@ -100,9 +100,10 @@ final class DeferredRecords {
         return byDue.isEmpty() ? Long.MAX_VALUE : byDue.first().earliestMillis;
     }
 
-    long longestDelayMillis() {
+    /** For a record that waits for its key, only the remaining delay is known. */
+long longestDelayMillis(long nowMillis) {
         return blocks.values().stream()
-                .mapToLong(block -> block.longestDelayMillis)
+                .mapToLong(block -> Math.max(block.latestMillis - nowMillis, block.longestDelayMillis > DueRecord.MAX_DELAY_MILLIS ? 0 : block.longestDelayMillis))
                 .max()
                 .orElse(0);
     }
@@ -280,7 +281,7 @@ final class DeferredRecords {
             }
         }
         if (!block.bits.isEmpty()) {
-            setBounds(block, earliestMillis, delayMillis);
+            setBounds(block, earliestMillis, delayMillis); block.narrowLatest();
         }
         return taken;
     }
@@ -299,7 +300,9 @@ final class DeferredRecords {
             track(block);
             if (block.isIndexed()) {
                 take(block, record -> false, 0);
-            }
+            } else if (!block.keyed) {
+// The bounds may describe the removed records. An unknown delay has the block indexed.
+setBounds(block, block.earliestMillis, Long.MAX_VALUE); }
         }
         return before - records;
     }

@@ -56,10 +56,7 @@ public final class Schedule {
     }
 
     /** Returns the longest time from the append of a deferred record until it is due, as far as it is known. */
-    public long longestDelayMillis() {
-        long millis = deferred.longestDelayMillis();
-        return millis == Long.MAX_VALUE ? 0 : millis;
-    }
+    long longestDelayMillis(ShareTime now) { return deferred.longestDelayMillis(now.wallMillis()); }
 
     /** Returns whether no record can be added until the keys of the deferred records are indexed. */
     public boolean awaitsKeys() {
@@ -73,7 +70,7 @@ public final class Schedule {
     /** A record with a longer delay becomes a dead letter. */
     private long maxDelayMillis() {
         ShareSettings settings = failures.settings();
-        return settings.scheduled() && settings.deadLetterTopic() != null ? retentionMillis : Long.MAX_VALUE;
+        return settings.scheduled() && settings.deadLetterTopic() != null ? Math.min(retentionMillis, DueRecord.MAX_DELAY_MILLIS) : DueRecord.MAX_DELAY_MILLIS;
     }
 
     /** Returns whether a record that was just read has been deferred. */
@@ -149,7 +146,7 @@ public final class Schedule {
         }
     }
 
-    /** Defers a range and the later records of its key. Their delays are unknown until they are indexed. */
+    /** Defers a range and the later records of its key. Their delays are unknown, so they are indexed next. */
     private void deferFrom(UnfinishedRange first) {
         for (UnfinishedRange range = first; range != null; range = range.next) {
             ranges.remove(range);

@@ -212,7 +212,7 @@ public final class SharePartition {
         boolean early = settings.scheduled() && timestampMillis > now.wallMillis();
         long dueMillis =
                 early || (settings.scheduled() && timestampMillis > appendMillis) ? timestampMillis : appendMillis;
-        if (resetFilter.skips(offset, dueMillis)) {
+        if (resetFilter.skips(offset, Math.max(timestampMillis, appendMillis))) {
             return true;
         }
         long hash = settings.orderedByKey() ? keyHash : KeyHash.NONE;
@@ -473,10 +473,10 @@ public final class SharePartition {
     }
 
     /** Adds the failures and delays to what the leader knows. Visits all ranges. */
-    public ShareDiagnosis diagnosis(long lastReceiveMillis, int waitingWorkers, String problem) {
+    public ShareDiagnosis diagnosis(long lastReceiveMillis, int waitingWorkers, String problem, ShareTime now) {
         int attempts = ranges.maxFailures();
         String error = attempts == 0 ? "" : failures.lastError();
         return new ShareDiagnosis(
-                attempts, error, lastReceiveMillis, waitingWorkers, problem, schedule.longestDelayMillis());
+                attempts, error, lastReceiveMillis, waitingWorkers, problem, schedule.longestDelayMillis(now));
     }
 }

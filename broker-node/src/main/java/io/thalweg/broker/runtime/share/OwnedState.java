@@ -72,11 +72,11 @@ final class OwnedState {
         deliveries.verifyFirst();
     }
 
-    /** Whether locks, dead letters or a read for the index depend on this object. */
+    /** Whether locks, dead letters or an index that is costly to rebuild depend on this object. */
     boolean hasWork() {
         return partition.inFlight() > 0
                 || partition.dying() > 0
-                || source.index().isReading();
+                || source.index().isWorthKeeping();
     }
 
     /**
@@ -108,7 +108,7 @@ final class OwnedState {
             waiters.wakeAll();
         }
         source.supply(deliveries.isVerified() ? waiters.demand() : 0);
-        source.index().step(Math.max(waiters.demand(), hasWorkers ? 1 : 0));
+        source.index().step(waiters.demand());
         boolean offer = !deliveries.hasWaiting() && !source.isPaused();
         waiters.wake(offer ? partition.available() : 0, context.millis());
         deadLetters.step();
@@ -188,7 +188,7 @@ final class OwnedState {
             OptionalLong dueMillis = moved == 0 ? unread.firstDueMillis() : OptionalLong.empty();
             request.complete(partition
                     .figures(Math.max(0, unread.count() - moved), dueMillis, context.now())
-                    .with(partition.diagnosis(lastReceiveMillis, waitingWorkers, problem())));
+                    .with(partition.diagnosis(lastReceiveMillis, waitingWorkers, problem(), context.now())));
         }
     }
 
