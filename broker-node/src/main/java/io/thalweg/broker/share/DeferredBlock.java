@@ -162,11 +162,16 @@ final class DeferredBlock {
     }
 
     /** Forgets the due times of the records that have left. Only if the block is indexed. */
-void narrowLatest() {
-latestMillis = 0;
-for (int entry = 0; entry < entries(); entry++) { if (bits.get((int) (offsetAt(entry) - base))) { latestMillis = Math.max(latestMillis, recordAt(entry).dueMillis()); } } }
+    void narrowLatest() {
+        latestMillis = 0;
+        for (int entry = 0; entry < entries(); entry++) {
+            if (bits.get((int) (offsetAt(entry) - base))) {
+                latestMillis = Math.max(latestMillis, recordAt(entry).dueMillis());
+            }
+        }
+    }
 
-void dropIndex() {
+    void dropIndex() {
         index.clear();
         indexedBelow = 0;
     }

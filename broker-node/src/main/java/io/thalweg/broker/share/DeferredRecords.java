@@ -101,9 +101,11 @@ final class DeferredRecords {
     }
 
     /** For a record that waits for its key, only the remaining delay is known. */
-long longestDelayMillis(long nowMillis) {
+    long longestDelayMillis(long nowMillis) {
         return blocks.values().stream()
-                .mapToLong(block -> Math.max(block.latestMillis - nowMillis, block.longestDelayMillis > DueRecord.MAX_DELAY_MILLIS ? 0 : block.longestDelayMillis))
+                .mapToLong(block -> Math.max(
+                        block.latestMillis - nowMillis,
+                        block.longestDelayMillis > DueRecord.MAX_DELAY_MILLIS ? 0 : block.longestDelayMillis))
                 .max()
                 .orElse(0);
     }
@@ -281,7 +283,8 @@ long longestDelayMillis(long nowMillis) {
             }
         }
         if (!block.bits.isEmpty()) {
-            setBounds(block, earliestMillis, delayMillis); block.narrowLatest();
+            setBounds(block, earliestMillis, delayMillis);
+            block.narrowLatest();
         }
         return taken;
     }
@@ -301,8 +304,9 @@ long longestDelayMillis(long nowMillis) {
             if (block.isIndexed()) {
                 take(block, record -> false, 0);
             } else if (!block.keyed) {
-// The bounds may describe the removed records. An unknown delay has the block indexed.
-setBounds(block, block.earliestMillis, Long.MAX_VALUE); }
+                // The bounds may describe the removed records. An unknown delay has the block indexed.
+                setBounds(block, block.earliestMillis, Long.MAX_VALUE);
+            }
         }
         return before - records;
     }

@@ -7,9 +7,8 @@ package io.thalweg.broker.share;
  * @param delayMillis the time from its append until it is due
  */
 public record DueRecord(long offset, long keyHash, long dueMillis, long delayMillis) {
-/** A longer delay stands for an unknown one. */
-static final long MAX_DELAY_MILLIS = Long.MAX_VALUE - 1;
-
+    /** A longer delay stands for an unknown one. */
+    static final long MAX_DELAY_MILLIS = Long.MAX_VALUE - 1;
 
     /** A record without a delay is due at its append time, or now if the clock of that time was ahead. */
     public static DueRecord of(long offset, long keyHash, long timestampMillis, long appendMillis, long nowMillis) {

@@ -56,7 +56,9 @@ public final class Schedule {
     }
 
     /** Returns the longest time from the append of a deferred record until it is due, as far as it is known. */
-    long longestDelayMillis(ShareTime now) { return deferred.longestDelayMillis(now.wallMillis()); }
+    long longestDelayMillis(ShareTime now) {
+        return deferred.longestDelayMillis(now.wallMillis());
+    }
 
     /** Returns whether no record can be added until the keys of the deferred records are indexed. */
     public boolean awaitsKeys() {
@@ -70,7 +72,9 @@ public final class Schedule {
     /** A record with a longer delay becomes a dead letter. */
     private long maxDelayMillis() {
         ShareSettings settings = failures.settings();
-        return settings.scheduled() && settings.deadLetterTopic() != null ? Math.min(retentionMillis, DueRecord.MAX_DELAY_MILLIS) : DueRecord.MAX_DELAY_MILLIS;
+        return settings.scheduled() && settings.deadLetterTopic() != null
+                ? Math.min(retentionMillis, DueRecord.MAX_DELAY_MILLIS)
+                : DueRecord.MAX_DELAY_MILLIS;
     }
 
     /** Returns whether a record that was just read has been deferred. */

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads deferred records from the log for the index of one state. Used only on the share thread. */
 final class IndexBuilder {
     private static final int READ_BYTES = 512 << 10;
-    private static final long NO_SPACE_RETRY_MILLIS = 1_000; private static final long LARGE_RECORDS = 10_000;
+    private static final long NO_SPACE_RETRY_MILLIS = 1_000;
+    private static final long LARGE_RECORDS = 10_000;
 
     private final LeaderContext context;
     private final SharePartition partition;
@@ -22,7 +23,8 @@ final class IndexBuilder {
     private final Runnable changed;
 
     private boolean reading;
-    private boolean closed; private boolean asked;
+    private boolean closed;
+    private boolean asked;
     private boolean noSpace;
     private long finishedReads;
     private long retryAtMillis = Long.MIN_VALUE;
@@ -47,7 +49,8 @@ final class IndexBuilder {
         if (failure != null) {
             throw failure;
         }
-        asked |= wanted > 0; OptionalLong offset = partition.schedule().offsetToIndex(Math.max(wanted, asked ? 1 : 0), context.now());
+        asked |= wanted > 0;
+        OptionalLong offset = partition.schedule().offsetToIndex(Math.max(wanted, asked ? 1 : 0), context.now());
         if (offset.isPresent() && !reading && context.millis() >= retryAtMillis) {
             reading = true;
             ReadMode mode = RecordSource.modeOf(partition.settings());
@@ -93,7 +96,12 @@ final class IndexBuilder {
     }
 
     /** A worker that asks rarely and briefly would otherwise find a large index under construction every time. */
-boolean isWorthKeeping() { return reading || (asked && partition.settings().orderedByKey() && partition.schedule().records() >= LARGE_RECORDS); }
+    boolean isWorthKeeping() {
+        return reading
+                || (asked
+                        && partition.settings().orderedByKey()
+                        && partition.schedule().records() >= LARGE_RECORDS);
+    }
 
     long finishedReads() {
         return finishedReads;

@@ -220,27 +220,31 @@ final class ShareScheduleTest {
 
     @Test
     void shouldKeepALargeIndexForAWorkerThatAsksRarely() {
-LeaderRig rig = rig("key");
-schedule(rig, 10_000);
-rig.receive(1);
+        LeaderRig rig = rig("key");
+        schedule(rig, 10_000);
+        rig.receive(1);
 
-rig.advance(2 * ShareSlot.IDLE_MILLIS);
-rig.receive(1);
+        rig.advance(2 * ShareSlot.IDLE_MILLIS);
+        rig.receive(1);
 
-assertThat(rig.coordinator.takeOvers).isOne(); }
+        assertThat(rig.coordinator.takeOvers).isOne();
+    }
 
-@ParameterizedTest @ValueSource(strings = {"none", "key"})
-void shouldReportTheLongestDelayOfTheRemainingRecords(String order) {
-LeaderRig rig = rig(order);
-rig.schedule(2, offset -> "same", offset -> (offset + 1) * HOUR);
-drain(rig);
-assertThat(rig.figures().diagnosis().longestDelayMillis()).isEqualTo(2 * HOUR);
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "key"})
+    void shouldReportTheLongestDelayOfTheRemainingRecords(String order) {
+        LeaderRig rig = rig(order);
+        rig.schedule(2, offset -> "same", offset -> (offset + 1) * HOUR);
+        drain(rig);
+        assertThat(rig.figures().diagnosis().longestDelayMillis()).isEqualTo(2 * HOUR);
 
-rig.await(rig.leaders.cancel(KEY, 1));
+        rig.await(rig.leaders.cancel(KEY, 1));
 
-assertThat(rig.figures().diagnosis().longestDelayMillis()).isEqualTo(HOUR); }
+        assertThat(rig.figures().diagnosis().longestDelayMillis()).isEqualTo(HOUR);
+    }
 
-@Test void shouldFinishDeferredRecordsThatLeaveTheLog() {
+    @Test
+    void shouldFinishDeferredRecordsThatLeaveTheLog() {
         LeaderRig rig = rig("none");
         schedule(rig, 10);
         RecordBatch compacted = rig.append(new BatchBuilder(MemoryPartition.SEED)
