@@ -59,7 +59,7 @@ final class QueueBroker implements ShareStates, DeadLetterWriter {
         name = "broker " + index;
         partitions = new LedPartitions(clock);
         image = world.cluster.topics.newFeed();
-        timeoutMillis = clock.chance(0.7) ? 200 : World.MAX_LATE_MILLIS;
+        timeoutMillis = clock.chance(0.6) ? 200 : World.MAX_LATE_MILLIS;
         long origin = clock.between(-1_000_000, 1_000_000);
         var clocks = new LoopClock(
                 () -> world.wallMillis() - (world.isFaulty() ? clockLagMillis : 0),
@@ -153,11 +153,25 @@ final class QueueBroker implements ShareStates, DeadLetterWriter {
                     write.startOffset(),
                     write.readPosition());
             oracle(write.key().partition()).ifPresent(oracle -> oracle.writes(write));
+            if (world.isFaulty() && clock.chance(world.writeFailoverRate * (write.sequence() == 1 ? 5 : 1))) {
+                deposeSoon(write.key(), write.sequence() == 1);
+            }
         }
         return send("write", (shard, now) -> shard.write(writes), results -> {
             for (int i = 0; i < writes.size(); i++) {
                 written(writes.get(i), results.get(i));
             }
+        });
+    }
+
+    private void deposeSoon(ShareKey key, boolean losesWrite) {
+        isolated |= losesWrite;
+        clock.in(losesWrite ? clock.between(0, 500) : 0, () -> {
+            isolated = false;
+            world.partitions.stream()
+                    .filter(partition ->
+                            partition.key.equals(key) && partition.leader().equals(this))
+                    .forEach(ModelPartition::failOver);
         });
     }
 

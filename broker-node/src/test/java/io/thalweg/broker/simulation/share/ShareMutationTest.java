@@ -13,7 +13,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("simulator")
 @Slow
 final class ShareMutationTest {
-    private static final Map<ShareRule, Integer> KNOWN_SEEDS = Map.of();
+    private static final Map<ShareRule, Integer> KNOWN_SEEDS = Map.of(
+            ShareRule.STORE_START,
+            199,
+            ShareRule.EVERY_ACK_AFTER_WRITE,
+            110,
+            ShareRule.DELIVER_WITH_LEASE,
+            577,
+            ShareRule.TIME_FOR_RESERVATIONS,
+            883);
 
     @ParameterizedTest
     @EnumSource
@@ -24,7 +32,7 @@ final class ShareMutationTest {
     @Test
     void shouldNeedAWriteForARenewal() {
         ShareRule rule = ShareRule.EVERY_ACK_AFTER_WRITE;
-        ShareSimulation.seeds(Set.of(rule)).expectViolation(rule, "Q3", 1);
+        ShareSimulation.seeds(Set.of(rule)).expectViolation(rule, "Q3", 153);
     }
 
     private static String invariantOf(ShareRule rule) {

@@ -42,6 +42,9 @@ final class World {
     /** The most by which any broker's clock has been behind. */
     long maxClockLagMillis;
 
+    /** How often a leader is deposed during a write, which is when a failover is most dangerous. */
+    final double writeFailoverRate;
+
     private final double lossRate;
 
     World(SimCluster cluster, Set<ShareRule> brokenRules) {
@@ -49,6 +52,7 @@ final class World {
         clock = cluster.clock;
         storesNativeLocks = cluster.topics.isUpgraded();
         lacksMemory = clock.chance(0.2);
+        writeFailoverRate = clock.chance(0.6) ? 0 : 0.06;
         lossRate = clock.chance(0.3) ? 0.002 : 0.025;
         limits = new PartitionLimits(
                 clock.chance(0.3) ? 3 + clock.pick(20) : 1_000, 2, clock.chance(0.4) ? 1 : 1 << 19, brokenRules);
