@@ -10,7 +10,7 @@ import java.util.BitSet;
  * log. Block {@code n} is stored as page {@code 2^62 + n}:
  *
  * <pre>
- * page = version (1 byte), flags (1), earliest due time, latest due time, longest delay (varints),
+ * page = version (1 byte), flags (1), earliest due time, latest due time, both longest delays (varints),
  *        if BITMAP: one bit per offset; otherwise pairs of gap and length (varints)
  * </pre>
  */
@@ -50,7 +50,10 @@ final class DeferredBlock {
     /** No such record has a longer delay. */
     long longestDelayMillis;
 
+    /** The bounds of all records, including those that wait for their keys. */
     long latestMillis;
+
+    long longestOfAllMillis;
     /** Whether a record is ordered by its key. */
     boolean keyed;
 
@@ -164,11 +167,17 @@ final class DeferredBlock {
     /** Forgets the due times of the records that have left. Only if the block is indexed. */
     void narrowLatest() {
         latestMillis = 0;
+        longestOfAllMillis = 0;
         for (int entry = 0; entry < entries(); entry++) {
             if (bits.get((int) (offsetAt(entry) - base))) {
-                latestMillis = Math.max(latestMillis, recordAt(entry).dueMillis());
+                widen(recordAt(entry));
             }
         }
+    }
+
+    void widen(DueRecord record) {
+        latestMillis = Math.max(latestMillis, record.dueMillis());
+        longestOfAllMillis = Math.max(longestOfAllMillis, record.delayMillis());
     }
 
     void dropIndex() {
@@ -193,6 +202,7 @@ final class DeferredBlock {
         SharePages.writeVarint(out, earliestMillis);
         SharePages.writeVarint(out, latestMillis);
         SharePages.writeVarint(out, longestDelayMillis);
+        SharePages.writeVarint(out, longestOfAllMillis);
         out.writeBytes(asBitmap ? bitmap : runs.toByteArray());
         return out.toByteArray();
     }
@@ -207,9 +217,11 @@ final class DeferredBlock {
             earliestMillis = SharePages.readVarint(in);
             latestMillis = SharePages.readVarint(in);
             longestDelayMillis = SharePages.readVarint(in);
+            longestOfAllMillis = SharePages.readVarint(in);
             if (!ordered && (flags & KEYED) != 0) {
                 // The state was copied to a group without order, and the bound omits records that waited for a key.
                 earliestMillis = 0;
+                longestDelayMillis = longestOfAllMillis;
             }
             if ((flags & BITMAP) != 0) {
                 bits.or(BitSet.valueOf(in));

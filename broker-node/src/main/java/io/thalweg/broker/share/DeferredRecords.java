@@ -100,14 +100,17 @@ final class DeferredRecords {
         return byDue.isEmpty() ? Long.MAX_VALUE : byDue.first().earliestMillis;
     }
 
-    /** For a record that waits for its key, only the remaining delay is known. */
-    long longestDelayMillis(long nowMillis) {
+    long longestDelayMillis() {
         return blocks.values().stream()
-                .mapToLong(block -> Math.max(
-                        block.latestMillis - nowMillis,
-                        block.longestDelayMillis > DueRecord.MAX_DELAY_MILLIS ? 0 : block.longestDelayMillis))
+                .mapToLong(block -> block.longestOfAllMillis)
                 .max()
                 .orElse(0);
+    }
+
+    /** Returns when a deferred record is due; a later time if it is not indexed. */
+    long dueMillis(long offset) {
+        DeferredBlock block = blockAt(offset);
+        return block.hasEntry(offset) ? block.recordAt(block.entryOf(offset)).dueMillis() : block.latestMillis;
     }
 
     @Nullable
@@ -178,7 +181,7 @@ final class DeferredRecords {
     private void mark(DeferredBlock block, DueRecord record) {
         block.bits.set((int) (record.offset() - block.base));
         block.keyed |= record.keyHash() != KeyHash.NONE;
-        block.latestMillis = Math.max(block.latestMillis, record.dueMillis());
+        block.widen(record);
         records++;
         changed(block);
     }

@@ -73,8 +73,11 @@ final class Failures {
     }
 
     boolean needsIsolation(UnfinishedRange range) {
-        int limit = settings.deliveryLimit();
-        return range.abandoned && (range.failures >= ISOLATION_FAILURES || (limit > 0 && range.failures >= limit - 1));
+        return range.abandoned && (range.failures >= ISOLATION_FAILURES || isLastAttempt(range));
+    }
+
+    boolean isLastAttempt(UnfinishedRange range) {
+        return settings.deliveryLimit() > 0 && range.failures >= settings.deliveryLimit() - 1;
     }
 
     /** Ends a lock without counting a failure. */

@@ -46,6 +46,7 @@ final class Locks {
         for (UnfinishedRange range : chosen) {
             range.deliveries += range.deliveries < Integer.MAX_VALUE ? 1 : 0;
             range.member = member;
+            range.unconfirmed = false;
             range.durationMillis = lockMillis;
             if (ticket == 0) {
                 ranges.move(range, State.LOCKED, now.monotonicMillis() + lockMillis);
@@ -202,6 +203,7 @@ final class Locks {
     /** Never shortens the lock: a delayed renewal must not take back what a later one has promised. */
     private void renew(UnfinishedRange range, int lockMillis, ShareTime now) {
         ranges.move(range, State.LOCKED, Math.max(range.deadline, now.monotonicMillis() + lockMillis));
+        range.unconfirmed = false;
         if (lockMillis > range.durationMillis) {
             range.durationMillis = lockMillis;
             ranges.changed(range);
@@ -229,7 +231,7 @@ final class Locks {
     }
 
     private void end(UnfinishedRange range, boolean backOff, ShareTime now) {
-        if (range.state == State.RESERVED) {
+        if (range.state == State.RESERVED || (range.unconfirmed && failures.isLastAttempt(range))) {
             failures.unlocked(range);
         } else {
             failures.abandoned(range, backOff, now);

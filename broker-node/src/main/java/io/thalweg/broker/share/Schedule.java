@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 public final class Schedule {
     private static final long SOON_MILLIS = 60_000;
 
+    /** Leaves room to add margins to a delay. */
+    private static final long MAX_REPORTED_MILLIS = Long.MAX_VALUE / 4;
+
     /** Records are promoted in steps of this size. One step is promoted even if no worker asks. */
     private static final int STEP = 256;
 
@@ -55,9 +58,12 @@ public final class Schedule {
         return deferred.records();
     }
 
-    /** Returns the longest time from the append of a deferred record until it is due, as far as it is known. */
-    long longestDelayMillis(ShareTime now) {
-        return deferred.longestDelayMillis(now.wallMillis());
+    /** Returns the longest time from an append to its due time. If that is unknown, the whole retention is needed. */
+    long longestDelayMillis() {
+        long millis = deferred.longestDelayMillis();
+        boolean unknown = millis > DueRecord.MAX_DELAY_MILLIS
+                || !ranges.in(State.SCHEDULED).isEmpty();
+        return Math.min(unknown ? retentionMillis : millis, MAX_REPORTED_MILLIS);
     }
 
     /** Returns whether no record can be added until the keys of the deferred records are indexed. */
@@ -191,10 +197,14 @@ public final class Schedule {
         return deferred.next(offset);
     }
 
-    /** Finishes a deferred record, and returns whether there was one. */
-    public boolean cancel(long offset) {
+    /** Finishes a deferred record that is not known to be due, and returns whether there was one. */
+    public boolean cancel(long offset, ShareTime now) {
         writes.request();
-        return offset >= 0 && offset < Long.MAX_VALUE && deferred.remove(offset, offset) > 0;
+        return offset >= 0
+                && offset < Long.MAX_VALUE
+                && deferred.next(offset) == offset
+                && deferred.dueMillis(offset) > dueByMillis(now)
+                && deferred.remove(offset, offset) > 0;
     }
 
     /** Returns the lowest offset whose content is worth caching. */

@@ -198,6 +198,7 @@ final class SharePages {
             case LOCKED -> {
                 range.state = State.LOCKED;
                 range.lockStored = true;
+                range.unconfirmed = true;
                 range.durationMillis = readInt(in);
                 // The earlier owner can deliver until its reservation lapses, even after the take-over.
                 range.deadline = now.monotonicMillis() + SharePartition.RESERVATION_MILLIS + range.durationMillis;

@@ -473,10 +473,10 @@ public final class SharePartition {
     }
 
     /** Adds the failures and delays to what the leader knows. Visits all ranges. */
-    public ShareDiagnosis diagnosis(long lastReceiveMillis, int waitingWorkers, String problem, ShareTime now) {
+    public ShareDiagnosis diagnosis(long lastReceiveMillis, int waitingWorkers, String problem) {
         int attempts = ranges.maxFailures();
         String error = attempts == 0 ? "" : failures.lastError();
         return new ShareDiagnosis(
-                attempts, error, lastReceiveMillis, waitingWorkers, problem, schedule.longestDelayMillis(now));
+                attempts, error, lastReceiveMillis, waitingWorkers, problem, schedule.longestDelayMillis());
     }
 }

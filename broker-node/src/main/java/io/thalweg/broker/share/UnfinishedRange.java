@@ -48,6 +48,8 @@ final class UnfinishedRange {
     boolean abandoned;
     /** Whether the lock is stored before the delivery, so that the next owner inherits it. */
     boolean lockStored;
+    /** Whether the lock is inherited and not yet renewed, so that the record may never have reached a worker. */
+    boolean unconfirmed;
     /** The holder of the lock; null for a native worker, and for a lock that an earlier owner has granted. */
     @Nullable
     String member;
@@ -98,6 +100,7 @@ final class UnfinishedRange {
         copy.failures = failures;
         copy.abandoned = abandoned;
         copy.member = member;
+        copy.unconfirmed = unconfirmed;
         copy.lockStored = lockStored;
         copy.reason = reason;
         copy.message = message;

@@ -88,7 +88,7 @@ final class Outcomes {
                             + " yet, because too many earlier records are"
                             + " unfinished. Retry when the workers have caught up."));
         } else {
-            boolean canceled = partition.schedule().cancel(request.offset);
+            boolean canceled = partition.schedule().cancel(request.offset, context.now());
             respondWhenStored(request, partition.requestWrite(), () -> request.complete(canceled));
         }
         return true;

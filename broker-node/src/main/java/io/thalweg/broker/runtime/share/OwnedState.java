@@ -188,7 +188,7 @@ final class OwnedState {
             OptionalLong dueMillis = moved == 0 ? unread.firstDueMillis() : OptionalLong.empty();
             request.complete(partition
                     .figures(Math.max(0, unread.count() - moved), dueMillis, context.now())
-                    .with(partition.diagnosis(lastReceiveMillis, waitingWorkers, problem(), context.now())));
+                    .with(partition.diagnosis(lastReceiveMillis, waitingWorkers, problem())));
         }
     }
 

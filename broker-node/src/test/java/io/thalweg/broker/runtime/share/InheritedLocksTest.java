@@ -85,4 +85,19 @@ final class InheritedLocksTest {
 
         assertThat(offsets(rig.receive(1))).containsExactly(0L);
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "key"})
+    void shouldNotGiveUpAJobThatMayNeverHaveReachedAWorker(String order) {
+        LeaderRig rig = new LeaderRig(ORDER, order, "share.delivery.count.limit", "1");
+        rig.produce("a");
+        rig.receive(1);
+        rig.failOver();
+        rig.figures();
+
+        rig.advance(40_000);
+        assertThat(offsets(rig.receive(1))).containsExactly(0L);
+        rig.advance(40_000);
+        assertThat(rig.figures().dropped()).isOne();
+    }
 }

@@ -134,9 +134,9 @@ final class ShareScheduleTest {
         rig.produce("due");
         schedule(rig, 3);
 
-        assertThat(Stream.of(1L, 1L, 6L, 4L, -1L, Long.MAX_VALUE)
+        assertThat(Stream.of(3L, 1L, 1L, 6L, 4L, -1L, Long.MAX_VALUE)
                         .map(offset -> rig.await(rig.leaders.cancel(KEY, offset))))
-                .containsExactly(true, false, true, false, false, false);
+                .containsExactly(false, true, false, true, false, false, false);
         rig.failOver();
 
         assertThat(list(rig)).containsExactly(0L, 2L, 5L, 7L);
@@ -236,8 +236,11 @@ final class ShareScheduleTest {
         LeaderRig rig = rig(order);
         rig.schedule(2, offset -> "same", offset -> (offset + 1) * HOUR);
         drain(rig);
+        rig.advance(5_000);
+        rig.failOver();
         assertThat(rig.figures().diagnosis().longestDelayMillis()).isEqualTo(2 * HOUR);
 
+        drain(rig);
         rig.await(rig.leaders.cancel(KEY, 1));
 
         assertThat(rig.figures().diagnosis().longestDelayMillis()).isEqualTo(HOUR);
@@ -269,6 +272,7 @@ final class ShareScheduleTest {
         schedule(rig, 1_000);
         rig.produce("k999");
         drain(rig);
+        assertThat(rig.figures().diagnosis().longestDelayMillis()).isEqualTo(24 * HOUR);
         rig.advance(1_000);
         assertThat(rig.coordinator.shard.takeOver(KEY, 1).result().pages()).containsOnlyKeys(0L, 1L, 2L, 3L);
 
