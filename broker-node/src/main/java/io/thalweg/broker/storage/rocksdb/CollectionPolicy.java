@@ -45,6 +45,7 @@ final class CollectionPolicy {
     private static final int GARBAGE_GRADES = 32;
 
     private static final int JOB_TABLES = 16;
+    private static final int URGENT_JOB_BATCHES = 250_000;
     private static final int JOBS_IN_SPARE = 4;
 
     private static final int SMALL_TABLES_IN_ONE = 16;
@@ -105,7 +106,20 @@ final class CollectionPolicy {
                 left -= table.garbageBytes();
             }
         }
-        return new Job(fit(chosen, space), garbage > byDisk || garbage > 2 * byLive);
+        boolean urgent = garbage > byDisk || garbage > 2 * byLive;
+        List<TableUsage> sources = fit(chosen, space);
+        return new Job(urgent ? limitBatches(sources) : sources, urgent);
+    }
+
+    /** A job frees its sources only at its end, and reads each batch of a journal table separately. */
+    private static List<TableUsage> limitBatches(List<TableUsage> tables) {
+        long batches = 0;
+        int taken = 0;
+        while (taken < tables.size() && batches < URGENT_JOB_BATCHES) {
+            DataTable table = tables.get(taken++).table();
+            batches += table.hasRuns() ? 0 : table.last() - table.first() + 1;
+        }
+        return tables.subList(0, taken);
     }
 
     /** Takes as many of the tables as there is room for, in their order. */

@@ -1,5 +1,6 @@
 package io.thalweg.broker.storage.rocksdb;
 
+import java.util.function.BooleanSupplier;
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.ReclaimControl;
 import io.thalweg.broker.log.StorageUsage;
@@ -28,6 +29,9 @@ final class GarbageCollector implements AutoCloseable {
 
     private static final int FORCED_TABLES = 4;
 
+    /** A copy of small batches can take minutes, so it stops at this interval to delete dead tables. */
+    static final long REVIEW_MILLIS = 5_000;
+
     private final Database database;
     private final Heads heads;
     private final SerialWriter writer;
@@ -47,6 +51,7 @@ final class GarbageCollector implements AutoCloseable {
     private final Map<Long, Long> stuck = new HashMap<>();
 
     private long appendedAtPass;
+    private long reviewedMillis;
     private long diedAtRoll = Long.MIN_VALUE;
     private long positionAtRoll;
     private long deletedBytes;
@@ -108,7 +113,7 @@ final class GarbageCollector implements AutoCloseable {
         Pass pass = new Pass(control, () -> stopped, writer::sequence);
         try {
             collect(pass);
-            pass.hurryWhile(() -> false);
+            pass.hurryWhile(diskIsFilling());
             timeMarks.fill(pass);
             if (settings.scrubs()) {
                 scrubber.scrub(pass);
@@ -133,7 +138,8 @@ final class GarbageCollector implements AutoCloseable {
         lifetimes.observe();
         catalog.refresh(pass);
         removeDead(pass);
-        pass.hurryWhile(() -> space().spareBytes() < 0);
+        reviewedMillis = pass.nowMillis();
+        pass.hurryWhile(diskIsFilling());
         catalog.recountIfDue(pass, sweeps || space().spareBytes() < 0);
         if (sweeps) {
             erasure.beginSweep(nowMillis, catalog.usages().values());
@@ -158,6 +164,13 @@ final class GarbageCollector implements AutoCloseable {
     private CollectionPolicy.Space space() {
         long free = surroundings.freeBytes().getAsLong();
         return new CollectionPolicy.Space(free - settings.reserveBytes(), free - database.writeBufferBytes());
+    }
+
+    /** Returns a condition that holds once a quarter of the current free space above the reserve has been used. */
+    private BooleanSupplier diskIsFilling() {
+        long spareBytes = Math.max(0, space().spareBytes());
+        long minFreeBytes = settings.reserveBytes() + spareBytes - spareBytes / 4;
+        return () -> surroundings.freeBytes().getAsLong() < minFreeBytes;
     }
 
     private List<TableUsage> candidates() {
@@ -185,11 +198,12 @@ final class GarbageCollector implements AutoCloseable {
         return policy.toCopy(candidates().stream().limit(FORCED_TABLES).toList(), space());
     }
 
-    /** Returns whether the job was completed. */
+    /** Returns false if a file could not be written. */
     private boolean copy(CollectionPolicy.Job job, Pass pass) {
         long jobBytes = job.liveBytes();
         long minFreeBytes = settings.reserveBytes() + 2 * jobBytes;
-        pass.hurryWhile(() -> job.urgent() || surroundings.freeBytes().getAsLong() < minFreeBytes);
+        BooleanSupplier hurry = () -> job.urgent() || surroundings.freeBytes().getAsLong() < minFreeBytes;
+        pass.hurryWhile(hurry);
         List<TableCopier.Piece> pieces = new ArrayList<>();
         for (TableUsage source : job.sources()) {
             for (Extent extent : catalog.extents(source)) {
@@ -199,8 +213,13 @@ final class GarbageCollector implements AutoCloseable {
             }
         }
         catalog.willCopyFrom(job.sources());
-        TableCopier copier = new TableCopier(database, heads, data, output, pass, surroundings.tableBytes());
-        boolean completed = copier.copy(pieces, jobBytes);
+        TableCopier copier = new TableCopier(database, heads, data, output, pass, surroundings.tableBytes(), () -> reviewIfDue(job, pass, hurry));
+        boolean completed;
+        try {
+            completed = copier.copy(pieces, jobBytes);
+        } finally {
+            catalog.copyEnded();
+        }
         copiedBytes += copier.copiedBytes();
         catalog.refresh(pass);
         removeDead(pass);
@@ -215,6 +234,23 @@ final class GarbageCollector implements AutoCloseable {
         return completed;
     }
 
+    /** Deletes the tables that have died during a job. Returns false if the job must yield to an urgent one. */
+    private boolean reviewIfDue(CollectionPolicy.Job job, Pass pass, BooleanSupplier hurry) {
+        if (Math.abs(pass.nowMillis() - reviewedMillis) < REVIEW_MILLIS) {
+            return true;
+        }
+        pass.hurryWhile(() -> true);
+        database.ingestFullFiles();
+        catalog.refresh(pass);
+        catalog.recountIfDue(pass, false);
+        removeDead(pass);
+        publishUsage(pass);
+        pass.hurryWhile(hurry);
+        reviewedMillis = pass.nowMillis();
+        CollectionPolicy.Job next = policy.toFreeSpace(candidates(), space());
+        return job.urgent() || !next.urgent() || next.sources().isEmpty();
+    }
+
     private void removeDead(Pass pass) {
         List<DataTable> dead = catalog.usages().values().stream()
                 .filter(TableUsage::isDead)
@@ -223,6 +259,7 @@ final class GarbageCollector implements AutoCloseable {
         if (!dead.isEmpty()) {
             remover.remove(dead, pass);
             surroundings.closeFiles().run();
+            data.closeFiles();
             List<DataTable> left = DataTable.list(database.rocks());
             catalog.forgetAllBut(left);
             deletedBytes += dead.stream()

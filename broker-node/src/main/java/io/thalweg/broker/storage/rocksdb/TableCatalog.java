@@ -32,6 +32,9 @@ final class TableCatalog {
     /** Tables whose stored header the collector has changed since they were counted. */
     private final Set<Long> changed = new HashSet<>();
 
+    /** The sources of the current copy. Their lists are verified only when it has ended. */
+    private final Set<Long> copying = new HashSet<>();
+
     private long listedPosition;
     private boolean loaded;
     private long diedBytesAtCount;
@@ -86,7 +89,7 @@ final class TableCatalog {
     }
 
     /**
-     * Counts all tables if enough has changed, and corrects the lists of logs that were cut. Called once in each pass,
+     * Counts all tables if enough has changed, and corrects the lists of logs that were cut. Called only
      * after a {@link #refresh} that has run to its end.
      *
      * @param exactly whether any change is enough
@@ -169,7 +172,7 @@ final class TableCatalog {
 
     private TableUsage count(DataTable table, ExtentLists.Header stored, CutNotes cuts, Pass pass) {
         List<Extent> extents = lists.extents(table.first(), stored);
-        if (!stored.unverified() && extents.stream().noneMatch(cuts::affects)) {
+        if (copying.contains(table.first()) || (!stored.unverified() && extents.stream().noneMatch(cuts::affects))) {
             return TableUsage.count(table, stored, extents, heads, lifetimes);
         }
         List<Extent> verified = new ArrayList<>();
@@ -192,9 +195,15 @@ final class TableCatalog {
         return TableUsage.count(table, header, verified, heads, lifetimes);
     }
 
+    /** Follows every {@link #willCopyFrom}. The next {@link #refresh} verifies the lists of the sources. */
+    void copyEnded() {
+        copying.stream().filter(usages::containsKey).forEach(changed::add);
+        copying.clear();
+    }
+
     /** Stores that batches are about to be copied out of these tables, so that their lists are verified afterwards. */
     void willCopyFrom(List<TableUsage> sources) {
-        sources.forEach(source -> changed.add(source.table().first()));
+        sources.forEach(source -> copying.add(source.table().first()));
         writer.writeRows(rows -> sources.forEach(source -> ExtentLists.putHeader(
                 rows, source.table().first(), source.header().asUnverified())));
     }

@@ -1,5 +1,6 @@
 package io.thalweg.broker.storage.rocksdb;
 
+import java.util.function.BooleanSupplier;
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogHead;
 import io.thalweg.broker.record.LogId;
@@ -29,16 +30,23 @@ final class TableCopier {
     private final RunTableWriter output;
     private final Pass pass;
     private final long tableBytes;
+    private final BooleanSupplier betweenRuns;
     private final List<IndexEntry> run = new ArrayList<>();
     private final List<Long> unrecognised = new ArrayList<>();
     private ByteBuffer content = ByteBuffer.allocate(MAX_RUN_BYTES);
     private long runBytes;
     private long copiedBytes;
+    private boolean preempted;
 
     /** An extent in its table. */
     record Piece(DataTable table, Extent extent, Lifetimes.Lifetime lifetime) {}
 
-    TableCopier(Database database, Heads heads, DataReader data, RunTableWriter output, Pass pass, long tableBytes) {
+    /**
+     * @param betweenRuns returns whether to continue. It may delete dead tables: it is never called between the
+     *     ingestion of a run table and the update of the index, when that table looks dead
+     */
+    TableCopier(Database database, Heads heads, DataReader data, RunTableWriter output, Pass pass, long tableBytes, BooleanSupplier betweenRuns) {
+        this.betweenRuns = betweenRuns;
         this.database = database;
         this.heads = heads;
         this.data = data;
@@ -51,9 +59,9 @@ final class TableCopier {
         return copiedBytes;
     }
 
-    /** Whether a damaged batch had to be left in the table. */
+    /** Whether the job ran to its end, and had to leave a damaged batch in the table. */
     boolean hasLeftDamageIn(DataTable table) {
-        return unrecognised.stream().anyMatch(table::contains);
+        return !preempted && unrecognised.stream().anyMatch(table::contains);
     }
 
     /** Returns false if a file could not be written. The batches that were not copied stay where they are. */
@@ -63,7 +71,7 @@ final class TableCopier {
                 .thenComparingInt(piece -> piece.extent().log().partitionUid())
                 .thenComparingLong(piece -> piece.extent().firstOffset()));
         try {
-            for (int index = 0; index < sorted.size(); index++) {
+            for (int index = 0; index < sorted.size() && !preempted; index++) {
                 Piece piece = sorted.get(index);
                 LogId log = piece.extent().log();
                 piece.extent().liveBatches(database, heads, piece.table(), batches -> add(log, batches, jobBytes));
@@ -71,7 +79,7 @@ final class TableCopier {
                 if (next == null || !next.extent().log().equals(log)) {
                     writeRun(log, jobBytes);
                 }
-                if (next == null || next.lifetime() != piece.lifetime()) {
+                if (next == null || preempted || next.lifetime() != piece.lifetime()) {
                     output.finish(pass, jobBytes);
                 }
             }
@@ -96,7 +104,7 @@ final class TableCopier {
             run.add(batch);
             runBytes += batch.length();
         }
-        return true;
+        return !preempted;
     }
 
     private boolean continuesRun(IndexEntry batch) {
@@ -109,6 +117,8 @@ final class TableCopier {
 
     private void writeRun(LogId log, long jobBytes) {
         LogHead head = heads.head(log);
+        // The table of a batch that has expired since the index was read may have been deleted.
+        run.removeIf(batch -> head == null || batch.nextOffset() <= head.state().logStart());
         try {
             if (head != null && !run.isEmpty()) {
                 read(log, head);
@@ -122,6 +132,7 @@ final class TableCopier {
         }
         run.clear();
         runBytes = 0;
+        preempted = preempted || !betweenRuns.getAsBoolean();
     }
 
     private void read(LogId log, LogHead head) throws IOException {
