@@ -19,7 +19,7 @@ final class BatchFilter {
     private static final int MOST_RECORD_BYTES = 8 << 20;
 
     /** Survivors are packed in pieces, as a batch may unpack to 64 MiB. */
-    private static final int PIECE_BYTES = 1 << 20;
+    static final int PIECE_BYTES = 1 << 20;
 
     private final BatchSeed seed;
     private final Deduplication duplicates;

@@ -1,5 +1,6 @@
 package io.thalweg.broker.compaction;
 
+import java.util.Comparator;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.TransactionalBatches;
@@ -21,6 +22,9 @@ public final class Cleaning {
 
     private static final int MOST_PART_BYTES = 4 << 20;
     private static final long MOST_CLEAN_SECTION_BYTES = 256L << 30;
+
+    /** Fewer abandoned parts are written again if there is space: a resumed cleaning leaves its records dirty. */
+    private static final int MIN_REUSED_PARTS = 128;
 
     /** The leader of the log. Every method may block, and may end the cleaning with {@link CleaningAborted}. */
     public interface Leader {
@@ -57,6 +61,7 @@ public final class Cleaning {
     private final CleaningRules rules;
     private final LogScan scan;
     private final Deduplication duplicates;
+    private final AbandonedParts reused;
     private final LogLayout began;
     private final Directory before;
     private final boolean hasTransactions;
@@ -78,19 +83,24 @@ public final class Cleaning {
         this.before = scan.directory();
         this.hasTransactions = log.transactions().hasBatchesFrom(began.cut());
         this.stableEnd = log.stableEnd();
-        this.duplicates = new Deduplication(scan, rules, log.cleanableEnd(), chance);
+        long cleanableEnd = log.cleanableEnd();
+        boolean hasRoom = log.store().sizeBytes(log.id()) <= leader.room();
+        this.reused = AbandonedParts.find(leader, log, hasRoom ? (long) MIN_REUSED_PARTS * rules.settings().partBytes() : 0);
+        this.duplicates = new Deduplication(scan, rules, Math.min(cleanableEnd, reused.maxCut()), chance);
     }
 
     /** @param copyBytes as {@link Backlog.Finding#copyBytes} */
     public Result run(long copyBytes) {
         deduplicate();
-        long room = Math.min(leader.room(), MOST_CLEAN_SECTION_BYTES);
+        reused.retainBelow(cut);
+        long reusedBytes = reused.parts().stream().mapToLong(Part::bytes).sum();
+        long room = Math.min(leader.room(), MOST_CLEAN_SECTION_BYTES - reusedBytes);
         if (copyBytes > room) {
             requireRoom(room);
         }
         long scaled = Math.min(MOST_PART_BYTES, copyBytes / USUAL_MOST_PARTS);
         int partBytes = (int) Math.max(rules.settings().partBytes(), scaled);
-        PartWriter writer = new PartWriter(seed, partBytes, cleanedTo, leader::append);
+        PartWriter writer = new PartWriter(seed, partBytes, cleanedTo, reused, leader::append);
         BatchFilter filter = copy(writer::add);
         List<Part> written = writer.finish();
         List<Long> offsets = leader.committedParts();
@@ -99,7 +109,12 @@ public final class Cleaning {
             parts.add(part.at(offsets.get(parts.size())));
         }
         long now = leader.latestMillis();
-        Directory directory = new Directory(cleanedTo, now, filter.agesLeft(now), parts);
+        parts.addAll(reused.parts());
+        parts.sort(Comparator.comparingLong(Part::firstOffset));
+        // A reused part may have a value that a later tombstone deletes, so that tombstone must not begin to age.
+        Directory directory = reusedBytes > 0
+                ? new Directory(before.cleanedTo(), before.cleanedMillis(), before.tombstones(), parts)
+                : new Directory(cleanedTo, now, filter.agesLeft(now), parts);
         leader.close(began.cleanSection(), start -> CleanSection.closing(seed, start, cut, directory));
         return new Result(filter.removedRecords(), filter.unreadableBatches());
     }
@@ -143,7 +158,8 @@ public final class Cleaning {
         return end[0];
     }
 
-    private BatchFilter copy(Consumer<RecordBatch> kept) {
+    private BatchFilter copy(Consumer<RecordBatch> missing) {
+ Consumer<RecordBatch> kept = batch -> reused.subtractFrom(batch, seed, missing);
         BatchFilter filter = new BatchFilter(seed, duplicates, cleanedTo, keptEnd(), before.tombstones(), rules);
         scan.visit(0, cut, (batch, position) -> {
             filter.filter(TransactionalBatches.plain(batch), position, scan.logStart(), kept);

@@ -1,5 +1,7 @@
 package io.thalweg.broker.compaction;
 
+import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.record.RecordBatches;
 import java.nio.ByteBuffer;
 
 /**
@@ -16,6 +18,24 @@ record Part(long offset, long firstOffset, long nextOffset, int bytes, int recor
 
     /** The extremes over the batches inside, in milliseconds since the epoch. */
     record Times(long oldestAppendMillis, long newestAppendMillis, long maxCreateMillis) {}
+
+    /** Describes the content of a part whose own offset is not known yet. */
+    static Part of(ByteBuffer batches) {
+        long firstOffset = Long.MAX_VALUE;
+        long nextOffset = 0;
+        int records = 0;
+        Times times = new Times(Long.MAX_VALUE, Long.MIN_VALUE, Long.MIN_VALUE);
+        for (RecordBatch batch : RecordBatches.of(batches.duplicate())) {
+            firstOffset = Math.min(firstOffset, batch.baseOffset());
+            nextOffset = batch.nextOffset();
+            records += batch.recordCount();
+            times = new Times(
+                    Math.min(times.oldestAppendMillis(), batch.appendTimeMillis()),
+                    Math.max(times.newestAppendMillis(), batch.appendTimeMillis()),
+                    Math.max(times.maxCreateMillis(), batch.maxCreateTimeMillis()));
+        }
+        return new Part(-1, firstOffset, nextOffset, batches.remaining(), records, times);
+    }
 
     /** The same, once it is known where it was appended. */
     Part at(long appendedOffset) {

@@ -14,18 +14,17 @@ final class PartWriter {
     private final BatchSeed seed;
     private final int partBytes;
     private final long cleanedTo;
+    private final AbandonedParts reused;
     private final Consumer<RecordBatch> append;
     private final List<Part> parts = new ArrayList<>();
 
     /** Copies, since a batch is a view of all that was read with it. */
     private ByteBuffer content;
 
-    private long firstOffset;
     private long nextOffset;
-    private int records;
-    private Part.Times times = new Part.Times(0, 0, 0);
 
-    PartWriter(BatchSeed seed, int partBytes, long cleanedTo, Consumer<RecordBatch> append) {
+    PartWriter(BatchSeed seed, int partBytes, long cleanedTo, AbandonedParts reused, Consumer<RecordBatch> append) {
+ this.reused = reused;
         this.seed = seed;
         this.partBytes = partBytes;
         this.cleanedTo = cleanedTo;
@@ -35,23 +34,13 @@ final class PartWriter {
 
     void add(RecordBatch batch) {
         boolean firstDirty = nextOffset <= cleanedTo && batch.nextOffset() > cleanedTo;
-        if (firstDirty || content.position() + batch.length() > partBytes) {
+        if (firstDirty || reused.separates(nextOffset, batch.baseOffset()) || content.position() + batch.length() > partBytes) {
             flush();
         }
         if (batch.length() > content.capacity()) {
             content = ByteBuffer.allocate(batch.length());
         }
-        long appended = batch.appendTimeMillis();
-        if (records == 0) {
-            firstOffset = batch.baseOffset();
-            times = new Part.Times(appended, appended, batch.maxCreateTimeMillis());
-        }
-        times = new Part.Times(
-                Math.min(times.oldestAppendMillis(), appended),
-                Math.max(times.newestAppendMillis(), appended),
-                Math.max(times.maxCreateMillis(), batch.maxCreateTimeMillis()));
         nextOffset = batch.nextOffset();
-        records += batch.recordCount();
         content.put(batch.bytes());
     }
 
@@ -62,11 +51,10 @@ final class PartWriter {
     }
 
     private void flush() {
-        if (records > 0) {
-            parts.add(new Part(-1, firstOffset, nextOffset, content.position(), records, times));
-            append.accept(CompactionRecords.of(seed, CompactionRecords.Kind.PART, content.flip()));
+        if (content.position() > 0) {
+            parts.add(Part.of(content.flip()));
+            append.accept(CompactionRecords.of(seed, CompactionRecords.Kind.PART, content));
             content.clear();
-            records = 0;
         }
     }
 }

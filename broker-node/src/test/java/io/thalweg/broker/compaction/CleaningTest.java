@@ -186,6 +186,81 @@ final class CleaningTest {
     }
 
     @Test
+    void shouldNeedThreeTimesTheCompactedSizeHoweverOftenItIsInterrupted() {
+        for (int record = 0; record < 200; record++) {
+            write(record % 100 + "=" + "x".repeat(2_000));
+        }
+        long disk = partition.leader.store.sizeBytes(LOG) * 31 / 20;
+
+        for (int attempt = 0; attempt < 3; attempt++) {
+            partition.room = disk - partition.leader.store.sizeBytes(LOG);
+            crashAfterParts(30);
+            write(attempt + "=new");
+        }
+        partition.room = disk - partition.leader.store.sizeBytes(LOG);
+        partition.clean();
+
+        assertThat(read()).hasSize(103).doesNotHaveDuplicates();
+        assertThat(partition.leader.store.sizeBytes(LOG)).isLessThan(disk * 2 / 5);
+    }
+
+    @Test
+    void shouldResumeInsideABatchThatWasSplit() {
+        String large = "x".repeat(700_000);
+        write("a=1", "b=" + large, "c=" + large, "d=" + large, "a=2");
+        crashAfterParts(1);
+        partition.trim(2);
+        partition.room = 1_500_000;
+
+        partition.clean();
+
+        assertThat(partition.readAll()).extracting(ModelPartition.Read::offset).containsExactly(2L, 3L, 4L, 5L);
+    }
+
+    @Test
+    void shouldAddTheRecordsAroundAReusedPart() {
+        write("a=1", "b=1", "c=1");
+        partition.nowMillis += 1_000;
+        write("a=2", "c=2");
+        partition.settings = new CleanerSettings(1, 1 << 20, 1, 0, 0);
+        crashAfterParts(1);
+        partition.config = new CompactionConfig(DAY, 500, CompactionConfig.UNBOUNDED, 0.5);
+
+        partition.clean();
+
+        assertThat(partition.log().directory().parts()).hasSize(3);
+        assertThat(read()).containsExactly("1:a=1", "2:b=1", "3:c=1", "4:a=2", "5:c=2");
+    }
+
+    @Test
+    void shouldNotExpireATombstoneWhoseValueIsInAReusedPart() {
+        partition.settings = new CleanerSettings(1, 1 << 20, 1, 0, 0);
+        write("a=1");
+        partition.append(batch(Codec.NONE, "a", "b=1"));
+        crashAfterParts(1);
+
+        partition.clean();
+        partition.nowMillis += 9 * DAY;
+        partition.clean();
+
+        assertThat(read()).containsExactly("2:a", "3:b=1");
+    }
+
+    private void crashAfterParts(int parts) {
+        long end = partition.leader.end + parts;
+        partition.meanwhile = () -> {
+            if (partition.leader.end == end) {
+                partition.commit();
+                partition.leader.crash();
+                partition.elect(partition.replicas.get((int) partition.epoch % 3));
+                partition.commit();
+            }
+        };
+        assertThatThrownBy(partition::clean).hasMessage("another leads");
+        partition.meanwhile = () -> {};
+    }
+
+    @Test
     void shouldNotTakeOffsetsFromARestoreOrMirror() {
         write("a=1");
         partition.append(CopiedBatches.copy(batch(Codec.NONE, "a=2"), SEED));

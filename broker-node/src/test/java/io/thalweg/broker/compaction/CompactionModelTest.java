@@ -43,7 +43,7 @@ final class CompactionModelTest {
         long first = Long.getLong("thalweg.compaction.seed", 1);
         long removed = 0;
         long aborted = 0;
-        for (long seed = first; seed < first + Long.getLong("thalweg.compaction.runs", 12); seed++) {
+        for (long seed = first; seed < first + Long.getLong("thalweg.compaction.runs", 18); seed++) {
             History history = new History(seed);
             try {
                 history.run();
@@ -65,6 +65,9 @@ final class CompactionModelTest {
         /** When a reader last got a value of the key that a tombstone, given by its offset, deletes. */
         private final Map<Long, Long> valueSeenMillis = new HashMap<>();
 
+        /** Whether a second copy of the log would not fit, so that every cleaning reuses abandoned parts. */
+        private final boolean tight;
+
         private final int keys;
         private final long retentionMillis;
 
@@ -78,6 +81,7 @@ final class CompactionModelTest {
 
         History(long seed) {
             random = new Random(seed * 0x9E3779B97F4A7C15L);
+            tight = seed % 3 == 0;
             keys = 2 + random.nextInt(30);
             retentionMillis = random.nextBoolean() ? 20 + random.nextInt(1 << (4 + random.nextInt(8))) : Long.MAX_VALUE;
             long minLag = random.nextBoolean() ? 0 : random.nextInt(400);
@@ -127,12 +131,16 @@ final class CompactionModelTest {
         }
 
         private void clean() {
+            partition.room = tight ? partition.leader.store.sizeBytes(LOG) - 1 : Long.MAX_VALUE;
             try {
                 removed += partition.clean().removedRecords();
             } catch (CleaningAborted e) {
-                assertThat(e.getMessage()).isIn("another leads", "there is a newer clean section");
+                if (!tight || !String.valueOf(e.getMessage()).contains("available space")) {
+assertThat(e.getMessage()).isIn("another leads", "there is a newer clean section");
+}
                 aborted++;
             }
+            partition.room = Long.MAX_VALUE;
             check();
         }
 

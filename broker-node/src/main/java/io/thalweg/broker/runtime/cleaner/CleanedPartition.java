@@ -36,6 +36,7 @@ final class CleanedPartition implements Cleaning.Leader {
 
     private final HostedPartition partition;
     private final long leaderEpoch;
+    private final @Nullable CleanSection initialSection;
     private final Pacer pacer;
     private final DiskSpace disk;
     private final BooleanSupplier diskTight;
@@ -61,6 +62,7 @@ final class CleanedPartition implements Cleaning.Leader {
             RuntimeListener listener) {
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
+        this.initialSection = partition.reader().log().layout().cleanSection();
         this.pacer = pacer;
         this.disk = disk;
         this.diskTight = diskTight;
@@ -92,10 +94,14 @@ final class CleanedPartition implements Cleaning.Leader {
         pacer.spend(bytes);
     }
 
-    /** The other half is for producers, and for followers whose disks are fuller. */
+    /** Leaves the reserve, and as much again for producers. On a fuller disk, leaves half of the free space. */
+    static long roomIn(long freeBytes) {
+        return Math.max(freeBytes / 2, freeBytes - 2 * DiskSpace.APPEND_RESERVE_BYTES);
+    }
+
     @Override
     public long room() {
-        long room = disk.tooFullToFollow() ? 0 : disk.freeBytes() / 2;
+        long room = disk.tooFullToFollow() ? 0 : roomIn(disk.freeBytes());
         return diskTight.getAsBoolean() ? Math.min(room, ROOM_ON_TIGHT_DISK) : room;
     }
 
@@ -113,7 +119,7 @@ final class CleanedPartition implements Cleaning.Leader {
         if (inFlight.size() == MOST_IN_FLIGHT) {
             offsets.add(committed(inFlight.remove()));
         }
-        inFlight.add(new Append(() -> partition.shortener().appendPart(leaderEpoch, part)));
+        inFlight.add(new Append(() -> partition.shortener().appendPart(leaderEpoch, initialSection, part)));
         listener.cleanerAppended(part.length());
         pacer.spend(part.length());
     }

@@ -141,12 +141,17 @@ public final class LogShortener {
         });
     }
 
-    /** Appends a part of a cleaning that began in this epoch. Gives its offset once it is committed. */
-    public CompletableFuture<Outcome<Long>> appendPart(long leaderEpoch, RecordBatch part) {
+    /**
+     * Appends a part of a cleaning that began in this epoch. Gives its offset once it is committed. A later cleaning
+     * may reuse the part, so it must not follow a newer clean section than the one from which it was made.
+     */
+    public CompletableFuture<Outcome<Long>> appendPart(long leaderEpoch, @Nullable CleanSection began, RecordBatch part) {
         Answer answer = new Answer(LongUnaryOperator.identity());
         return offer(answer, turn -> {
             if (!leads(leaderEpoch)) {
                 answer.refused(resources.refusalOfStopped());
+            } else if (hasSectionAfter(began)) {
+                answer.refused(new Refusal.NotReady());
             } else if (environment.disk().tooFullToFollow()) {
                 answer.refused(new Refusal.DiskFull(environment.disk().freeBytes()));
             } else {
@@ -166,10 +171,9 @@ public final class LogShortener {
         Answer answer = new Answer(LongUnaryOperator.identity());
         return offer(answer, turn -> {
             LogLayout layout = layout();
-            boolean same = layout.cleanSection() == null || Objects.equals(layout.cleanSection(), began);
             if (!leads(leaderEpoch)) {
                 answer.refused(resources.refusalOfStopped());
-            } else if (!same || resources.tracker().isClosing()) {
+            } else if (hasSectionAfter(began)) {
                 answer.refused(new Refusal.NotReady());
             } else if (mayHoldAppends()) {
                 answer.refused(new Refusal.ByReplica(new Rejection.Overloaded()));
@@ -177,6 +181,11 @@ public final class LogShortener {
                 append(turn, closing.apply(layout.logStart()), answer);
             }
         });
+    }
+
+    private boolean hasSectionAfter(@Nullable CleanSection began) {
+        CleanSection newest = layout().cleanSection();
+        return (newest != null && !Objects.equals(newest, began)) || resources.tracker().isClosing();
     }
 
     /** Whether this broker, or one of these, refuses writes because its disk is nearly full. */
