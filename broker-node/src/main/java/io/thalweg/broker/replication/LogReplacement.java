@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>becomes the current one again if a recovery makes this replica the leader, and the two change places;
  *   <li>is deleted when the current log is complete, or when the disk has no room for both. If it has not reached
- *       the epoch of the latest recovery, it is copied to quarantine first.
+ *       the epoch of the latest recovery, it is copied to quarantine first, and kept if it is damaged.
  * </ul>
  *
  * <p>A log is marked complete no later than in the write that lets the replica join the holders. So an incomplete log
@@ -37,6 +37,7 @@ final class LogReplacement {
     private boolean allowed;
     private boolean previousInQuarantine;
     private boolean spaceNeeded;
+    private boolean previousDamaged;
     private boolean copying;
     private long retryAtMillis = Long.MIN_VALUE;
 
@@ -49,6 +50,7 @@ final class LogReplacement {
         this.factory = factory;
         this.current = factory.apply(current, false);
         this.previous = previous == null ? null : factory.apply(previous, true);
+        this.previousDamaged = previous != null && previous.condition() == LogCondition.UNREADABLE;
     }
 
     ReplicaLog current() {
@@ -62,7 +64,7 @@ final class LogReplacement {
 
     /** Whether {@link #beginAgain} may be called. If not, the previous log must reach the quarantine first. */
     boolean isReady() {
-        return previous == null || !isWorthKeeping();
+        return previous == null || previousDamaged || !isWorthKeeping();
     }
 
     /**
@@ -111,6 +113,7 @@ final class LogReplacement {
 
     private void exchangeFor(ReplicaLog next, ChangeLogs.Step step) {
         previous = current;
+        previousDamaged = false;
         current = next;
         currentIsSecond = !currentIsSecond;
         context.recoveredCuts().logExchanged();
@@ -131,6 +134,7 @@ final class LogReplacement {
         if (fallback != null) {
             current.persist(context.outbox());
             previousInQuarantine = false;
+            spaceNeeded = false;
             exchangeFor(fallback, ChangeLogs.Step.RESTORE);
             current.damaged(false, context.outbox());
         }
@@ -140,7 +144,7 @@ final class LogReplacement {
     /** The previous log, if the replica would lead with it. */
     private @Nullable ReplicaLog fallback() {
         ReplicaLog kept = previous;
-        return kept != null && current.isIncomplete() && isUsable(kept) && !spaceNeeded && !copying ? kept : null;
+        return kept != null && current.isIncomplete() && isUsable(kept) && !copying ? kept : null;
     }
 
     /** As {@link PartitionReplica#offer}. */
@@ -174,6 +178,7 @@ final class LogReplacement {
         if (kept == null
                 || !context.hasView()
                 || copying
+                || previousDamaged
                 || context.recoveredCuts().copying()) {
             return;
         }
@@ -201,6 +206,12 @@ final class LogReplacement {
                 ? Long.MIN_VALUE
                 : context.nowMillis() + RETRY_FACTOR * context.settings().retryMillis();
         disposeIfDue();
+    }
+
+    /** As {@link PartitionReplica#onPreviousDamaged}. */
+    void copyFoundDamage() {
+        copying = false;
+        previousDamaged = true;
     }
 
     /** As {@link ReplicaLog#written}, for both logs. */

@@ -301,10 +301,16 @@ public final class PartitionReplica {
     /**
      * The copy of the previous log that a {@link ReplicaAction.Quarantine} asked for has ended.
      *
-     * @param mayDelete whether the copy is durable, or can never be made; otherwise it is tried again later
+     * @param mayDelete whether the copy is durable; otherwise it is tried again later
      */
     public List<ReplicaAction> onPreviousQuarantined(boolean mayDelete) {
         context.replacement().copyEnded(mayDelete);
+        return context.takeActions();
+    }
+
+    /** The previous log cannot be copied completely. It is kept, and no longer delays a new copy of the partition. */
+    public List<ReplicaAction> onPreviousDamaged() {
+        context.replacement().copyFoundDamage();
         return context.takeActions();
     }
 

@@ -1,5 +1,6 @@
 package io.thalweg.broker.replication;
 
+import java.util.ArrayList;
 import static io.thalweg.broker.replication.ReplicaFixture.only;
 import static io.thalweg.broker.replication.ReplicaFixture.stamped;
 import static io.thalweg.broker.replication.ReplicaFixture.stream;
@@ -111,6 +112,26 @@ final class LogReplacementTest {
 
         assertThat(steps(matched)).containsExactly(Step.MARK_COMPLETE);
         assertThat(matched).contains(new ReplicaAction.Quarantine(0, 3, 50, true));
+    }
+
+    @Test
+    void shouldKeepADamagedOldLogAndStillBeginAgain() {
+        LeaderEpoch recovered = new LeaderEpoch(50);
+        reset(100);
+        fixture.recovered(2, 50);
+        fixture.replica.onLeaderConnected(stream(2));
+        hear(new LeaderMessage.Matched(recovered, 100, 100, 100));
+        hear(new LeaderMessage.Data(recovered, 100, 101, List.of(stamped(100, 50))));
+        fixture.store();
+
+        List<ReplicaAction> actions = new ArrayList<>(fixture.replica.onPreviousDamaged());
+        hear(LeaderMessage.Reset.of(recovered, ResetCause.FAULT));
+        fixture.time(60_000);
+        actions.addAll(fixture.replica.onTick());
+        actions.addAll(hear(new LeaderMessage.Reset(recovered, ResetCause.BELOW_LOG_START, 0, 300, new EpochOffset(50, 300, 77), ProducerRows.NONE)));
+
+        assertThat(steps(actions)).containsExactly(Step.MARK_INCOMPLETE);
+        assertThat(only(ReplicaAction.Quarantine.class, actions)).isEmpty();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.thalweg.broker.runtime.partition;
 
+import io.thalweg.broker.replication.message.Lane;
 import io.thalweg.broker.log.LogChanges;
 import io.thalweg.broker.log.LogState;
 import io.thalweg.broker.log.QuarantinedPart;
@@ -251,12 +252,8 @@ final class ActionExecutor implements ReplicaAction.Handler {
     public void quarantine(ReplicaAction.Quarantine action) {
         QuarantinedPart part = new QuarantinedPart(
                 resources.topic(), partition.name().seed(), action.from(), action.to(), action.recoveryEpoch());
-        LogId source = action.previous() ? log().twin() : log();
-        new QuarantineCopy(
-                        environment,
-                        source,
-                        part,
-                        new QuarantineOutcome(partition, environment, part, action.previous()))
+        var source = new QuarantineCopy.Source(environment.store(), action.previous() ? log().twin() : log(), environment.quarantine(), environment.readers().of(Lane.BULK));
+        new QuarantineCopy(source, part, new QuarantineOutcome(partition, environment, source, part, action.previous()))
                 .begin();
     }
 

@@ -1,5 +1,6 @@
 package io.thalweg.broker.runtime.partition;
 
+import io.thalweg.broker.log.LogStore;
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogQuarantine;
 import io.thalweg.broker.log.LogSlice;
@@ -29,19 +30,18 @@ final class QuarantineCopy {
         void failed(String cause, boolean damaged);
     }
 
-    private final PartitionEnvironment environment;
-    private final Executor reader;
-    private final LogId log;
+    /** A log, its quarantine, and the thread that copies between them. */
+    record Source(LogStore store, LogId log, LogQuarantine quarantine, Executor reader) {}
+
+    private final Source source;
     private final QuarantinedPart part;
     private final Listener listener;
     private LogQuarantine.@Nullable Copy copy;
     private long next;
     private long bytes;
 
-    QuarantineCopy(PartitionEnvironment environment, LogId log, QuarantinedPart part, Listener listener) {
-        this.environment = environment;
-        this.reader = environment.readers().of(Lane.BULK);
-        this.log = log;
+    QuarantineCopy(Source source, QuarantinedPart part, Listener listener) {
+        this.source = source;
         this.part = part;
         this.listener = listener;
         this.next = part.from();
@@ -53,7 +53,7 @@ final class QuarantineCopy {
 
     private void open() {
         attempt(() -> {
-            copy = environment.quarantine().begin(part);
+            copy = source.quarantine().begin(part);
             if (copy == null) {
                 listener.copied(0);
             } else {
@@ -68,7 +68,7 @@ final class QuarantineCopy {
             if (target == null) {
                 return;
             }
-            LogSlice slice = environment.store().read(log, next, part.to(), PIECE_BYTES);
+            LogSlice slice = source.store().read(source.log(), next, part.to(), PIECE_BYTES);
             if (slice.isEmpty() || slice.baseOffset() > next) {
                 throw new QuarantineFailure("the log has no batch at " + next);
             }
@@ -103,7 +103,7 @@ final class QuarantineCopy {
 
     private void goOn(Runnable step) {
         try {
-            reader.execute(step);
+            source.reader().execute(step);
         } catch (RejectedExecutionException e) {
             LOG.info("Shutdown interrupted the copy of {} to quarantine; the copy restarts at the next startup.", part);
             abandon();

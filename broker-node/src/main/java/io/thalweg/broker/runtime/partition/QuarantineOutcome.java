@@ -11,12 +11,14 @@ final class QuarantineOutcome implements QuarantineCopy.Listener {
 
     private final HostedPartition partition;
     private final PartitionEnvironment environment;
+    private final QuarantineCopy.Source source;
     private final QuarantinedPart part;
     private final boolean previous;
 
     /** @param previous whether the part is the replica's previous log */
     QuarantineOutcome(
-            HostedPartition partition, PartitionEnvironment environment, QuarantinedPart part, boolean previous) {
+            HostedPartition partition, PartitionEnvironment environment, QuarantineCopy.Source source, QuarantinedPart part, boolean previous) {
+ this.source = source;
         this.partition = partition;
         this.environment = environment;
         this.part = part;
@@ -40,12 +42,47 @@ final class QuarantineOutcome implements QuarantineCopy.Listener {
     public void failed(String cause, boolean damaged) {
         if (!previous) {
             partition.tell(replica -> replica.onQuarantineFailed(cause));
-            return;
+        } else if (damaged) {
+            new QuarantineSalvage(source, part, new Salvaged()).proceed();
+        } else {
+            retryLater();
         }
+    }
+
+    private void retryLater() {
         LOG.error(
-                "Partition {}: the previous log cannot be copied to quarantine. {}",
-                partition.name().text(),
-                damaged ? "It is damaged, and is deleted." : "It is kept, and the copy will be retried.");
-        partition.tell(replica -> replica.onPreviousQuarantined(damaged));
+                "Partition {}: the previous log cannot be copied to quarantine. It is kept, and the copy will be"
+                        + " retried.",
+                partition.name().text());
+        partition.tell(replica -> replica.onPreviousQuarantined(false));
+    }
+
+    /** The log stays in the store, because it may have the only copy of the damaged batches. */
+    private final class Salvaged implements QuarantineCopy.Listener {
+        @Override
+        public void copied(long bytes) {
+            if (bytes > 0) {
+                environment.listener().quarantined(partition.name().id(), part.to() - part.from(), bytes);
+            }
+            keep("Its readable records are in quarantine");
+        }
+
+        @Override
+        public void failed(String cause, boolean damaged) {
+            if (damaged) {
+                keep("Only some of its readable records may be in quarantine");
+            } else {
+                retryLater();
+            }
+        }
+
+        private void keep(String result) {
+            LOG.error(
+                    "Partition {}: the previous log is damaged, and is kept. {}. To free its space, move the replica"
+                            + " to another broker.",
+                    partition.name().text(),
+                    result);
+            partition.tell(PartitionReplica::onPreviousDamaged);
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.thalweg.broker.runtime.partition;
 
+import java.util.function.LongSupplier;
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.log.LogStore;
@@ -22,15 +23,24 @@ public final class RecoveredLogReader {
 
     /** What a replica needs; {@link LogCondition#UNREADABLE} if it cannot be read because of damage. */
     public static RecoveredLog of(LogStore store, StoredLog log) {
+        return of(store, log, () -> lastAppendTime(store, log));
+    }
+
+    /** Does not read the last batch: if that is damaged, the others may still be the only copy of their records. */
+    static RecoveredLog ofPrevious(LogStore store, StoredLog log) {
+        return of(store, log, log::lastAppendMillis);
+    }
+
+    private static RecoveredLog of(LogStore store, StoredLog log, LongSupplier lastAppendMillis) {
         try {
-            return read(store, log);
+            return read(store, log, lastAppendMillis.getAsLong());
         } catch (LogDamage damage) {
             LOG.error("The log state of a replica cannot be read: {}.", damage.getMessage());
             return RecoveredLog.unreadable();
         }
     }
 
-    private static RecoveredLog read(LogStore store, StoredLog log) {
+    private static RecoveredLog read(LogStore store, StoredLog log, long lastAppendMillis) {
         return new RecoveredLog(
                 log.state().logStart(),
                 log.state().highWatermark(),
@@ -39,7 +49,7 @@ public final class RecoveredLogReader {
                 log.chain(),
                 log.epochs(),
                 tail(store, log),
-                lastAppendTime(store, log),
+                lastAppendMillis,
                 true,
                 log.unsyncedAcks(),
                 log.damage() == null ? LogCondition.WHOLE : LogCondition.DAMAGED,

@@ -74,7 +74,7 @@ public final class ReplicaLogs {
         RecoveredLog previous = null;
         for (StoredLog log : stored) {
             if (!log.id().equals(id)) {
-                previous = RecoveredLogReader.of(store, log);
+                previous = RecoveredLogReader.ofPrevious(store, log);
                 logs.previousTrackers = logs.trackersOf(log.id(), previous);
             }
         }

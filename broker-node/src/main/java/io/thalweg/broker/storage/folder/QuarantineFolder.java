@@ -163,6 +163,7 @@ public final class QuarantineFolder implements LogQuarantine {
     private final class FileCopy implements Copy {
         private final QuarantinedPart part;
         private final FileChannel channel;
+        private boolean complete;
 
         FileCopy(QuarantinedPart part, FileChannel channel) {
             this.part = part;
@@ -189,6 +190,7 @@ public final class QuarantineFolder implements LogQuarantine {
         public void finish() {
             try {
                 channel.force(true);
+                complete = true;
                 DurableFiles.replace(folder.resolve(PartFile.name(part)), PartFile.write(part));
             } catch (IOException e) {
                 throw new QuarantineFailure("cannot force " + batches(part) + ": " + e.getMessage(), e);
@@ -199,6 +201,9 @@ public final class QuarantineFolder implements LogQuarantine {
         public void close() {
             try {
                 channel.close();
+                if (!complete) {
+                    Files.deleteIfExists(batches(part));
+                }
             } catch (IOException e) {
                 throw new QuarantineFailure("cannot close " + batches(part) + ": " + e.getMessage(), e);
             }

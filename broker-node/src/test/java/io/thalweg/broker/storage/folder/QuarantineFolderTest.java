@@ -48,12 +48,14 @@ final class QuarantineFolderTest {
     }
 
     @Test
-    void shouldBeginAnewACopyThatWasNotFinished() {
+    void shouldBeginAnewACopyThatWasNotFinished() throws IOException {
         // given
         try (LogQuarantine.Copy unfinished = Objects.requireNonNull(folder().begin(PART))) {
             unfinished.add(batch(5).bytes());
             unfinished.add(batch(6).bytes());
         }
+        assertThat(folder().batches(PART)).doesNotExist();
+        Files.writeString(folder().batches(PART), "left by a crash");
         assertThat(folder().parts()).isEmpty();
 
         // when
