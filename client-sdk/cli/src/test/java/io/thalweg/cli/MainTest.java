@@ -38,6 +38,13 @@ final class MainTest {
         refusing.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     }
 
+    @Test
+    void shouldAcceptYesWhenDeletingATopic() {
+        run("topic", "delete", "orders", "--yes", "-b", nobody(), "--timeout", "100ms");
+
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains(nobody()).doesNotContain("USAGE");
+    }
+
     private String nobody() {
         return "127.0.0.1:" + refusing.getLocalPort();
     }

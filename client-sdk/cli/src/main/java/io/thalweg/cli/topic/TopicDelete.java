@@ -1,5 +1,6 @@
 package io.thalweg.cli.topic;
 
+import picocli.CommandLine.Option;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Json;
@@ -19,6 +20,9 @@ final class TopicDelete implements Callable<Integer> {
 
     @Mixin
     private final OutputOptions output = new OutputOptions();
+
+    @Option(names = "--yes", description = "do not prompt; this is the default")
+    boolean yes;
 
     @Parameters(paramLabel = "NAME", description = "the topic")
     private String name = "";
