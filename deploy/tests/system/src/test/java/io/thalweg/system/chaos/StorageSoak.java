@@ -49,19 +49,28 @@ final class StorageSoak {
         var records = new SoakRecords(client, plan);
         var groups = new SoakGroups(client, PATIENCE);
         load(records, groups);
+        report("at most " + mebibytes(peakUsedBytes) + " of " + mebibytes(plan.diskBytes()) + " were used");
         awaitInSync();
         groups.awaitTrimmedCoordinators();
+        if (plan.brokers() == 1) {
+            verify(brokers.broker(1), records, groups);
+            return;
+        }
         for (BrokerProcess broker : brokers.all()) {
             for (Topic topic : records.topics()) {
                 Leadership.give(client, topic, broker.id(), PATIENCE);
             }
             Leadership.give(client, new Topic("__coordinator", 64), broker.id(), PATIENCE);
+            verify(broker, records, groups);
+            Leadership.release( client);
+        }
+    }
+
+    private void verify(BrokerProcess broker, SoakRecords records, SoakGroups groups) {
             records.verify();
             groups.verifyOffsets();
             assertNothingRefused(broker);
-            Leadership.release(client);
             report(broker + " has all retained records and the offsets of " + groups.commits() + " commits");
-        }
     }
 
     private void load(SoakRecords records, SoakGroups groups) throws Exception {
@@ -119,7 +128,7 @@ final class StorageSoak {
     }
 
     private void killNext() {
-        BrokerProcess broker = brokers.broker(kills++ % BrokerSet.SIZE + 1);
+        BrokerProcess broker = brokers.broker(kills++ % plan.brokers() + 1);
         broker.kill();
         assertNothingRefused(broker);
         broker.start();

@@ -18,20 +18,12 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * Three brokers on small disks, of which a large share is live, take many times the size of a disk without refusing a
- * write. Afterwards every broker has all retained records and committed offsets.
+ * Brokers on disks of which a large share is live take more than the size of a disk without refusing a write.
+ * Afterwards every broker has all retained records and committed offsets. The system properties in {@link SoakPlan}
+ * change the size of a run.
  *
- * <pre>
- * parameter                        .ci/run   .ci/release   system property
- * size of each disk in MiB            1024          1536   soak.disk.mib
- * live share of the disk in %           45            55   soak.live.percent
- * bytes written, in disk sizes           2            20   soak.turnovers
- * kills                                  2            12   soak.kills
- * </pre>
- *
- * <p>Of the space above the 256 MiB reserve, the live shares are 60 % and 66 %. In proportion to the disks, journal
- * files have 4 MiB ({@code -Dthalweg.journal.bytes}), and retention runs every second
- * ({@code -Dthalweg.retention.millis}).
+ * <p>The first two tests use disks in memory, and scale the journal and the retention interval down. The others use
+ * ext4 and the default settings.
  */
 final class StorageSoakIT {
     private static final Path HOME = Path.of("../../..").toAbsolutePath().normalize();
@@ -45,26 +37,49 @@ final class StorageSoakIT {
 
     @Test
     void shouldWriteTwiceTheSizeOfTheDisks() throws Exception {
-        soak(new SoakPlan(1_024, 45, 2, 2));
+        soak(SoakPlan.byShare(3, 1_024, 45, 2, 2), true);
     }
 
     @Test
     @ReleaseOnly("takes a quarter of an hour; the short form checks the same")
     void shouldWriteTwentyTimesTheSizeOfTheDisks() throws Exception {
-        soak(new SoakPlan(1_536, 55, 20, 12));
+        soak(SoakPlan.byShare(3, 1_536, 55, 20, 12), true);
     }
 
-    private static void soak(SoakPlan defaults) throws Exception {
-        SoakPlan plan = defaults.withSystemProperties();
+    @Test
+    @ReleaseOnly("takes five minutes and 14 GB of disk")
+    void shouldFitTheFormula() throws Exception {
+        soak(SoakPlan.byFormula(1_792, 40, SoakPlan.Batches.LARGE), false);
+    }
+
+    @Test
+    @ReleaseOnly("takes five minutes and 6 GB of disk")
+    void shouldFitTheFormulaWithSmallBatchesAmongLargeOnes() throws Exception {
+        soak(SoakPlan.byFormula(160, 20, SoakPlan.Batches.MIXED), false);
+    }
+
+    @Test
+    @ReleaseOnly("takes ten minutes and 5 GB of disk")
+    void shouldFitTheFormulaWithSmallBatches() throws Exception {
+        soak(SoakPlan.byFormula(256, 8, SoakPlan.Batches.SMALL), false);
+    }
+
+    @Test
+    @ReleaseOnly("takes a quarter of an hour and 26 GB of disk")
+    void shouldRetain85PercentOfALargeDisk() throws Exception {
+        soak(SoakPlan.byShare(1, 24_576, 85, 1.4, 1), false);
+    }
+
+    private static void soak(SoakPlan plan, boolean scaledDown) throws Exception {
         Path directory = Files.createTempDirectory("thalweg-storage-soak-");
         System.out.println(plan + "; the logs of a failed run stay in " + directory);
         List<SmallDisk> disks = new ArrayList<>();
-        try (BrokerSet brokers = BrokerSet.of(HOME, directory, "6s", BrokerSet.SIZE, NetworkKind.LOOPBACK)) {
+        try (BrokerSet brokers = BrokerSet.of(HOME, directory, scaledDown ? "6s" : BrokerSet.DEFAULT_TIMING, plan.brokers(), NetworkKind.LOOPBACK)) {
             for (BrokerProcess broker : brokers.all()) {
-                Optional<SmallDisk> disk = SmallDisk.mount(broker.data(), plan.diskMebibytes());
+                Optional<SmallDisk> disk = scaledDown ? SmallDisk.mount(broker.data(), (int) (plan.diskBytes() >> 20)) : SmallDisk.mountExt4(broker.data(), plan.diskBytes());
                 assumeTrue(disk.isPresent(), "a small file system needs Linux and the right to mount (root)");
                 disks.add(disk.orElseThrow());
-                broker.setVariable("THALWEG_JAVA_OPTS", SCALED_DOWN);
+                broker.setVariable("THALWEG_JAVA_OPTS", scaledDown ? SCALED_DOWN : "");
             }
             brokers.heal();
             try (ThalwegClient client = Applications.connect(brokers)) {

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
-/** A file system of its own, in memory, with a ballast that fills it. Needs Linux and root. */
+/** A file system of its own, with a ballast that fills it. Needs Linux and root. */
 public final class SmallDisk implements AutoCloseable {
     private static final int STEP = 1 << 20;
 
@@ -19,11 +19,31 @@ public final class SmallDisk implements AutoCloseable {
         this.folder = folder;
     }
 
-    /** Mounts it on a folder; empty if this process may not. */
+    /** Mounts it on a folder, in memory; empty if this process may not. */
     public static Optional<SmallDisk> mount(Path folder, int mebibytes) throws IOException {
         Files.createDirectories(folder);
         boolean done = run("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "thalweg-test", folder.toString());
         return done ? Optional.of(new SmallDisk(folder)) : Optional.empty();
+    }
+
+    /** Mounts ext4 in a sparse file, with exactly this much usable space; empty if this process may not. */
+    public static Optional<SmallDisk> mountExt4(Path folder, long usableBytes) throws IOException {
+        Files.createDirectories(folder);
+        Path image = folder.resolveSibling("disk.img");
+        boolean done = run("truncate", "-s", Long.toString(usableBytes + usableBytes / 200 + (128L << 20)), image.toString())
+                && run("mkfs.ext4", "-q", "-m", "0", "-N", "8192", "-J", "size=64", image.toString())
+                && run("mount", "-o", "loop", image.toString(), folder.toString());
+        // The loop device keeps the file until it is unmounted.
+        Files.deleteIfExists(image);
+        if (!done) {
+            return Optional.empty();
+        }
+        SmallDisk disk = new SmallDisk(folder);
+        if (!run("fallocate", "-l", Long.toString(disk.free() - usableBytes), folder + "/lost+found/excess")) {
+            disk.close();
+            throw new IOException("cannot reduce " + folder + " to " + usableBytes + " bytes");
+        }
+        return Optional.of(disk);
     }
 
     /** Fills it up, but for so much; what others free or use meanwhile does not change it. */

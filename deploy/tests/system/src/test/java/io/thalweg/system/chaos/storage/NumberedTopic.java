@@ -30,6 +30,11 @@ import java.util.stream.IntStream;
 final class NumberedTopic {
     static final int VALUE_BYTES = 4 << 10;
 
+    private static final int SMALL_VALUE_BYTES = 100;
+
+    /** A batch with one small value and its key. */
+    private static final int SMALL_BATCH_BYTES = 204;
+
     /** In a compacted topic, the first records have keys that are never written again. */
     private static final int COLD_KEYS = 200;
 
@@ -37,15 +42,18 @@ final class NumberedTopic {
     private static final int TOMBSTONE_EVERY = 17;
     private static final int NOISE_BYTES = 1 << 20;
     private static final Duration POLL = Duration.ofMillis(200);
-    private static final Duration MAX_READ_TIME = Duration.ofMinutes(5);
+    private static final Duration MAX_READ_TIME = Duration.ofMinutes(15);
 
     private final Topic topic;
     private final Map<String, String> config;
     private final boolean compacted;
+    private final boolean small;
     private final byte[] noise = new byte[NOISE_BYTES + VALUE_BYTES];
     private long count;
 
-    NumberedTopic(Topic topic, Map<String, String> config) {
+    /** @param small whether each record is small, and a batch of its own */
+    NumberedTopic(Topic topic, Map<String, String> config, boolean small) {
+ this.small = small;
         this.topic = topic;
         this.config = config;
         this.compacted = "compact".equals(config.get("cleanup.policy"));
@@ -56,15 +64,28 @@ final class NumberedTopic {
         return topic;
     }
 
-    void create(ThalwegClient client) {
+    void create(ThalwegClient client, int replicas) {
         client.admin()
-                .createTopic(new NewTopic(topic.name(), topic.partitions(), BrokerSet.SIZE, config))
+                .createTopic(new NewTopic(topic.name(), topic.partitions(), replicas, config))
                 .join();
     }
 
-    /** The bytes of all values so far. */
-    long writtenBytes() {
-        return count * VALUE_BYTES;
+    boolean isSmall() {
+        return small;
+    }
+
+    long count() {
+        return count;
+    }
+
+    /** What the manual's formula counts for a retained record. */
+    int retainedBytesPerRecord() {
+        return small ? SMALL_BATCH_BYTES + 80 : VALUE_BYTES;
+    }
+
+    /** What the manual's formula counts for a written record. */
+    int writtenBytesPerRecord() {
+        return small ? SMALL_BATCH_BYTES + 1_024 : VALUE_BYTES;
     }
 
     ProducerRecord<Long, byte[]> next() {
@@ -84,7 +105,7 @@ final class NumberedTopic {
 
     private byte[] value(long number) {
         int from = (int) (number * 7_919 % NOISE_BYTES);
-        byte[] value = Arrays.copyOfRange(noise, from, from + VALUE_BYTES);
+        byte[] value = Arrays.copyOfRange(noise, from, from + (small ? SMALL_VALUE_BYTES : VALUE_BYTES));
         ByteBuffer.wrap(value).putLong(number);
         return value;
     }
@@ -107,7 +128,7 @@ final class NumberedTopic {
             long written = (count + partitions - 1 - partition) / partitions;
             assertThat(found[partition])
                     .as("records in %s-%d", topic.name(), partition)
-                    .isGreaterThanOrEqualTo(Math.min(written, bytesPerPartition / VALUE_BYTES));
+                    .isGreaterThanOrEqualTo(Math.min(written, bytesPerPartition / (small ? SMALL_BATCH_BYTES : VALUE_BYTES)));
             assertThat(next[partition])
                     .as("the record after the last one of %s-%d", topic.name(), partition)
                     .isEqualTo(written * partitions + partition);
