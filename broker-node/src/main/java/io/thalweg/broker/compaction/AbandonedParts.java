@@ -1,19 +1,20 @@
 package io.thalweg.broker.compaction;
 
 import io.thalweg.broker.log.BatchOutline;
-import io.thalweg.broker.record.RecordWalk;
-import java.util.NavigableMap;
-import io.thalweg.broker.record.CompactionRecords;
 import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.record.BatchSeed;
-import java.util.Collection;
-import io.thalweg.broker.record.RecordBatch;
-import java.util.ArrayDeque;
-import java.util.function.Consumer;
-import java.util.Map;
+import io.thalweg.broker.record.CompactionRecords;
 import io.thalweg.broker.record.KafkaBatchBuilder;
+import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.record.RecordWalk;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+
 /**
  * The parts that interrupted cleanings have left in a log. They can be deleted only together with the records before
  * them, so a cleaning that started again would need space for one more copy after each interruption. Instead, the next
@@ -51,7 +52,9 @@ final class AbandonedParts {
 
     private void read(LogicalLog log, long offset) {
         LogSlice slice = log.store().read(log.id(), offset, offset + 1, 1);
-        ByteBuffer content = slice.isEmpty() ? null : CompactionRecords.content(RecordBatch.wrap(slice.batches()), CompactionRecords.Kind.PART);
+        ByteBuffer content = slice.isEmpty()
+                ? null
+                : CompactionRecords.content(RecordBatch.wrap(slice.batches()), CompactionRecords.Kind.PART);
         if (content == null) {
             return;
         }
@@ -104,7 +107,9 @@ final class AbandonedParts {
         try (RecordWalk walk = RecordWalk.of(batch)) {
             while (walk.next()) {
                 long offset = walk.offset();
-                if (piece != null && (separates(last, offset + 1) || piece.sectionBytes() + walk.recordBytes() > BatchFilter.PIECE_BYTES)) {
+                if (piece != null
+                        && (separates(last, offset + 1)
+                                || piece.sectionBytes() + walk.recordBytes() > BatchFilter.PIECE_BYTES)) {
                     missing.accept(piece.build());
                     piece = null;
                 }

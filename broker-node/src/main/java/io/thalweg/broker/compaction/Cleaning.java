@@ -1,10 +1,10 @@
 package io.thalweg.broker.compaction;
 
-import java.util.Comparator;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.TransactionalBatches;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -85,7 +85,10 @@ public final class Cleaning {
         this.stableEnd = log.stableEnd();
         long cleanableEnd = log.cleanableEnd();
         boolean hasRoom = log.store().sizeBytes(log.id()) <= leader.room();
-        this.reused = AbandonedParts.find(leader, log, hasRoom ? (long) MIN_REUSED_PARTS * rules.settings().partBytes() : 0);
+        this.reused = AbandonedParts.find(
+                leader,
+                log,
+                hasRoom ? (long) MIN_REUSED_PARTS * rules.settings().partBytes() : 0);
         this.duplicates = new Deduplication(scan, rules, Math.min(cleanableEnd, reused.maxCut()), chance);
     }
 
@@ -159,7 +162,7 @@ public final class Cleaning {
     }
 
     private BatchFilter copy(Consumer<RecordBatch> missing) {
- Consumer<RecordBatch> kept = batch -> reused.subtractFrom(batch, seed, missing);
+        Consumer<RecordBatch> kept = batch -> reused.subtractFrom(batch, seed, missing);
         BatchFilter filter = new BatchFilter(seed, duplicates, cleanedTo, keptEnd(), before.tombstones(), rules);
         scan.visit(0, cut, (batch, position) -> {
             filter.filter(TransactionalBatches.plain(batch), position, scan.logStart(), kept);

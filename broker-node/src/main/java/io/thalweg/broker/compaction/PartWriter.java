@@ -24,7 +24,7 @@ final class PartWriter {
     private long nextOffset;
 
     PartWriter(BatchSeed seed, int partBytes, long cleanedTo, AbandonedParts reused, Consumer<RecordBatch> append) {
- this.reused = reused;
+        this.reused = reused;
         this.seed = seed;
         this.partBytes = partBytes;
         this.cleanedTo = cleanedTo;
@@ -34,7 +34,9 @@ final class PartWriter {
 
     void add(RecordBatch batch) {
         boolean firstDirty = nextOffset <= cleanedTo && batch.nextOffset() > cleanedTo;
-        if (firstDirty || reused.separates(nextOffset, batch.baseOffset()) || content.position() + batch.length() > partBytes) {
+        if (firstDirty
+                || reused.separates(nextOffset, batch.baseOffset())
+                || content.position() + batch.length() > partBytes) {
             flush();
         }
         if (batch.length() > content.capacity()) {

@@ -136,8 +136,8 @@ final class CompactionModelTest {
                 removed += partition.clean().removedRecords();
             } catch (CleaningAborted e) {
                 if (!tight || !String.valueOf(e.getMessage()).contains("available space")) {
-assertThat(e.getMessage()).isIn("another leads", "there is a newer clean section");
-}
+                    assertThat(e.getMessage()).isIn("another leads", "there is a newer clean section");
+                }
                 aborted++;
             }
             partition.room = Long.MAX_VALUE;

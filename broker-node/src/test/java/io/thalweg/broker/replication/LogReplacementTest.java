@@ -1,6 +1,5 @@
 package io.thalweg.broker.replication;
 
-import java.util.ArrayList;
 import static io.thalweg.broker.replication.ReplicaFixture.only;
 import static io.thalweg.broker.replication.ReplicaFixture.stamped;
 import static io.thalweg.broker.replication.ReplicaFixture.stream;
@@ -18,6 +17,7 @@ import io.thalweg.broker.replication.message.ResetCause;
 import io.thalweg.broker.replication.view.LogOffer;
 import io.thalweg.metadata.model.LeaderEpoch;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -128,7 +128,8 @@ final class LogReplacementTest {
         hear(LeaderMessage.Reset.of(recovered, ResetCause.FAULT));
         fixture.time(60_000);
         actions.addAll(fixture.replica.onTick());
-        actions.addAll(hear(new LeaderMessage.Reset(recovered, ResetCause.BELOW_LOG_START, 0, 300, new EpochOffset(50, 300, 77), ProducerRows.NONE)));
+        actions.addAll(hear(new LeaderMessage.Reset(
+                recovered, ResetCause.BELOW_LOG_START, 0, 300, new EpochOffset(50, 300, 77), ProducerRows.NONE)));
 
         assertThat(steps(actions)).containsExactly(Step.MARK_INCOMPLETE);
         assertThat(only(ReplicaAction.Quarantine.class, actions)).isEmpty();

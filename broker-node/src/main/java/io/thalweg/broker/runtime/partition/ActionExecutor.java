@@ -1,6 +1,5 @@
 package io.thalweg.broker.runtime.partition;
 
-import io.thalweg.broker.replication.message.Lane;
 import io.thalweg.broker.log.LogChanges;
 import io.thalweg.broker.log.LogState;
 import io.thalweg.broker.log.QuarantinedPart;
@@ -9,6 +8,7 @@ import io.thalweg.broker.replication.action.ProposalOutcome;
 import io.thalweg.broker.replication.action.ProposedHandOff;
 import io.thalweg.broker.replication.action.ProposedHolders;
 import io.thalweg.broker.replication.action.ReplicaAction;
+import io.thalweg.broker.replication.message.Lane;
 import io.thalweg.broker.replication.message.LeaderMessage;
 import io.thalweg.broker.replication.message.PeerStream;
 import io.thalweg.broker.runtime.loop.Turn;
@@ -252,7 +252,11 @@ final class ActionExecutor implements ReplicaAction.Handler {
     public void quarantine(ReplicaAction.Quarantine action) {
         QuarantinedPart part = new QuarantinedPart(
                 resources.topic(), partition.name().seed(), action.from(), action.to(), action.recoveryEpoch());
-        var source = new QuarantineCopy.Source(environment.store(), action.previous() ? log().twin() : log(), environment.quarantine(), environment.readers().of(Lane.BULK));
+        var source = new QuarantineCopy.Source(
+                environment.store(),
+                action.previous() ? log().twin() : log(),
+                environment.quarantine(),
+                environment.readers().of(Lane.BULK));
         new QuarantineCopy(source, part, new QuarantineOutcome(partition, environment, source, part, action.previous()))
                 .begin();
     }

@@ -145,7 +145,8 @@ public final class LogShortener {
      * Appends a part of a cleaning that began in this epoch. Gives its offset once it is committed. A later cleaning
      * may reuse the part, so it must not follow a newer clean section than the one from which it was made.
      */
-    public CompletableFuture<Outcome<Long>> appendPart(long leaderEpoch, @Nullable CleanSection began, RecordBatch part) {
+    public CompletableFuture<Outcome<Long>> appendPart(
+            long leaderEpoch, @Nullable CleanSection began, RecordBatch part) {
         Answer answer = new Answer(LongUnaryOperator.identity());
         return offer(answer, turn -> {
             if (!leads(leaderEpoch)) {
@@ -185,7 +186,8 @@ public final class LogShortener {
 
     private boolean hasSectionAfter(@Nullable CleanSection began) {
         CleanSection newest = layout().cleanSection();
-        return (newest != null && !Objects.equals(newest, began)) || resources.tracker().isClosing();
+        return (newest != null && !Objects.equals(newest, began))
+                || resources.tracker().isClosing();
     }
 
     /** Whether this broker, or one of these, refuses writes because its disk is nearly full. */

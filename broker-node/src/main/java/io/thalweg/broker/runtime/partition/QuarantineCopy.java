@@ -1,13 +1,12 @@
 package io.thalweg.broker.runtime.partition;
 
-import io.thalweg.broker.log.LogStore;
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogQuarantine;
 import io.thalweg.broker.log.LogSlice;
+import io.thalweg.broker.log.LogStore;
 import io.thalweg.broker.log.QuarantineFailure;
 import io.thalweg.broker.log.QuarantinedPart;
 import io.thalweg.broker.record.LogId;
-import io.thalweg.broker.replication.message.Lane;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;

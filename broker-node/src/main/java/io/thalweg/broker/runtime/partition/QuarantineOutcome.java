@@ -17,8 +17,12 @@ final class QuarantineOutcome implements QuarantineCopy.Listener {
 
     /** @param previous whether the part is the replica's previous log */
     QuarantineOutcome(
-            HostedPartition partition, PartitionEnvironment environment, QuarantineCopy.Source source, QuarantinedPart part, boolean previous) {
- this.source = source;
+            HostedPartition partition,
+            PartitionEnvironment environment,
+            QuarantineCopy.Source source,
+            QuarantinedPart part,
+            boolean previous) {
+        this.source = source;
         this.partition = partition;
         this.environment = environment;
         this.part = part;

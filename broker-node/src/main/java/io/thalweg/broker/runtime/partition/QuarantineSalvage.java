@@ -1,9 +1,10 @@
 package io.thalweg.broker.runtime.partition;
 
 import io.thalweg.broker.log.LogDamage;
-import io.thalweg.broker.log.QuarantinedPart;
 import io.thalweg.broker.log.LogSlice;
+import io.thalweg.broker.log.QuarantinedPart;
 import java.util.concurrent.RejectedExecutionException;
+
 /**
  * Copies the readable batches of a damaged log to quarantine, as one part for each range between damaged batches. Like
  * {@link QuarantineCopy}, it reads a piece at a time.

@@ -1,6 +1,5 @@
 package io.thalweg.broker.runtime.partition;
 
-import java.util.function.LongSupplier;
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.log.LogStore;
@@ -11,6 +10,7 @@ import io.thalweg.broker.replication.view.LogCondition;
 import io.thalweg.broker.replication.view.RecoveredLog;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

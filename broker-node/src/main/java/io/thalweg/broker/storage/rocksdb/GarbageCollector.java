@@ -1,6 +1,5 @@
 package io.thalweg.broker.storage.rocksdb;
 
-import java.util.function.BooleanSupplier;
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.ReclaimControl;
 import io.thalweg.broker.log.StorageUsage;
@@ -9,6 +8,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -213,7 +213,8 @@ final class GarbageCollector implements AutoCloseable {
             }
         }
         catalog.willCopyFrom(job.sources());
-        TableCopier copier = new TableCopier(database, heads, data, output, pass, surroundings.tableBytes(), () -> reviewIfDue(job, pass, hurry));
+        TableCopier copier = new TableCopier(
+                database, heads, data, output, pass, surroundings.tableBytes(), () -> reviewIfDue(job, pass, hurry));
         boolean completed;
         try {
             completed = copier.copy(pieces, jobBytes);

@@ -172,7 +172,8 @@ final class TableCatalog {
 
     private TableUsage count(DataTable table, ExtentLists.Header stored, CutNotes cuts, Pass pass) {
         List<Extent> extents = lists.extents(table.first(), stored);
-        if (copying.contains(table.first()) || (!stored.unverified() && extents.stream().noneMatch(cuts::affects))) {
+        if (copying.contains(table.first())
+                || (!stored.unverified() && extents.stream().noneMatch(cuts::affects))) {
             return TableUsage.count(table, stored, extents, heads, lifetimes);
         }
         List<Extent> verified = new ArrayList<>();

@@ -1,6 +1,5 @@
 package io.thalweg.broker.storage.rocksdb;
 
-import java.util.function.BooleanSupplier;
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogHead;
 import io.thalweg.broker.record.LogId;
@@ -11,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,7 +45,14 @@ final class TableCopier {
      * @param betweenRuns returns whether to continue. It may delete dead tables: it is never called between the
      *     ingestion of a run table and the update of the index, when that table looks dead
      */
-    TableCopier(Database database, Heads heads, DataReader data, RunTableWriter output, Pass pass, long tableBytes, BooleanSupplier betweenRuns) {
+    TableCopier(
+            Database database,
+            Heads heads,
+            DataReader data,
+            RunTableWriter output,
+            Pass pass,
+            long tableBytes,
+            BooleanSupplier betweenRuns) {
         this.betweenRuns = betweenRuns;
         this.database = database;
         this.heads = heads;

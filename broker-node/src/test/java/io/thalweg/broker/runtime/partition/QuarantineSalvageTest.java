@@ -1,18 +1,19 @@
 package io.thalweg.broker.runtime.partition;
 
-import io.thalweg.broker.log.QuarantinedPart;
-import java.util.List;
-import io.thalweg.broker.replication.view.RecoveredLog;
-import java.util.ArrayList;
-import org.junit.jupiter.api.Test;
-import io.thalweg.broker.record.RecordBatch;
-import io.thalweg.broker.compaction.LayoutTracker;
-import io.thalweg.broker.log.testing.TestLog;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.ArrayDeque;
-import io.thalweg.broker.log.testing.MemoryLogStore;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.broker.compaction.LayoutTracker;
+import io.thalweg.broker.log.QuarantinedPart;
+import io.thalweg.broker.log.testing.MemoryLogStore;
 import io.thalweg.broker.log.testing.MemoryQuarantine;
+import io.thalweg.broker.log.testing.TestLog;
+import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.replication.view.RecoveredLog;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** A previous log of ten batches, some of them damaged. */
 final class QuarantineSalvageTest implements QuarantineCopy.Listener {
@@ -36,7 +37,10 @@ final class QuarantineSalvageTest implements QuarantineCopy.Listener {
         salvage();
         salvage();
 
-        assertThat(quarantine.parts()).flatMap(quarantine::batches).map(RecordBatch::baseOffset).containsExactly(1L, 2L, 3L, 6L, 7L, 8L);
+        assertThat(quarantine.parts())
+                .flatMap(quarantine::batches)
+                .map(RecordBatch::baseOffset)
+                .containsExactly(1L, 2L, 3L, 6L, 7L, 8L);
         assertThat(outcomes).containsExactly("copied", "copied");
     }
 
@@ -51,7 +55,8 @@ final class QuarantineSalvageTest implements QuarantineCopy.Listener {
 
     @Test
     void shouldNotMistakeTheLogForAnEmptyOneAfterARestart() {
-        RecoveredLog previous = RecoveredLogReader.ofPrevious(store, store.recover().get(0));
+        RecoveredLog previous =
+                RecoveredLogReader.ofPrevious(store, store.recover().get(0));
         new LayoutTracker(store, TestLog.ID).recover(0, previous.highWatermark(), previous.epochs());
 
         assertThat(previous.logEnd()).isEqualTo(10);

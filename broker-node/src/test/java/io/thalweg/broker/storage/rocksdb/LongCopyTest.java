@@ -1,12 +1,13 @@
 package io.thalweg.broker.storage.rocksdb;
 
-import java.nio.file.Files;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.thalweg.broker.log.ReclaimControl;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Space becomes free while the collector sorts the small batches of 32 logs, at one step per second. */
 final class LongCopyTest {
@@ -32,7 +33,9 @@ final class LongCopyTest {
 
             broker.opened().store().reclaim(pass);
 
-            assertThat(pass.copiedWhenFreed).as("bytes copied before the space was free").isBetween(0L, 1_500_000L);
+            assertThat(pass.copiedWhenFreed)
+                    .as("bytes copied before the space was free")
+                    .isBetween(0L, 1_500_000L);
             broker.assertComplete();
             broker.restart();
             broker.passes(2);

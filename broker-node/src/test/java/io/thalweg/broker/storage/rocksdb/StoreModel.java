@@ -62,7 +62,7 @@ final class StoreModel implements AutoCloseable {
     private List<Step> stepsInAPass() {
         return List.of(
                 new Step("nothing", 600, () -> {}),
- new Step("delay", 100, () -> nowMillis += GarbageCollector.REVIEW_MILLIS),
+                new Step("delay", 100, () -> nowMillis += GarbageCollector.REVIEW_MILLIS),
                 new Step("write", 250, () -> current.store().write(workload.nextWrite())),
                 new Step("sync", 10, this::sync),
                 new Step("read", 30, () -> ModelInvariants.holdsExactly(current.store(), workload.logs())),

@@ -62,15 +62,15 @@ final class StorageSoak {
             }
             Leadership.give(client, new Topic("__coordinator", 64), broker.id(), PATIENCE);
             verify(broker, records, groups);
-            Leadership.release( client);
+            Leadership.release(client);
         }
     }
 
     private void verify(BrokerProcess broker, SoakRecords records, SoakGroups groups) {
-            records.verify();
-            groups.verifyOffsets();
-            assertNothingRefused(broker);
-            report(broker + " has all retained records and the offsets of " + groups.commits() + " commits");
+        records.verify();
+        groups.verifyOffsets();
+        assertNothingRefused(broker);
+        report(broker + " has all retained records and the offsets of " + groups.commits() + " commits");
     }
 
     private void load(SoakRecords records, SoakGroups groups) throws Exception {

@@ -74,9 +74,12 @@ final class StorageSoakIT {
         Path directory = Files.createTempDirectory("thalweg-storage-soak-");
         System.out.println(plan + "; the logs of a failed run stay in " + directory);
         List<SmallDisk> disks = new ArrayList<>();
-        try (BrokerSet brokers = BrokerSet.of(HOME, directory, scaledDown ? "6s" : BrokerSet.DEFAULT_TIMING, plan.brokers(), NetworkKind.LOOPBACK)) {
+        try (BrokerSet brokers = BrokerSet.of(
+                HOME, directory, scaledDown ? "6s" : BrokerSet.DEFAULT_TIMING, plan.brokers(), NetworkKind.LOOPBACK)) {
             for (BrokerProcess broker : brokers.all()) {
-                Optional<SmallDisk> disk = scaledDown ? SmallDisk.mount(broker.data(), (int) (plan.diskBytes() >> 20)) : SmallDisk.mountExt4(broker.data(), plan.diskBytes());
+                Optional<SmallDisk> disk = scaledDown
+                        ? SmallDisk.mount(broker.data(), (int) (plan.diskBytes() >> 20))
+                        : SmallDisk.mountExt4(broker.data(), plan.diskBytes());
                 assumeTrue(disk.isPresent(), "a small file system needs Linux and the right to mount (root)");
                 disks.add(disk.orElseThrow());
                 broker.setVariable("THALWEG_JAVA_OPTS", scaledDown ? SCALED_DOWN : "");

@@ -30,9 +30,10 @@ public final class SmallDisk implements AutoCloseable {
     public static Optional<SmallDisk> mountExt4(Path folder, long usableBytes) throws IOException {
         Files.createDirectories(folder);
         Path image = folder.resolveSibling("disk.img");
-        boolean done = run("truncate", "-s", Long.toString(usableBytes + usableBytes / 200 + (128L << 20)), image.toString())
-                && run("mkfs.ext4", "-q", "-m", "0", "-N", "8192", "-J", "size=64", image.toString())
-                && run("mount", "-o", "loop", image.toString(), folder.toString());
+        boolean done =
+                run("truncate", "-s", Long.toString(usableBytes + usableBytes / 200 + (128L << 20)), image.toString())
+                        && run("mkfs.ext4", "-q", "-m", "0", "-N", "8192", "-J", "size=64", image.toString())
+                        && run("mount", "-o", "loop", image.toString(), folder.toString());
         // The loop device keeps the file until it is unmounted.
         Files.deleteIfExists(image);
         if (!done) {

@@ -10,7 +10,6 @@ import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.serde.Serdes;
-import io.thalweg.system.chaos.cluster.BrokerSet;
 import io.thalweg.system.chaos.load.Topic;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -53,7 +52,7 @@ final class NumberedTopic {
 
     /** @param small whether each record is small, and a batch of its own */
     NumberedTopic(Topic topic, Map<String, String> config, boolean small) {
- this.small = small;
+        this.small = small;
         this.topic = topic;
         this.config = config;
         this.compacted = "compact".equals(config.get("cleanup.policy"));
@@ -128,7 +127,8 @@ final class NumberedTopic {
             long written = (count + partitions - 1 - partition) / partitions;
             assertThat(found[partition])
                     .as("records in %s-%d", topic.name(), partition)
-                    .isGreaterThanOrEqualTo(Math.min(written, bytesPerPartition / (small ? SMALL_BATCH_BYTES : VALUE_BYTES)));
+                    .isGreaterThanOrEqualTo(
+                            Math.min(written, bytesPerPartition / (small ? SMALL_BATCH_BYTES : VALUE_BYTES)));
             assertThat(next[partition])
                     .as("the record after the last one of %s-%d", topic.name(), partition)
                     .isEqualTo(written * partitions + partition);

@@ -8,7 +8,14 @@ package io.thalweg.system.chaos.storage;
  * @param bytesPerSecond the upper bound of the write rate
  * @param kills how often a broker is killed
  */
-public record SoakPlan(int brokers, long diskBytes, long liveBytes, long writtenBytes, long bytesPerSecond, Batches batches, int kills) {
+public record SoakPlan(
+        int brokers,
+        long diskBytes,
+        long liveBytes,
+        long writtenBytes,
+        long bytesPerSecond,
+        Batches batches,
+        int kills) {
 
     /** Which topics get batches of a single 100-byte record. */
     public enum Batches {
@@ -36,11 +43,19 @@ public record SoakPlan(int brokers, long diskBytes, long liveBytes, long written
         long live = mebibytes("soak.live.mib", liveMebibytes);
         long rate = mebibytes("soak.rate.mib", mebibytesPerSecond);
         long disk = live * 100 / 85 + 30 * rate + (1L << 30);
-        return new SoakPlan(Integer.getInteger("soak.brokers", 3), disk, live, written(disk, 2), rate, batches, Integer.getInteger("soak.kills", 1));
+        return new SoakPlan(
+                Integer.getInteger("soak.brokers", 3),
+                disk,
+                live,
+                written(disk, 2),
+                rate,
+                batches,
+                Integer.getInteger("soak.kills", 1));
     }
 
     private static long written(long diskBytes, double turnovers) {
-        return (long) ((double) diskBytes * Double.parseDouble(System.getProperty("soak.turnovers", Double.toString(turnovers))));
+        return (long) ((double) diskBytes
+                * Double.parseDouble(System.getProperty("soak.turnovers", Double.toString(turnovers))));
     }
 
     private static long mebibytes(String property, long defaultValue) {

@@ -1,6 +1,7 @@
 package io.thalweg.system.chaos.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.serde.Serdes;
@@ -41,8 +42,12 @@ public final class SoakRecords {
     public SoakRecords(ThalwegClient client, SoakPlan plan) {
         this.client = client;
         this.plan = plan;
-        busy = new NumberedTopic(new Topic("busy", 3), Map.of("retention.bytes", Long.toString(BUSY_BYTES_PER_PARTITION)), plan.batches() == SoakPlan.Batches.SMALL);
-        kept = new NumberedTopic(new Topic("kept", 3), Map.of("retention.ms", "-1"), plan.batches() != SoakPlan.Batches.LARGE);
+        busy = new NumberedTopic(
+                new Topic("busy", 3),
+                Map.of("retention.bytes", Long.toString(BUSY_BYTES_PER_PARTITION)),
+                plan.batches() == SoakPlan.Batches.SMALL);
+        kept = new NumberedTopic(
+                new Topic("kept", 3), Map.of("retention.ms", "-1"), plan.batches() != SoakPlan.Batches.LARGE);
         all().forEach(topic -> topic.create(client, plan.brokers()));
     }
 
@@ -61,7 +66,8 @@ public final class SoakRecords {
 
     /** Writes all records of the plan, and throws if one fails. A delay is not made up for by a burst. */
     public void write() throws InterruptedException {
-        Producer<Long, byte[]> unbatched = client.producer(Serdes.longs(), Serdes.bytes()).batchSize(1).build();
+        Producer<Long, byte[]> unbatched =
+                client.producer(Serdes.longs(), Serdes.bytes()).batchSize(1).build();
         Producer<Long, byte[]> producer =
                 client.producer(Serdes.longs(), Serdes.bytes()).build();
         try {
@@ -69,17 +75,21 @@ public final class SoakRecords {
             CompletableFuture<Void> previous = CompletableFuture.completedFuture(null);
             while (acknowledgedBytes() < plan.writtenBytes()) {
                 long began = System.nanoTime();
- roundBytes = 0;
+                roundBytes = 0;
                 int keptRecords = keptRecordsDue();
                 CompletableFuture<Void> round = CompletableFuture.allOf(
                         send(kept.isSmall() ? unbatched : producer, kept, keptRecords),
                         send(producer, compacted, COMPACTED_PER_ROUND),
-                        send(busy.isSmall() ? unbatched : producer, busy, RECORDS_PER_ROUND - COMPACTED_PER_ROUND - keptRecords));
+                        send(
+                                busy.isSmall() ? unbatched : producer,
+                                busy,
+                                RECORDS_PER_ROUND - COMPACTED_PER_ROUND - keptRecords));
                 previous.join();
                 previous = round;
                 if (!isFarFromFull()) {
- TimeUnit.NANOSECONDS.sleep(began + TimeUnit.SECONDS.toNanos(roundBytes) / plan.bytesPerSecond() - System.nanoTime());
-}
+                    TimeUnit.NANOSECONDS.sleep(
+                            began + TimeUnit.SECONDS.toNanos(roundBytes) / plan.bytesPerSecond() - System.nanoTime());
+                }
             }
             previous.join();
         } finally {
@@ -96,7 +106,9 @@ public final class SoakRecords {
         long target = plan.liveBytes() - busy.topic().partitions() * BUSY_BYTES_PER_PARTITION;
         double progress = Math.min(1, 1.25 * (double) acknowledgedBytes() / (double) plan.writtenBytes());
         long missing = (long) (target * (0.9 + 0.1 * progress)) - kept.count() * kept.retainedBytesPerRecord();
-        return (int) Math.max(0, Math.min(RECORDS_PER_ROUND * (isFarFromFull() ? 7 : 4) / 8, missing / kept.retainedBytesPerRecord()));
+        return (int) Math.max(
+                0,
+                Math.min(RECORDS_PER_ROUND * (isFarFromFull() ? 7 : 4) / 8, missing / kept.retainedBytesPerRecord()));
     }
 
     /** To save time, a large disk is filled at full speed and mostly with kept records, up to the last 3 GiB. */
@@ -120,7 +132,9 @@ public final class SoakRecords {
 
     /** Reads every retained record from the current leaders and checks it. Only after {@link #write} has returned. */
     public void verify() {
-        assertThat(keptRecordsDue()).as("records that are missing from the planned size").isZero();
+        assertThat(keptRecordsDue())
+                .as("records that are missing from the planned size")
+                .isZero();
         kept.verifyNewest(client, Long.MAX_VALUE);
         idle.verifyNewest(client, Long.MAX_VALUE);
         busy.verifyNewest(client, MIN_BUSY_BYTES_PER_PARTITION);
