@@ -8,7 +8,9 @@ import io.thalweg.client.api.admin.TopicAlteration;
 import io.thalweg.client.api.admin.queue.QueueAdmin;
 import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerBuilder;
+import io.thalweg.client.api.consumer.OffsetReset;
 import io.thalweg.client.api.listener.ListenerBuilder;
+import io.thalweg.client.api.listener.ListenerHealth;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.serde.Serdes;
 import java.time.Instant;
@@ -71,6 +73,23 @@ final class RealQueuesIT extends QueueContract {
         assertThat(queues.describeStored("declared").join().settings())
                 .containsEntry(QueueAdmin.DEAD_LETTER_TOPIC, "declared.dead")
                 .containsEntry("share.delivery.count.limit", "5");
+    }
+
+    @Test
+    void shouldReadALaterTopicFromItsStartDespiteLatest() {
+        var builder = listener().group("later").topics("later").queue().reset(OffsetReset.LATEST);
+        try (var first = builder.start((record, out) -> {})) {
+            until(() -> first.health().state() == ListenerHealth.State.WAITING_FOR_TOPIC);
+        }
+
+        create("later");
+
+        until(() -> client.admin()
+                .queues()
+                .describeStored("later")
+                .join()
+                .startOffsets()
+                .containsValue(0L));
     }
 
     @Test

@@ -135,9 +135,9 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         LeaderHints hints = new LeaderHints(view, listener);
         this.proposals = new MetadataChanges(metadata, view);
         FreshImages images = new FreshImages(proposals);
-        this.changes = new TopicChanges(rules, images, proposals);
         this.trims = new PartitionTrims(partitions, hints, ForkJoinPool.commonPool());
         this.topics = new TopicDescriber(view, images, answers, hints, leaders);
+        this.changes = new TopicChanges(rules, images, proposals, topics::describe);
         this.cluster = new ClusterDescriber(answers);
         this.positions = new LocalPositions(view, partitions, hints, self);
         this.drains = new DrainWait(view);

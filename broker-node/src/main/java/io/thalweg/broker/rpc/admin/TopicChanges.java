@@ -17,9 +17,12 @@ import io.thalweg.proto.v1.CreateTopicRequest;
 import io.thalweg.proto.v1.CreateTopicResponse;
 import io.thalweg.proto.v1.DeleteTopicRequest;
 import io.thalweg.proto.v1.DeleteTopicResponse;
+import io.thalweg.proto.v1.DescribeTopicRequest;
+import io.thalweg.proto.v1.DescribeTopicResponse;
 import io.thalweg.proto.v1.ErrorReason;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -34,12 +37,18 @@ final class TopicChanges {
     private final Supplier<TopicRules.Guard> guards;
     private final FreshImages images;
     private final MetadataChanges proposals;
+    private final Function<DescribeTopicRequest, CompletableFuture<DescribeTopicResponse>> describer;
 
-    TopicChanges(TopicRules rules, FreshImages images, MetadataChanges proposals) {
+    TopicChanges(
+            TopicRules rules,
+            FreshImages images,
+            MetadataChanges proposals,
+            Function<DescribeTopicRequest, CompletableFuture<DescribeTopicResponse>> describer) {
         this.planning = rules.planning();
         this.guards = rules.guards();
         this.images = images;
         this.proposals = proposals;
+        this.describer = describer;
     }
 
     CompletableFuture<CreateTopicResponse> create(CreateTopicRequest request) {
@@ -85,8 +94,10 @@ final class TopicChanges {
             } catch (RejectedException e) {
                 return CompletableFuture.failedFuture(e);
             }
-            return guard.check(plan.before(), plan.after())
-                    .thenCompose(allowed -> alter(guard, image, request, plan, attempts));
+            return guard.check(plan.before(), plan.after(), () -> describe(plan.before()))
+                    .thenCompose(warnings -> alter(guard, image, request, plan, attempts)
+                            .thenApply(done ->
+                                    done.toBuilder().addAllWarnings(warnings).build()));
         });
     }
 
@@ -156,9 +167,14 @@ final class TopicChanges {
     private CompletableFuture<DeleteTopicResponse> delete(TopicRules.Guard guard, Topic topic)
             throws RejectedException {
         requireOfClients(topic);
-        return guard.check(topic, null)
+        return guard.check(topic, null, () -> describe(topic))
                 .thenCompose(allowed -> proposals.accepted(new Command.DeleteTopic(topic.id()), false))
                 .thenApply(index ->
                         DeleteTopicResponse.newBuilder().setMetadataIndex(index).build());
+    }
+
+    private CompletableFuture<DescribeTopicResponse> describe(Topic topic) {
+        return describer.apply(
+                DescribeTopicRequest.newBuilder().setName(topic.name()).build());
     }
 }

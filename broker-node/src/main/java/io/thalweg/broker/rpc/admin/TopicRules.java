@@ -1,6 +1,8 @@
 package io.thalweg.broker.rpc.admin;
 
 import io.thalweg.metadata.model.Topic;
+import io.thalweg.proto.v1.DescribeTopicResponse;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +15,13 @@ import org.jspecify.annotations.Nullable;
 public record TopicRules(TopicPlanning planning, Supplier<Guard> guards) {
     /** Rejects a change that would harm the readers of a topic. */
     public interface Guard {
-        /** @param after null if the topic is to be deleted */
-        CompletableFuture<Void> check(Topic before, @Nullable Topic after);
+        /**
+         * Returns warnings for the operator.
+         *
+         * @param after null if the topic is to be deleted
+         * @param sizes asks the leaders of the topic
+         */
+        CompletableFuture<List<String>> check(
+                Topic before, @Nullable Topic after, Supplier<CompletableFuture<DescribeTopicResponse>> sizes);
     }
 }

@@ -39,7 +39,7 @@ final class AdminEndpointTest implements ReplicaAsker, TopicPlanning, VoterGatew
             new StandingPartitions(),
             metadata,
             this,
-            new TopicRules(this, () -> (before, after) -> CompletableFuture.allOf()),
+            new TopicRules(this, () -> (before, after, sizes) -> CompletableFuture.completedFuture(List.of())),
             (peer, request) -> new CompletableFuture<>(),
             new LocalSignals(() -> 0, new ClientActivity(() -> 0)),
             () -> 2,

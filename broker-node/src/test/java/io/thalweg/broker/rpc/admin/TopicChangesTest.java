@@ -31,9 +31,12 @@ final class TopicChangesTest {
     private final LaggingMetadata metadata = new LaggingMetadata();
     private final FreshImages images = new FreshImages(metadata.changes);
     private final TopicChanges changes = new TopicChanges(
-            new TopicRules(new PlacedTopics(() -> NEW_ID, () -> 1), () -> (before, after) -> CompletableFuture.allOf()),
+            new TopicRules(
+                    new PlacedTopics(() -> NEW_ID, () -> 1),
+                    () -> (before, after, sizes) -> CompletableFuture.completedFuture(List.of())),
             images,
-            metadata.changes);
+            metadata.changes,
+            request -> new CompletableFuture<>());
     private final TopicDescriber describer = new TopicDescriber(
             metadata.view,
             images,

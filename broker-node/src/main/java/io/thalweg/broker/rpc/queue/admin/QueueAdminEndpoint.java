@@ -25,10 +25,12 @@ import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareGroupDescription;
 import io.thalweg.broker.share.ShareKey;
 import io.thalweg.broker.share.ShareSettingCatalogue;
+import io.thalweg.broker.share.ShareSettings;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
+import io.thalweg.metadata.model.TopicNames;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.metadata.model.access.ResourceType;
 import io.thalweg.proto.v1.AlterQueueRequest;
@@ -66,6 +68,7 @@ import java.util.function.Predicate;
 
 /** The service that manages share groups. Thread-safe. */
 public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminServiceImplBase {
+    private static final int MAX_TOPICS = 1_000;
     private static final int PAGE_SIZE = 200;
     private static final int MAX_CONCURRENT_CENSUSES = 32;
 
@@ -99,14 +102,40 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
     @Override
     public void createQueue(CreateQueueRequest request, StreamObserver<CreateQueueResponse> client) {
         respond(client, Operation.READ, request.getGroup(), (caller, group) -> {
+            if (request.getTopicsCount() > MAX_TOPICS) {
+                throw new RejectedException(Failure.invalid("topics must have at most " + MAX_TOPICS + " names."));
+            }
             Map<String, String> settings = ShareSettingCatalogue.nativeSettings(request.getSettingsMap());
             return QueueFailures.attributed(
                             create(caller, group, settings), ShareGroups.Creation::created, caller, ClientEvent.QUEUES)
+                    .thenCompose(creation ->
+                            awaitMissing(caller, group, request, creation).thenApply(stored -> creation))
                     .thenApply(creation -> CreateQueueResponse.newBuilder()
                             .setCreated(creation.created())
                             .putAllSettings(ShareSettingCatalogue.effective(creation.storedSettings()))
                             .build());
         });
+    }
+
+    private CompletableFuture<Void> awaitMissing(
+            Caller caller, GroupId group, CreateQueueRequest request, ShareGroups.Creation creation) {
+        ClusterImage known = view.image();
+        List<String> missing = request.getTopicsList().stream()
+                .filter(name -> known.topic(name) == null
+                        && TopicNames.problem(name, false) == null
+                        && caller.may(Right.topic(Operation.READ, name)))
+                .toList();
+        if (missing.isEmpty()
+                || known.counters().featureLevel() < FeatureLevel.QUEUE_CONTROL
+                || ShareSettingCatalogue.parse(creation.storedSettings()).startAgeMillis() != ShareSettings.LATEST) {
+            return CompletableFuture.allOf();
+        }
+        return images.next()
+                .thenCompose(fresh -> groups.awaitTopics(
+                        group,
+                        missing.stream()
+                                .filter(name -> fresh.topic(name) == null)
+                                .toList()));
     }
 
     /** A group that exists ignores the settings, so its workers need nothing of the dead-letter topic. */

@@ -82,6 +82,20 @@ public final class QueueCensus {
                 .toList());
     }
 
+    /** Returns the groups of the coordinators that respond in time, and runs the task for each of the others. */
+    CompletableFuture<List<ShareGroupDescription>> reachableGroups(Runnable unreachable) {
+        return merged(shards(image.get()).stream()
+                .map(shard -> groupsOfShard
+                        .apply(shard.index())
+                        .copy()
+                        .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                        .exceptionally(problem -> {
+                            unreachable.run();
+                            return List.of();
+                        }))
+                .toList());
+    }
+
     private static List<PartitionId> shards(ClusterImage known) {
         Topic coordinators = known.topic(GroupCoordinators.TOPIC);
         return coordinators == null ? List.of() : partitions(coordinators);

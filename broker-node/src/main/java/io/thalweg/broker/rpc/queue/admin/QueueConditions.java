@@ -30,12 +30,20 @@ public final class QueueConditions {
 
     private static final int REPORTED_ATTEMPTS = 3;
 
+    private static final String BACKLOG =
+            "has unfinished records in it, which the change could remove. Let the workers finish"
+                    + " them, or discard them with `thalweg queue reset` or `thalweg topic trim`";
+
     private QueueConditions() {}
 
     /** Whether {@link #conflict} can reject this change for any queue. */
     static boolean concernsQueues(Topic before, @Nullable Topic after) {
+        return changesMoreThanRetention(before, after) || (after != null && removesMore(before, after));
+    }
+
+    static boolean changesMoreThanRetention(Topic before, @Nullable Topic after) {
         return endsDeadLetters(before, after)
-                || (after != null && (endsSchedules(before, after) || removesMore(before, after)));
+                || (after != null && (endsSchedules(before, after) || startsCompaction(before, after)));
     }
 
     /** Whether the decision depends on the backlog. */
@@ -66,18 +74,23 @@ public final class QueueConditions {
                     + " Set schedule=none first");
         }
         boolean endangered = startsCompaction(before, after)
-                || maxBytes(after) < maxBytes(before)
                 || maxAgeMillis(after) < Math.min(maxAgeMillis(before), neededMillis(settings, figures));
-        return figures.backlog() > 0 && endangered
-                ? Optional.of("has unfinished records in it, which the change could remove. Let the workers finish"
-                        + " them, or discard them with `thalweg queue reset` or `thalweg topic trim`")
-                : Optional.empty();
+        return figures.backlog() > 0 && endangered ? Optional.of(BACKLOG) : Optional.empty();
+    }
+
+    /** Like {@link #conflict}, for a lower limit on the size of each partition. */
+    static Optional<String> sizeConflict(Topic before, Topic after, long neededBytes) {
+        return maxBytes(after) < Math.min(maxBytes(before), neededBytes) ? Optional.of(BACKLOG) : Optional.empty();
     }
 
     /** The retention that the backlog needs. The due time of an unread record is unknown, as is the age of a retry. */
     private static long neededMillis(ShareSettings settings, ShareFigures figures) {
         boolean unread = figures.backlog() > figures.scheduled() + figures.inFlight();
-        if ((settings.scheduled() && unread) || figures.diagnosis().attempts() > 0) {
+        // A leader of an older release reports no delay.
+        boolean unknownDelay = figures.scheduled() > 0 && figures.diagnosis().longestDelayMillis() == 0;
+        if (unknownDelay
+                || (settings.scheduled() && unread)
+                || figures.diagnosis().attempts() > 0) {
             return Long.MAX_VALUE;
         }
         // The cast saturates, because a producer may send any timestamp.

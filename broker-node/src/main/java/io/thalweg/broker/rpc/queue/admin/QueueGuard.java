@@ -1,7 +1,6 @@
 package io.thalweg.broker.rpc.queue.admin;
 
 import io.thalweg.broker.group.GroupId;
-import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.admin.TopicRules;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.queue.leader.PartitionLeaders;
@@ -10,26 +9,21 @@ import io.thalweg.broker.runtime.share.ShareGroups;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareFigures;
-import io.thalweg.broker.share.ShareGroupDescription;
 import io.thalweg.broker.share.ShareKey;
 import io.thalweg.broker.share.ShareSettingCatalogue;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.PartitionId;
-import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.ResourceType;
 import io.thalweg.proto.v1.ErrorReason;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Checks changes of topics and queues against the {@link QueueConditions}, for both protocols. Thread-safe. */
 public final class QueueGuard {
@@ -49,54 +43,7 @@ public final class QueueGuard {
     }
 
     public TopicRules.Guard forCaller() {
-        Caller caller = Caller.current();
-        return (before, after) -> check(caller, before, after);
-    }
-
-    private CompletableFuture<Void> check(Caller caller, Topic before, @Nullable Topic after) {
-        if (!QueueConditions.concernsQueues(before, after)) {
-            return CompletableFuture.allOf();
-        }
-        boolean needsFigures = after != null && QueueConditions.removesMore(before, after);
-        return census.allGroups(image.get())
-                .exceptionally(problem -> {
-                    throw unchecked(before, QueueFailures.of(problem).message());
-                })
-                .thenCompose(all -> census.progress(needsFigures ? all : List.of(), before.name()::equals, true)
-                        .thenAccept(readers -> decide(caller, before, after, all, readers)))
-                .exceptionallyCompose(
-                        problem -> CompletableFuture.failedFuture(new RejectedException(QueueFailures.of(problem))));
-    }
-
-    private static void decide(
-            Caller caller,
-            Topic before,
-            @Nullable Topic after,
-            List<ShareGroupDescription> queues,
-            List<QueueCensus.TopicProgress> readers) {
-        Map<GroupId, ShareFigures> figures = new HashMap<>();
-        readers.forEach(reader -> figures.put(reader.group().group(), reader.total()));
-        for (ShareGroupDescription queue : queues) {
-            Optional<String> conflict = QueueConditions.conflict(
-                    queue, before, after, figures.getOrDefault(queue.group(), ShareFigures.NONE));
-            if (conflict.isPresent()) {
-                String name = queue.group().value();
-                String subject = caller.visible(ResourceType.GROUP).test(name) ? "queue " + name : "a queue";
-                throw new ShareException(
-                        ShareError.INVALID_SETTING,
-                        "Topic " + before.name() + " cannot be " + (after == null ? "deleted" : "changed in this way")
-                                + ", because " + subject + " " + conflict.get() + ".");
-            }
-        }
-        if (readers.stream().anyMatch(reader -> reader.unknownPartitions() > 0)) {
-            throw unchecked(before, "A leader did not respond. Retry the request.");
-        }
-    }
-
-    private static ShareException unchecked(Topic topic, String cause) {
-        return new ShareException(
-                ShareError.COORDINATOR_UNAVAILABLE,
-                "Topic " + topic.name() + " is unchanged, because its queues cannot be checked. " + cause);
+        return new TopicGuard(census, Caller.current().visible(ResourceType.GROUP));
     }
 
     CompletableFuture<Void> checkChange(GroupId group, Map<String, String> set, Set<String> unset) {

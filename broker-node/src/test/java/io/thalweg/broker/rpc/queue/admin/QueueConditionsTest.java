@@ -1,22 +1,31 @@
 package io.thalweg.broker.rpc.queue.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.rpc.admin.LaggingMetadata;
+import io.thalweg.broker.runtime.group.GroupCoordinators;
 import io.thalweg.broker.share.ShareDiagnosis;
+import io.thalweg.broker.share.ShareError;
+import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareFigures;
 import io.thalweg.broker.share.ShareGroupDescription;
 import io.thalweg.broker.share.ShareSettingCatalogue;
+import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicConfigParse;
 import io.thalweg.metadata.model.TopicId;
+import io.thalweg.proto.v1.DescribeTopicResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,7 +41,6 @@ final class QueueConditionsTest {
         "retention.ms, 2h, 11, true",
         "retention.ms, 30d, 11, false",
         "retention.ms, 1m, 0, false",
-        "retention.bytes, 1GiB, 10, true",
         "cleanup.policy, compact, 10, true",
         "cleanup.policy, compact, 0, false",
         "message.timestamp.type, LogAppendTime, 0, true",
@@ -62,6 +70,59 @@ final class QueueConditionsTest {
                 .singleElement()
                 .asString()
                 .contains("dead does not exist");
+    }
+
+    @Test
+    void shouldNotShortenTheRetentionUnderJobsWhoseDelayIsUnknown() {
+        var figures = new ShareFigures(0, 1, 0, 1, 0, 0, 0, 0, false);
+
+        assertThat(QueueConditions.conflict(
+                        queue(Map.of("schedule", "timestamp")),
+                        topic(Map.of()),
+                        topic(Map.of("retention.ms", "1h")),
+                        figures))
+                .isPresent();
+    }
+
+    @Test
+    void shouldCompareALowerSizeLimitWithTheBacklog() {
+        var queues = CompletableFuture.completedFuture(List.of(queue(Map.of())));
+
+        assertThat(check(queues, "retention.bytes", "300MiB")).isCompletedWithValue(List.of());
+        assertThatThrownBy(check(queues, "retention.bytes", "100MiB")::join)
+                .hasMessageContaining("because a queue has unfinished");
+    }
+
+    @Test
+    void shouldAllowOnlyALowerRetentionWhileACoordinatorIsUnavailable() {
+        CompletableFuture<List<ShareGroupDescription>> queues =
+                CompletableFuture.failedFuture(new ShareException(ShareError.NOT_COORDINATOR, "full"));
+
+        assertThat(check(queues, "retention.ms", "1m").join())
+                .singleElement()
+                .asString()
+                .contains("may remove");
+        assertThatThrownBy(check(queues, "cleanup.policy", "compact")::join).hasMessageContaining("cannot be checked");
+    }
+
+    /** The last tenth of 1 GiB is unfinished, and the caller may not describe the queue. */
+    private static CompletableFuture<List<String>> check(
+            CompletableFuture<List<ShareGroupDescription>> queues, String setting, String value) {
+        var metadata = new LaggingMetadata(2, 1);
+        var replicas = List.of(List.of(new BrokerId(1), new BrokerId(2)));
+        metadata.elsewhere(new Command.CreateTopic(ID, "mails", false, Map.of(), replicas));
+        metadata.elsewhere(new Command.CreateTopic(
+                new TopicId(new UUID(1, 2)), GroupCoordinators.TOPIC, true, Map.of(), replicas));
+        var figures = CompletableFuture.completedFuture(new ShareFigures(90, 10, 0, 0, 0, 0, 0, 0, false));
+        var sizes = DescribeTopicResponse.newBuilder();
+        sizes.addPositionsBuilder().setLogEnd(100).setSizeBytes(1 << 30);
+        return new TopicGuard(
+                        new QueueCensus(metadata::image, shard -> queues, key -> figures, Duration.ofMinutes(5)),
+                        group -> false)
+                .check(
+                        topic(Map.of()),
+                        topic(Map.of(setting, value)),
+                        () -> CompletableFuture.completedFuture(sizes.build()));
     }
 
     private static List<String> problems(Map<String, String> settings, long nowMillis) {

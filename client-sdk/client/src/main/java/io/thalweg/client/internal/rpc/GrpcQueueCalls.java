@@ -46,10 +46,11 @@ final class GrpcQueueCalls implements QueueCalls {
 
     @Override
     public CompletableFuture<Map<String, String>> create(
-            BrokerAddress broker, String group, Map<String, String> settings) {
+            BrokerAddress broker, String group, Map<String, String> settings, List<String> topics) {
         CreateQueueRequest request = CreateQueueRequest.newBuilder()
                 .setGroup(group)
                 .putAllSettings(settings)
+                .addAllTopics(topics)
                 .build();
         return UnaryCall.<CreateQueueResponse, Map<String, String>>start(
                 response -> QueueAdminServiceGrpc.newStub(channels.to(broker))

@@ -5,6 +5,7 @@ import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.internal.retry.BrokerError;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,7 @@ final class QueueSetup {
     private final ClientCore core;
     private final Admin admin;
     private final String group;
+    private final List<String> topics;
     private final QueueSettings settings;
     private final QueueBrokers brokers;
     private final Mailbox mailbox;
@@ -42,6 +44,7 @@ final class QueueSetup {
         this.core = core;
         this.admin = admin;
         this.group = listener.group();
+        this.topics = List.copyOf(listener.topics());
         this.settings = Objects.requireNonNull(listener.queue());
         this.brokers = brokers;
         this.mailbox = mailbox;
@@ -80,10 +83,11 @@ final class QueueSetup {
             return;
         }
         BrokerAddress broker = brokers.next();
-        mailbox.onResult(core.network().queues().create(broker, group, settings.required()), this::created, error -> {
-            brokers.avoid(broker);
-            failed(error);
-        });
+        mailbox.onResult(
+                core.network().queues().create(broker, group, settings.required(), topics), this::created, error -> {
+                    brokers.avoid(broker);
+                    failed(error);
+                });
     }
 
     private void prepared() {

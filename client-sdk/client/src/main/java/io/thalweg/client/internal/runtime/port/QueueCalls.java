@@ -10,7 +10,8 @@ import java.util.concurrent.CompletableFuture;
 public interface QueueCalls {
 
     /** Creates the share group with these settings unless it exists. Returns its effective settings. */
-    CompletableFuture<Map<String, String>> create(BrokerAddress broker, String group, Map<String, String> settings);
+    CompletableFuture<Map<String, String>> create(
+            BrokerAddress broker, String group, Map<String, String> settings, List<String> topics);
 
     /**
      * Locks and returns available records, or none if the wait ends first. The group must exist.
