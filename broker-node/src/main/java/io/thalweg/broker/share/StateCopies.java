@@ -209,7 +209,8 @@ public final class StateCopies {
             var range = new UnfinishedRange(start, end - 1, model.dueMillis);
             range.state =
                     model.state == State.SCHEDULED || model.state == State.BACKING_OFF ? model.state : State.WAITING;
-            range.keyHash = model.keyHash;
+            if (model.state == State.DYING && model.reason == DyingRecord.Reason.DUE_AFTER_RETENTION) { range.state = State.SCHEDULED; }
+range.keyHash = model.keyHash;
             range.deliveries = model.deliveries;
             range.failures = model.failures;
             range.abandoned = model.abandoned;
@@ -233,6 +234,7 @@ public final class StateCopies {
             block.earliestMillis = model.keyed ? 0 : Math.min(block.earliestMillis, model.earliestMillis);
             block.latestMillis = Math.max(block.latestMillis, model.latestMillis);
             block.longestDelayMillis = Math.max(block.longestDelayMillis, model.longestDelayMillis);
+block.longestOfAllMillis = Math.max(block.longestOfAllMillis, model.longestOfAllMillis);
         });
     }
 
