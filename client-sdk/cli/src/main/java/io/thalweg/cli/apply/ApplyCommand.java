@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
 /** {@code thalweg apply}: validates the whole file, plans the changes, and applies them with {@code --yes}. */
 @Command(name = "apply", description = ApplyCommand.DESCRIPTION)
 public final class ApplyCommand implements Callable<Integer> {
-    public static final String DESCRIPTION = "Make topics, users, ACLs and quotas match a YAML file.";
+    public static final String DESCRIPTION = "Make topics, queues, users, ACLs and quotas match a YAML file.";
 
     private static final String STANDARD_INPUT = "-";
 
@@ -80,7 +80,10 @@ public final class ApplyCommand implements Callable<Integer> {
         try (ThalwegClient client = cluster.connect("apply")) {
             var plan = new Plan();
             planTopics(client, file, plan, problems);
-            planAccess(client, file, plan, problems);
+            if (!file.queues().isEmpty()) {
+var queues = new QueueChanges(client.admin(), file, prune.contains(Prune.SETTINGS), plan, problems);
+Workers.each(file.queues(), queues::planQueue); }
+planAccess(client, file, plan, problems);
             problems.check();
             showAndApply(client, plan);
         }

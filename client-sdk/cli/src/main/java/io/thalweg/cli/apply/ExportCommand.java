@@ -1,5 +1,7 @@
 package io.thalweg.cli.apply;
 
+import java.util.HashSet;
+import io.thalweg.cli.copy.StoredQueues;
 import io.thalweg.cli.acl.RuleView;
 import io.thalweg.cli.apply.file.Declaration;
 import io.thalweg.cli.apply.file.DeclarationWriter;
@@ -26,7 +28,7 @@ import picocli.CommandLine.Mixin;
 /** {@code thalweg export}. */
 @Command(name = "export", description = ExportCommand.DESCRIPTION)
 public final class ExportCommand implements Callable<Integer> {
-    public static final String DESCRIPTION = "Print topics, users, ACLs and quotas as a YAML file for apply.";
+    public static final String DESCRIPTION = "Print topics, queues, users, ACLs and quotas as a YAML file for apply.";
 
     private final Terminal terminal;
 
@@ -61,19 +63,21 @@ public final class ExportCommand implements Callable<Integer> {
             var spec = new NewTopic(name, topic.partitions().size(), existing.replicas(topic), topic.config());
             return new Declaration.Topic(0, spec, Map.of());
         });
-        Identity caller = ExistingAccess.identify(client);
+        List<Declaration.Queue> queues = new ArrayList<>();
+StoredQueues.read(client.admin().queues()).forEach((name, queue) -> queues.add(new Declaration.Queue(0, name, QueueChanges.withoutDefaults(queue.settings()))));
+Identity caller = ExistingAccess.identify(client);
         if (caller != null && caller.superUser()) {
-            return withAccess(topics, ExistingAccess.read(client.access(), caller));
+            return withAccess(topics, queues, ExistingAccess.read(client.access(), caller));
         }
-        terminal.note("only topics are exported: " + ExistingAccess.obstacle(caller));
+        terminal.note("only topics" + (queues.isEmpty() ? "" : " and queues") + " are exported: " + ExistingAccess.obstacle(caller));
         boolean complete = caller == null || caller.mode() != AccessMode.ENFORCE;
         if (!complete) {
             terminal.note("topics that you may not describe are missing, so the file has no end marker for --prune");
         }
-        return new Declaration(topics, List.of(), List.of(), List.of(), Set.of(Declaration.TOPICS), complete);
+        return new Declaration(topics, queues, List.of(), List.of(), List.of(), sections(queues, Declaration.TOPICS), complete);
     }
 
-    private Declaration withAccess(List<Declaration.Topic> topics, ExistingAccess access) {
+    private Declaration withAccess(List<Declaration.Topic> topics, List<Declaration.Queue> queues, ExistingAccess access) {
         if (access.users().stream().anyMatch(UserDescription::hasPassword)) {
             terminal.note("passwords are not exported; for another cluster, add passwordFile or passwordEnv");
         }
@@ -86,15 +90,21 @@ public final class ExportCommand implements Callable<Integer> {
             }
         }
         return new Declaration(
-                topics,
-                access.users().stream()
+                topics, queues, access.users().stream()
                         .map(user -> new Declaration.User(0, user.name(), user.superUser(), user.disabled(), null))
                         .toList(),
                 acls,
                 access.quotas().stream()
                         .map(quota -> new Declaration.UserQuota(0, quota))
                         .toList(),
-                Set.of(Declaration.TOPICS, Declaration.USERS, Declaration.ACLS, Declaration.QUOTAS),
+                sections(queues, Declaration.TOPICS, Declaration.USERS, Declaration.ACLS, Declaration.QUOTAS),
                 true);
     }
+
+/** Omits an empty list of queues, which earlier releases could not read. */
+private static Set<String> sections(List<Declaration.Queue> queues, String... others) {
+ Set<String> sections = new HashSet<>(List.of(others));
+ if (!queues.isEmpty()) { sections.add(Declaration.QUEUES); }
+ return sections;
+}
 }

@@ -1,5 +1,6 @@
 package io.thalweg.cli.apply;
 
+import io.thalweg.client.api.admin.queue.QueueAdmin;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.Position;
 import io.thalweg.client.api.TopicPartition;
@@ -71,7 +72,7 @@ final class TopicPruning {
         if (INTERNAL.matcher(topic.name()).matches()) {
             return "it looks like an application's internal topic";
         }
-        if (DEAD_LETTERS.matcher(topic.name()).matches()
+        if (DEAD_LETTERS.matcher(topic.name()).matches() || Boolean.parseBoolean(topic.config().get(QueueAdmin.ACCEPTS_DEAD_LETTERS))
                 || topic.config().entrySet().containsAll(LISTENER_SETTINGS.entrySet())) {
             return DEAD_LETTER_TOPIC;
         }
