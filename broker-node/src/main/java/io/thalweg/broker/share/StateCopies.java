@@ -209,8 +209,10 @@ public final class StateCopies {
             var range = new UnfinishedRange(start, end - 1, model.dueMillis);
             range.state =
                     model.state == State.SCHEDULED || model.state == State.BACKING_OFF ? model.state : State.WAITING;
-            if (model.state == State.DYING && model.reason == DyingRecord.Reason.DUE_AFTER_RETENTION) { range.state = State.SCHEDULED; }
-range.keyHash = model.keyHash;
+            if (model.state == State.DYING && model.reason == DyingRecord.Reason.DUE_AFTER_RETENTION) {
+                range.state = State.SCHEDULED;
+            }
+            range.keyHash = model.keyHash;
             range.deliveries = model.deliveries;
             range.failures = model.failures;
             range.abandoned = model.abandoned;
@@ -234,7 +236,7 @@ range.keyHash = model.keyHash;
             block.earliestMillis = model.keyed ? 0 : Math.min(block.earliestMillis, model.earliestMillis);
             block.latestMillis = Math.max(block.latestMillis, model.latestMillis);
             block.longestDelayMillis = Math.max(block.longestDelayMillis, model.longestDelayMillis);
-block.longestOfAllMillis = Math.max(block.longestOfAllMillis, model.longestOfAllMillis);
+            block.longestOfAllMillis = Math.max(block.longestOfAllMillis, model.longestOfAllMillis);
         });
     }
 

@@ -1,16 +1,16 @@
 package io.thalweg.broker.share;
 
-import java.util.Random;
-import java.util.Map;
-import org.junit.jupiter.api.Test;
-import java.util.TreeMap;
-import java.util.stream.IntStream;
-import java.util.BitSet;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.broker.share.StateCopies.Run;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 final class StateCopiesTest {
     private static final int OFFSETS = 4 * DeferredBlock.OFFSETS;
@@ -28,7 +28,10 @@ final class StateCopiesTest {
             open(state).stream().forEach(offset -> expected.set(offset < split ? offset : offset + shift));
             expected.set(end, OFFSETS);
 
-            SavedState moved = StateCopies.relocate(SavedState.decode(state.encode()), List.of(new Run(0, split, 0), new Run(split, OFFSETS, shift)), end);
+            SavedState moved = StateCopies.relocate(
+                    SavedState.decode(state.encode()),
+                    List.of(new Run(0, split, 0), new Run(split, OFFSETS, shift)),
+                    end);
 
             assertOpen(moved, expected.get(0, OFFSETS));
         }
@@ -69,7 +72,8 @@ final class StateCopiesTest {
             assertOpen(state, open(state));
         }
         assertThat(rejected).isPositive();
-        assertThatThrownBy(() -> StateCopies.relocate(SavedState.at(9), List.of(new Run(0, 5, 2), new Run(5, 9, 0)), 9)).hasMessageContaining("overlap");
+        assertThatThrownBy(() -> StateCopies.relocate(SavedState.at(9), List.of(new Run(0, 5, 2), new Run(5, 9, 0)), 9))
+                .hasMessageContaining("overlap");
     }
 
     @Test
@@ -83,23 +87,26 @@ final class StateCopiesTest {
         }
         var state = new SavedState(0, end, 0, end, pages);
 
-        SavedState copy = StateCopies.merge(state, StateCopies.relocate(state, SAME, end)).state();
+        SavedState copy =
+                StateCopies.merge(state, StateCopies.relocate(state, SAME, end)).state();
 
         assertThat(copy.unfinished()).isEqualTo(end);
         assertThat(copy.encode().length).isLessThan(100_000);
     }
 
     @Test
-void shouldNotMakeAJobDueThatOutlastsTheRetention() {
- var dying = new SavedState(0, 1, 0, 1, Map.of(0L, new byte[] {1, 0, 0, 4, 100, 2}));
+    void shouldNotMakeAJobDueThatOutlastsTheRetention() {
+        var dying = new SavedState(0, 1, 0, 1, Map.of(0L, new byte[] {1, 0, 0, 4, 100, 2}));
 
- assertThat(StateCopies.ranges(StateCopies.relocate(dying, SAME, 1), 0).get(0).state).isEqualTo(UnfinishedRange.State.SCHEDULED);
-}
+        assertThat(StateCopies.ranges(StateCopies.relocate(dying, SAME, 1), 0).get(0).state)
+                .isEqualTo(UnfinishedRange.State.SCHEDULED);
+    }
 
-private static void assertOpen(SavedState state, BitSet expected) {
+    private static void assertOpen(SavedState state, BitSet expected) {
         assertThat(open(state)).isEqualTo(expected);
         assertThat(state.startOffset()).isEqualTo(expected.nextSetBit(0));
-        assertThat(state.unfinished()).isEqualTo(expected.get(0, (int) state.readPosition()).cardinality());
+        assertThat(state.unfinished())
+                .isEqualTo(expected.get(0, (int) state.readPosition()).cardinality());
     }
 
     private static BitSet open(SavedState state) {

@@ -136,23 +136,24 @@ final class ApplyIT {
     }
 
     @Test
-void shouldManageQueuesAndKeepWhatTheirJobsDependOn() {
-    String queue = "order: KEY, retry.backoff.ms: 2s, errors.deadletterqueue.topic.name: bounced";
-    String complete = queueFile("errors.deadletterqueue.group.enable: true", queue);
+    void shouldManageQueuesAndKeepWhatTheirJobsDependOn() {
+        String queue = "order: KEY, retry.backoff.ms: 2s, errors.deadletterqueue.topic.name: bounced";
+        String complete = queueFile("errors.deadletterqueue.group.enable: true", queue);
 
-    apply(queueFile("", "order: random"), " --yes").ended(2, "none or key");
-    apply(queueFile("", queue), " --yes").ended(2, "cannot receive dead letters");
-    apply(complete, " --yes").ended(0, "3 changes applied");
-    apply(complete, " --prune settings").ended(0, "no changes");
-    apply(queueFile("", ""), " --yes --prune settings").ended(0, "1 change applied", "2000 -> 100");
+        apply(queueFile("", "order: random"), " --yes").ended(2, "none or key");
+        apply(queueFile("", queue), " --yes").ended(2, "cannot receive dead letters");
+        apply(complete, " --yes").ended(0, "3 changes applied");
+        apply(complete, " --prune settings").ended(0, "no changes");
+        apply(queueFile("", ""), " --yes --prune settings").ended(0, "1 change applied", "2000 -> 100");
 
-    String exported = shell.ok("export", "order: key", "topic.name: bounced", "group.enable", "retention.ms: -1").out();
-    apply(exported, PRUNE_ALL).ended(0, "no changes");
-    shell.ok("queue delete mail");
-    apply(exported, " --yes").ended(0, "1 change applied");
-    assertThat(shell.ok("export").out()).isEqualTo(exported);
-    shell.ok("queue delete mail");
-}
+        String exported = shell.ok("export", "order: key", "topic.name: bounced", "group.enable", "retention.ms: -1")
+                .out();
+        apply(exported, PRUNE_ALL).ended(0, "no changes");
+        shell.ok("queue delete mail");
+        apply(exported, " --yes").ended(0, "1 change applied");
+        assertThat(shell.ok("export").out()).isEqualTo(exported);
+        shell.ok("queue delete mail");
+    }
 
     private static String queueFile(String topicSettings, String queueSettings) {
         return """
@@ -165,7 +166,7 @@ void shouldManageQueuesAndKeepWhatTheirJobsDependOn() {
                 """.formatted(topicSettings, queueSettings);
     }
 
-private static String deadLetter() {
+    private static String deadLetter() {
         return Stream.of("topic", "partition", "offset", "timestamp", "group", "reason", "attempts")
                 .map(name -> "{\"name\":\"thalweg.dead." + name + "\",\"value\":\"1\"}")
                 .collect(Collectors.joining(",", "{\"value\":\"v\",\"headers\":[", "]}"));

@@ -18,7 +18,8 @@ final class ArchitectureTest implements ArchitectureRules {
                         "io.thalweg.broker.config",
                         "io.thalweg.broker.net",
                         "io.thalweg.broker.net.certificate",
-                        "io.thalweg.broker.quarantine", "io.thalweg.broker.share",
+                        "io.thalweg.broker.quarantine",
+                        "io.thalweg.broker.share",
                         "io.thalweg.stream.deadline",
                         "io.thalweg.stream.tls",
                         "io.thalweg.proto..")
@@ -29,7 +30,8 @@ final class ArchitectureTest implements ArchitectureRules {
                         "io.thalweg.client",
                         "io.thalweg.client.api..",
                         "io.thalweg.broker.config",
-                        "io.thalweg.broker.share", "io.thalweg.codec.hash",
+                        "io.thalweg.broker.share",
+                        "io.thalweg.codec.hash",
                         "io.thalweg.metadata.model..",
                         "io.thalweg.proto..")
                 .row(

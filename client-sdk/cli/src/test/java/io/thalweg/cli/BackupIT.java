@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -201,7 +202,11 @@ final class BackupIT {
 
     @Test
     void shouldLetNoListenerSkipRecordsThatTheNewClusterGets() {
-        assertThat(fresh.committed("listening", "orders")).isEqualTo(new CommittedOffset(230, -1, ""));
+        CommittedOffset position = fresh.committed("listening", "orders");
+
+        assertThat(position.offset()).isEqualTo(230);
+        assertThat(FinishedOffsets.of(position).ranges())
+                .isEqualTo(Map.of(240L, orders.get(0).lastKey() + 1));
     }
 
     @Test
@@ -348,7 +353,8 @@ final class BackupIT {
 
         CommandRun.of("backup", "verify", store.toString()).ended(1, "BACKUP_DAMAGED");
         fresh.run("backup restore --prefix again- --config max.message.bytes=1MiB", store)
-                .ended(1, "BACKUP_DAMAGED");
+                .ended(1, "BACKUP_DAMAGED", "is incomplete");
+        assertThat(fresh.records("again-__timed", 0)).isEqualTo(timed);
         Files.write(segment, good);
         fresh.run("backup restore --prefix again- --config max.message.bytes=1MiB", store)
                 .ended(0);

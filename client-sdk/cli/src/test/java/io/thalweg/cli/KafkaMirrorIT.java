@@ -90,6 +90,34 @@ final class KafkaMirrorIT {
     }
 
     @Test
+    void shouldCopyAShareGroupWithItsSettings() {
+        source.run("topic create jobs --partitions 2").ended(0);
+        source.produce("jobs", 0, 10, Compression.NONE);
+        source.run("queue alter workers --config share.auto.offset.reset=latest --config retry.backoff.ms=7")
+                .ended(0);
+        source.run("queue reset workers --topic jobs --to 3 --yes").ended(0);
+
+        mirror("--topic jobs").ended(0, "\"groups\":1");
+
+        var original =
+                source.client().admin().queues().describeStored("workers").join();
+        var copy = target.client().admin().queues().describeStored("workers").join();
+        assertThat(copy.startOffsets()).hasSize(2).isEqualTo(original.startOffsets());
+        assertThat(copy.settings()).isEqualTo(original.settings());
+    }
+
+    @Test
+    void shouldCopyRecordsThatExceedTheBudgetOfAPoll() {
+        source.run("topic create large --partitions 1 --config max.message.bytes=8MiB")
+                .ended(0);
+        String lines = ("x".repeat(900_000) + "\n").repeat(25);
+        CommandRun.withInput(lines, source.command("produce large --compression lz4"))
+                .ended(0);
+
+        mirror("--topic large --compression lz4").ended(0, "\"records\":25");
+    }
+
+    @Test
     void shouldStopRatherThanLeaveRecordsOut() {
         source.run("topic create short --partitions 2").ended(0);
         source.produce("short", 0, 10, Compression.NONE);
@@ -97,7 +125,10 @@ final class KafkaMirrorIT {
         source.produce("short", 10, 10, Compression.NONE);
         source.run("topic trim short --partition 0 --before 8 --yes").ended(0);
 
-        mirror("--topic short").ended(1, "RECORDS_EXPIRED", "offsets 5 to 7");
+        source.run("topic create shorter --partitions 2").ended(0);
+        source.produce("shorter", 0, 4, Compression.NONE);
+        mirror("--topic short*").ended(1, "RECORDS_EXPIRED", "offsets 5 to 7", "topic short is incomplete");
+        assertCopied("shorter", 2);
         mirror("--topic short --skip-lost").ended(0, "offsets 5 to 7");
         assertCopied("short", 2);
     }

@@ -348,11 +348,11 @@ final class QueueCommandsIT {
         return cluster.client().admin().queues().describeStored(group).join();
     }
 
-    private static List<String> values(List<ReceivedRecord> records) {
+    static List<String> values(List<ReceivedRecord> records) {
         return records.stream().map(record -> record.getValue().toStringUtf8()).toList();
     }
 
-    private static List<ReceivedRecord> receive(CopiedCluster cluster, String group, String topic, int count) {
+    static List<ReceivedRecord> receive(CopiedCluster cluster, String group, String topic, int count) {
         List<ReceivedRecord> received = new ArrayList<>();
         await().pollInSameThread().atMost(CopiedCluster.PATIENCE).until(() -> {
             var request = ReceiveRequest.newBuilder()
@@ -368,7 +368,7 @@ final class QueueCommandsIT {
         return received;
     }
 
-    private static void acknowledge(CopiedCluster cluster, String group, ReceivedRecord record, AckOutcome outcome) {
+    static void acknowledge(CopiedCluster cluster, String group, ReceivedRecord record, AckOutcome outcome) {
         var request = AcknowledgeRequest.newBuilder().setGroup(group);
         request.addAcksBuilder()
                 .setReceipt(record.getReceipt())

@@ -1,18 +1,20 @@
 package io.thalweg.broker.share.coordinator;
 
-import io.thalweg.broker.share.ShareError;
-import io.thalweg.broker.share.ShareState;
-import org.junit.jupiter.api.Test;
-import io.thalweg.broker.share.SavedState;
-import io.thalweg.broker.coordinator.Row;
-import io.thalweg.broker.share.ShareWriteResult;
-import java.util.Map;
-import java.util.List;
 import static io.thalweg.broker.share.coordinator.StoredShard.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.coordinator.Row;
+import io.thalweg.broker.share.SavedState;
+import io.thalweg.broker.share.ShareError;
+import io.thalweg.broker.share.ShareState;
+import io.thalweg.broker.share.ShareWriteResult;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
 final class StateTransferTest {
-    private static final SavedState STATE = new SavedState(0, 600, 7, 2, Map.of(0L, new byte[] {1, 7, 0, 0, 0}, 2L, new byte[] {1, 3, 0, 0, 0}));
+    private static final SavedState STATE =
+            new SavedState(0, 600, 7, 2, Map.of(0L, new byte[] {1, 7, 0, 0, 0}, 2L, new byte[] {1, 3, 0, 0, 0}));
 
     private static StoredShard withGroup(ShardLimits limits) {
         var stored = new StoredShard(limits);
@@ -43,7 +45,8 @@ final class StateTransferTest {
         stored.commit(stored.shard.importState(KEY, SavedState.held(), false));
         stored.failOver();
 
-        assertThat(stored.write(StoredShard.writeOf(owner, 1, 9, Map.of()))).isInstanceOf(ShareWriteResult.Fenced.class);
+        assertThat(stored.write(StoredShard.writeOf(owner, 1, 9, Map.of())))
+                .isInstanceOf(ShareWriteResult.Fenced.class);
         StoredShard.assertRefused(ShareError.LIMIT_REACHED, () -> stored.takeOver(1));
         stored.commit(stored.shard.importState(KEY, STATE, false));
         assertThat(stored.takeOver(1).readPosition()).hasValue(600);

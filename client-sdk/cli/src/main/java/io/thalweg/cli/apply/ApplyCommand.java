@@ -81,9 +81,10 @@ public final class ApplyCommand implements Callable<Integer> {
             var plan = new Plan();
             planTopics(client, file, plan, problems);
             if (!file.queues().isEmpty()) {
-var queues = new QueueChanges(client.admin(), file, prune.contains(Prune.SETTINGS), plan, problems);
-Workers.each(file.queues(), queues::planQueue); }
-planAccess(client, file, plan, problems);
+                var queues = new QueueChanges(client.admin(), file, prune.contains(Prune.SETTINGS), plan, problems);
+                Workers.each(file.queues(), queues::planQueue);
+            }
+            planAccess(client, file, plan, problems);
             problems.check();
             showAndApply(client, plan);
         }

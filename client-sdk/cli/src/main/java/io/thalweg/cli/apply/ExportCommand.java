@@ -1,10 +1,9 @@
 package io.thalweg.cli.apply;
 
-import java.util.HashSet;
-import io.thalweg.cli.copy.StoredQueues;
 import io.thalweg.cli.acl.RuleView;
 import io.thalweg.cli.apply.file.Declaration;
 import io.thalweg.cli.apply.file.DeclarationWriter;
+import io.thalweg.cli.copy.StoredQueues;
 import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
@@ -17,6 +16,7 @@ import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.admin.TopicDescription;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -64,20 +64,25 @@ public final class ExportCommand implements Callable<Integer> {
             return new Declaration.Topic(0, spec, Map.of());
         });
         List<Declaration.Queue> queues = new ArrayList<>();
-StoredQueues.read(client.admin().queues()).forEach((name, queue) -> queues.add(new Declaration.Queue(0, name, QueueChanges.withoutDefaults(queue.settings()))));
-Identity caller = ExistingAccess.identify(client);
+        StoredQueues.read(client.admin().queues())
+                .forEach((name, queue) ->
+                        queues.add(new Declaration.Queue(0, name, QueueChanges.withoutDefaults(queue.settings()))));
+        Identity caller = ExistingAccess.identify(client);
         if (caller != null && caller.superUser()) {
             return withAccess(topics, queues, ExistingAccess.read(client.access(), caller));
         }
-        terminal.note("only topics" + (queues.isEmpty() ? "" : " and queues") + " are exported: " + ExistingAccess.obstacle(caller));
+        terminal.note("only topics" + (queues.isEmpty() ? "" : " and queues") + " are exported: "
+                + ExistingAccess.obstacle(caller));
         boolean complete = caller == null || caller.mode() != AccessMode.ENFORCE;
         if (!complete) {
             terminal.note("topics that you may not describe are missing, so the file has no end marker for --prune");
         }
-        return new Declaration(topics, queues, List.of(), List.of(), List.of(), sections(queues, Declaration.TOPICS), complete);
+        return new Declaration(
+                topics, queues, List.of(), List.of(), List.of(), sections(queues, Declaration.TOPICS), complete);
     }
 
-    private Declaration withAccess(List<Declaration.Topic> topics, List<Declaration.Queue> queues, ExistingAccess access) {
+    private Declaration withAccess(
+            List<Declaration.Topic> topics, List<Declaration.Queue> queues, ExistingAccess access) {
         if (access.users().stream().anyMatch(UserDescription::hasPassword)) {
             terminal.note("passwords are not exported; for another cluster, add passwordFile or passwordEnv");
         }
@@ -90,7 +95,9 @@ Identity caller = ExistingAccess.identify(client);
             }
         }
         return new Declaration(
-                topics, queues, access.users().stream()
+                topics,
+                queues,
+                access.users().stream()
                         .map(user -> new Declaration.User(0, user.name(), user.superUser(), user.disabled(), null))
                         .toList(),
                 acls,
@@ -101,10 +108,12 @@ Identity caller = ExistingAccess.identify(client);
                 true);
     }
 
-/** Omits an empty list of queues, which earlier releases could not read. */
-private static Set<String> sections(List<Declaration.Queue> queues, String... others) {
- Set<String> sections = new HashSet<>(List.of(others));
- if (!queues.isEmpty()) { sections.add(Declaration.QUEUES); }
- return sections;
-}
+    /** Omits an empty list of queues, which earlier releases could not read. */
+    private static Set<String> sections(List<Declaration.Queue> queues, String... others) {
+        Set<String> sections = new HashSet<>(List.of(others));
+        if (!queues.isEmpty()) {
+            sections.add(Declaration.QUEUES);
+        }
+        return sections;
+    }
 }

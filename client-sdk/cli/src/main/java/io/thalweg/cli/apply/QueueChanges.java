@@ -1,33 +1,35 @@
 package io.thalweg.cli.apply;
 
-import io.thalweg.cli.apply.file.Declaration;
-import java.util.TreeSet;
-import io.thalweg.client.api.ErrorReason;
-import io.thalweg.client.api.RejectedException;
-import io.thalweg.client.api.admin.Admin;
-import java.util.ArrayList;
-import java.util.Set;
-import java.util.List;
-import java.util.TreeMap;
-import io.thalweg.cli.apply.file.Problems;
-import io.thalweg.client.api.ThalwegException;
-import java.util.Optional;
-import io.thalweg.client.api.admin.queue.QueueAdmin;
-import io.thalweg.client.api.admin.queue.QueueDescription;
-import java.util.HashMap;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.thalweg.cli.copy.Workers;
-import io.thalweg.metadata.model.TopicConfig;
-import io.thalweg.client.api.admin.TopicDescription;
-import java.util.concurrent.CompletableFuture;
+import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareSetting;
 import io.thalweg.broker.share.ShareSettingCatalogue;
-import io.thalweg.broker.share.ShareException;
+import io.thalweg.cli.apply.file.Declaration;
+import io.thalweg.cli.apply.file.Problems;
+import io.thalweg.cli.copy.Workers;
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.RejectedException;
+import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.admin.Admin;
+import io.thalweg.client.api.admin.TopicDescription;
+import io.thalweg.client.api.admin.queue.QueueAdmin;
+import io.thalweg.client.api.admin.queue.QueueDescription;
+import io.thalweg.metadata.model.TopicConfig;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
 /** Plans the creation or alteration of a file's queues. Thread-safe. */
 record QueueChanges(Admin admin, Declaration file, boolean pruneSettings, Plan plan, Problems problems) {
     /** Listeners set these. Without them, jobs would be dropped, reordered or run early. */
-    private static final Set<String> NEVER_PRUNED = Set.of(ShareSettingCatalogue.DEAD_LETTER_TOPIC, ShareSettingCatalogue.ORDER, ShareSettingCatalogue.SCHEDULE);
+    private static final Set<String> NEVER_PRUNED = Set.of(
+            ShareSettingCatalogue.DEAD_LETTER_TOPIC, ShareSettingCatalogue.ORDER, ShareSettingCatalogue.SCHEDULE);
 
     /** Returns the settings that differ from those of a queue which the native API creates. */
     static Map<String, String> withoutDefaults(Map<String, String> settings) {
@@ -87,7 +89,8 @@ record QueueChanges(Admin admin, Declaration file, boolean pruneSettings, Plan p
     }
 
     private Set<String> resetSettings(Declaration.Queue queue, QueueDescription before) {
-        Set<String> unlisted = new TreeSet<>(withoutDefaults(before.storedSettings()).keySet());
+        Set<String> unlisted =
+                new TreeSet<>(withoutDefaults(before.storedSettings()).keySet());
         unlisted.removeAll(queue.config().keySet());
         Set<String> reset = new TreeSet<>();
         for (String key : unlisted) {
@@ -110,15 +113,25 @@ record QueueChanges(Admin admin, Declaration file, boolean pruneSettings, Plan p
         }
         TopicDescription existing = find(admin.describeTopic(name), ErrorReason.TOPIC_NOT_FOUND);
         Map<String, String> config = new HashMap<>(existing == null ? Map.of() : existing.config());
-        file.topics().stream().filter(topic -> topic.name().equals(name)).forEach(topic -> config.putAll(topic.spec().config()));
+        file.topics().stream()
+                .filter(topic -> topic.name().equals(name))
+                .forEach(topic -> config.putAll(topic.spec().config()));
         if (!Boolean.parseBoolean(config.get(QueueAdmin.ACCEPTS_DEAD_LETTERS))
                 || config.getOrDefault(TopicConfig.CLEANUP_POLICY, "").contains("compact")) {
-            problems.invalid(queue.line(), "topic '" + name + "' cannot receive dead letters; declare it with `" + QueueAdmin.ACCEPTS_DEAD_LETTERS + ": true` and without compaction");
+            problems.invalid(
+                    queue.line(),
+                    "topic '" + name + "' cannot receive dead letters; declare it with `"
+                            + QueueAdmin.ACCEPTS_DEAD_LETTERS + ": true` and without compaction");
         }
     }
 
-    private void add(Step step, Declaration.Queue queue, List<String> details, Map<String, String> set, Set<String> reset) {
-        plan.add(new Change.Request(step, queue.name(), String.join(", ", details), client -> client.admin().queues().alter(queue.name(), set, reset)));
+    private void add(
+            Step step, Declaration.Queue queue, List<String> details, Map<String, String> set, Set<String> reset) {
+        plan.add(new Change.Request(
+                step,
+                queue.name(),
+                String.join(", ", details),
+                client -> client.admin().queues().alter(queue.name(), set, reset)));
     }
 
     private static <T> @Nullable T find(CompletableFuture<T> response, ErrorReason missing) {

@@ -18,9 +18,9 @@ enum Step {
     UPDATE_QUOTA("update", "quota"),
     CREATE_TOPIC("create", "topic"),
     ALTER_TOPIC("update", "topic"),
-/** A queue changes after its new dead-letter topic is ready, and before its old one is deleted. */
-CREATE_QUEUE("create", "queue"),
-ALTER_QUEUE("update", "queue"),
+    /** A queue changes after its new dead-letter topic is ready, and before its old one is deleted. */
+    CREATE_QUEUE("create", "queue"),
+    ALTER_QUEUE("update", "queue"),
     /** Precedes the ACL changes that could expose the topic's records. */
     DELETE_TOPIC("delete", "topic"),
     ADD_ALLOW_ACL("create", "acl"),

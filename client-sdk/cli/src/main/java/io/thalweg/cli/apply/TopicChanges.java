@@ -151,8 +151,11 @@ final class TopicChanges {
             unlisted.remove(TopicConfig.MIN_INSYNC_REPLICAS);
         }
         if (unlisted.remove(TopicConfig.DEAD_LETTERS) && pruneSettings) {
-plan.warn(TopicConfig.DEAD_LETTERS + " of " + topic.name(), "not pruned, because queues need it; set it to false in the file to remove it"); }
-if (pruneSettings) {
+            plan.warn(
+                    TopicConfig.DEAD_LETTERS + " of " + topic.name(),
+                    "not pruned, because queues need it; set it to false in the file to remove it");
+        }
+        if (pruneSettings) {
             return unlisted;
         }
         unlisted.forEach(key -> plan.unlisted(key + " of " + topic.name(), Prune.SETTINGS));

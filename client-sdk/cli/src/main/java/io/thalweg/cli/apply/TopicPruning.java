@@ -1,12 +1,12 @@
 package io.thalweg.cli.apply;
 
-import io.thalweg.client.api.admin.queue.QueueAdmin;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.Position;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.PartitionDescription;
 import io.thalweg.client.api.admin.PartitionPositions;
 import io.thalweg.client.api.admin.TopicDescription;
+import io.thalweg.client.api.admin.queue.QueueAdmin;
 import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.listener.DeadLetter;
@@ -72,7 +72,8 @@ final class TopicPruning {
         if (INTERNAL.matcher(topic.name()).matches()) {
             return "it looks like an application's internal topic";
         }
-        if (DEAD_LETTERS.matcher(topic.name()).matches() || Boolean.parseBoolean(topic.config().get(QueueAdmin.ACCEPTS_DEAD_LETTERS))
+        if (DEAD_LETTERS.matcher(topic.name()).matches()
+                || Boolean.parseBoolean(topic.config().get(QueueAdmin.ACCEPTS_DEAD_LETTERS))
                 || topic.config().entrySet().containsAll(LISTENER_SETTINGS.entrySet())) {
             return DEAD_LETTER_TOPIC;
         }

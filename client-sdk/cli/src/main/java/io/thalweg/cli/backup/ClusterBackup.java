@@ -61,7 +61,7 @@ public final class ClusterBackup {
             noteOmissions(previous, shapes, withAccess);
         }
         var groups = source.groups(shapes);
-        var queues = source.queues(shapes, choice);
+        var queues = source.withStates(source.queues(shapes, choice), shapes, terminal::note);
         Map<LogName, Manifest.Log> logs = copy(shapes, id, full ? Map.of() : earlier);
         List<Manifest.Topic> topics = new ArrayList<>();
         for (TopicShape shape : shapes) {

@@ -11,6 +11,7 @@ import io.thalweg.client.api.access.AccessMode;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.ExportedAccess;
 import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.QueueState;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -106,6 +107,21 @@ final class ManifestJson {
                                         "topic", start.getKey().topic(),
                                         "partition", start.getKey().partition(),
                                         "offset", start.getValue()))
+                                .toList(),
+                "states",
+                new TreeMap<>(queue.states())
+                        .entrySet().stream()
+                                .map(state -> Json.object(
+                                        "topic",
+                                        state.getKey().topic(),
+                                        "partition",
+                                        state.getKey().partition(),
+                                        "start",
+                                        state.getValue().startOffset(),
+                                        "offset",
+                                        state.getValue().readPosition(),
+                                        "state",
+                                        state.getValue().encoded()))
                                 .toList());
     }
 
@@ -205,7 +221,17 @@ final class ManifestJson {
             startOffsets.put(
                     new TopicPartition(start.text("topic"), (int) start.number("partition")), start.number("offset"));
         }
-        return new QueueCopy(config(json), startOffsets);
+        Map<TopicPartition, QueueState> states = new HashMap<>();
+        // The backups of 0.3.0 have no such field.
+        if (json.at("states").value() != null) {
+            for (Node state : json.at("states").elements()) {
+                require(state.number("offset") >= 0 && state.number("start") >= 0, "a queue has a negative offset");
+                states.put(
+                        new TopicPartition(state.text("topic"), (int) state.number("partition")),
+                        new QueueState(state.number("start"), state.number("offset"), 0, state.text("state")));
+            }
+        }
+        return new QueueCopy(config(json), startOffsets, states);
     }
 
     private static Map<String, String> config(Node json) {

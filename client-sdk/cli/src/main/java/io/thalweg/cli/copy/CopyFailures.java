@@ -68,7 +68,16 @@ public final class CopyFailures {
                         + " or continue with --allow-shift");
     }
 
-    public static CommandFailure groupsInUse(List<String> groups) {
+    public static CommandFailure groupsRunning(List<String> groups) {
+        return new CommandFailure(
+                ExitCode.REFUSED,
+                "GROUP_NOT_EMPTY",
+                "nothing was restored, because these groups have members in the target, which would process finished records again: "
+                        + Words.printable(String.join(", ", groups)),
+                "stop their consumers and run the command again, or add --without-groups");
+    }
+
+    static CommandFailure groupsInUse(List<String> groups) {
         return new CommandFailure(
                 ExitCode.REFUSED,
                 "GROUP_NOT_EMPTY",

@@ -1,26 +1,31 @@
 package io.thalweg.cli.copy;
 
+import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.queue.QueueDescription;
+import io.thalweg.client.api.copy.QueueState;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * What a backup or a mirror keeps of a queue. Records above the start offset that were finished are delivered again in
- * the copy.
+ * What a backup or a mirror keeps of a queue.
  *
  * @param settings every setting, so that the copy does not depend on the defaults of the target
  * @param startOffsets the lowest unfinished offset of each partition that the queue has read
+ * @param states the complete progress in those partitions; missing if the source is below feature level 4
  */
-public record QueueCopy(Map<String, String> settings, Map<TopicPartition, Long> startOffsets) {
+public record QueueCopy(
+        Map<String, String> settings, Map<TopicPartition, Long> startOffsets, Map<TopicPartition, QueueState> states) {
+    /** From this feature level on, a cluster exports and imports states. */
+    static final int STATE_LEVEL = 4;
 
     static QueueCopy of(QueueDescription queue) {
         // A stored value can say more than its effective value: a delivery limit may be "auto".
         Map<String, String> settings = new HashMap<>(queue.settings());
         settings.putAll(queue.storedSettings());
-        return new QueueCopy(settings, queue.startOffsets());
+        return new QueueCopy(settings, queue.startOffsets(), Map.of());
     }
 
     /**
@@ -35,9 +40,17 @@ public record QueueCopy(Map<String, String> settings, Map<TopicPartition, Long> 
             Map<TopicPartition, Long> offsets = new HashMap<>(queue.startOffsets());
             offsets.keySet().removeIf(partition -> !chosen.test(partition.topic()));
             if (!offsets.isEmpty() || (withUnused && queue.startOffsets().isEmpty())) {
-                selected.put(name, new QueueCopy(queue.settings(), offsets));
+                Map<TopicPartition, QueueState> states = new HashMap<>(queue.states());
+                states.keySet().retainAll(offsets.keySet());
+                selected.put(name, new QueueCopy(queue.settings(), offsets, states));
             }
         });
         return selected;
+    }
+
+    /** Describes a copy that lacks the state of a partition. */
+    public static String startOnly(String queue, TopicPartition partition, String cause) {
+        return "queue " + Words.printable(queue) + " has only its start offsets in topic " + partition.topic()
+                + ", so later jobs that were finished run again, and delivery counts start over: " + cause;
     }
 }

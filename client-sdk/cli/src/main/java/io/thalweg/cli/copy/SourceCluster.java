@@ -2,6 +2,7 @@ package io.thalweg.cli.copy;
 
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
+import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
@@ -12,11 +13,14 @@ import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.Copying;
 import io.thalweg.client.api.copy.ExportedAccess;
 import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.QueueState;
 import io.thalweg.client.api.copy.StoredLogs;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -100,6 +104,54 @@ public final class SourceCluster {
                 StoredQueues.read(client.admin().queues()),
                 TopicShape.ids(topics)::containsKey,
                 choice.named().isEmpty());
+    }
+
+    /** Adds the complete progress of the queues. It must be read before the logs, like the offsets of groups. */
+    public Map<String, QueueCopy> withStates(
+            Map<String, QueueCopy> queues, Collection<TopicShape> topics, Consumer<String> notes) {
+        if (queues.isEmpty()) {
+            return queues;
+        }
+        if (Workers.await(client.admin().describeFeatures()).finalised() < QueueCopy.STATE_LEVEL) {
+            notes.accept(
+                    "the source is below feature level 4, so these queues are copied with their start offsets only, and repeat the later jobs that they have finished: "
+                            + Words.printable(String.join(", ", queues.keySet())));
+            return queues;
+        }
+        Map<String, UUID> ids = TopicShape.ids(topics);
+        Map<String, QueueCopy> complete = new ConcurrentHashMap<>();
+        Workers.each(
+                queues.entrySet(),
+                queue -> complete.put(queue.getKey(), export(queue.getKey(), queue.getValue(), ids, notes)));
+        return new TreeMap<>(complete);
+    }
+
+    private QueueCopy export(String name, QueueCopy queue, Map<String, UUID> ids, Consumer<String> notes) {
+        Map<TopicPartition, QueueState> states = new HashMap<>();
+        for (TopicPartition partition : queue.startOffsets().keySet()) {
+            try {
+                states.put(
+                        partition,
+                        logs().exportQueue(
+                                        name,
+                                        new LogName(partition, Objects.requireNonNull(ids.get(partition.topic())))));
+            } catch (ThalwegException e) {
+                CopyReport.rethrowOutage(e);
+                notes.accept(QueueCopy.startOnly(name, partition, String.valueOf(e.getMessage())));
+            }
+        }
+        states.values().removeIf(state -> state.readPosition() < 0);
+        return new QueueCopy(queue.settings(), queue.startOffsets(), states);
+    }
+
+    /** As {@link TargetGroups.History#isNoNewer}. */
+    public boolean isNoNewer(LogName log, long offset, long epoch) {
+        try {
+            return logs().read(log, offset, -1).stream().limit(1).anyMatch(batch -> batch.leaderEpoch() <= epoch);
+        } catch (ThalwegException e) {
+            CopyReport.rethrowOutage(e);
+            return false;
+        }
     }
 
     /**

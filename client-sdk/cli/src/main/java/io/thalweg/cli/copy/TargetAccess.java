@@ -3,12 +3,12 @@ package io.thalweg.cli.copy;
 import io.thalweg.cli.acl.RuleView;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
-import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.access.AccessMode;
 import io.thalweg.client.api.access.Identity;
 import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.copy.ExportedAccess;
+import java.util.function.Consumer;
 
 /** Brings users, tokens, rules and quotas into the target. */
 public final class TargetAccess {
@@ -46,13 +46,13 @@ public final class TargetAccess {
         }
     }
 
-    public static void copy(ThalwegClient target, ExportedAccess access, Terminal terminal) {
+    public static void copy(ThalwegClient target, ExportedAccess access, Consumer<String> notes) {
         for (String user : target.copying().importAccess(access)) {
-            terminal.note("user " + user
+            notes.accept("user " + user
                     + " already exists in the target: its ACLs are copied, but it keeps its password and tokens");
         }
         for (AccessRule rule : target.copying().skippedRules(access)) {
-            terminal.note("not copied: " + RuleView.withoutEffect(rule));
+            notes.accept("not copied: " + RuleView.withoutEffect(rule));
         }
     }
 }

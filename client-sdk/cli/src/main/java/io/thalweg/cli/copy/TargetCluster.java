@@ -3,6 +3,7 @@ package io.thalweg.cli.copy;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.RejectedException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.admin.NewTopic;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +52,7 @@ public final class TargetCluster {
     private final Copying copying;
     private final TargetOptions options;
     private final Job job;
+    private final Consumer<String> notes;
     private final Level2Settings level2Settings;
 
     /** By the partition of the source. */
@@ -65,6 +68,7 @@ public final class TargetCluster {
         this.copying = client.copying();
         this.options = options;
         this.job = job;
+        this.notes = notes;
         this.level2Settings = new Level2Settings(notes);
     }
 
@@ -95,7 +99,17 @@ public final class TargetCluster {
                 .forEach(topic -> existing.put(topic.name(), topic));
         Map<TopicPartition, CommittedOffset> checkpoints =
                 existing.isEmpty() ? Map.of() : copying.positions(job.group(), TopicShape.ids(existing.values()));
-        Workers.each(sources, source -> requireRoom(source, existing.get(nameOf(source)), checkpoints));
+        Map<String, RuntimeException> obstacles = new ConcurrentSkipListMap<>();
+        Workers.each(sources, source -> {
+            try {
+                requireRoom(source, existing.get(nameOf(source)), checkpoints);
+            } catch (CommandFailure | RejectedException e) {
+                obstacles.put(source.name(), e);
+            }
+        });
+        obstacles.forEach(
+                (topic, cause) -> notes.accept("topic " + topic + " prevents the copy: " + cause.getMessage()));
+        obstacles.values().stream().findFirst().ifPresent(Workers::rethrow);
         return new Present(existing, checkpoints);
     }
 

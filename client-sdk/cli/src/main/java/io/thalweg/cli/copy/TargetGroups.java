@@ -1,19 +1,17 @@
 package io.thalweg.cli.copy;
 
 import io.thalweg.cli.terminal.Words;
-import io.thalweg.client.api.ErrorReason;
-import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.Copying;
 import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.OffsetRun;
+import io.thalweg.client.api.copy.StoredBatch;
+import io.thalweg.client.api.listener.FinishedOffsets;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 
 /** Puts groups of the target where they stand in the source, but takes none back that has read on in the target. */
 public final class TargetGroups {
@@ -24,7 +22,16 @@ public final class TargetGroups {
     private record Key(String group, LogName log) {}
 
     /** @param done where the copy ended then, if the position was ahead of it */
-    private record Placed(CommittedOffset source, long done, long target) {}
+    private record Placed(CommittedOffset source, long done, CommittedOffset target) {}
+
+    /** The leader epochs of the source. A recovery may have given the offsets of finished records to newer ones. */
+    public interface History {
+        /** For a source whose epochs are unknown. */
+        History UNKNOWN = (partition, offset, epoch) -> false;
+
+        /** Returns true only if no record up to the offset has a newer leader epoch than this one. */
+        boolean isNoNewer(TopicPartition partition, long offset, long epoch);
+    }
 
     /** The positions of one kind of group in the target. */
     interface Positions {
@@ -55,37 +62,25 @@ public final class TargetGroups {
 
     private final Positions target;
     private final Map<TopicPartition, TargetLog> logs;
-    private final Consumer<String> notes;
-    private final Set<String> ahead = ConcurrentHashMap.newKeySet();
+    private final History history;
+    private final CopyReport report;
     private final Map<Key, Placed> placed = new ConcurrentHashMap<>();
 
     /** @param logs by the partition of the source */
-    public TargetGroups(Copying target, Map<TopicPartition, TargetLog> logs, Consumer<String> notes) {
-        this(new OfConsumerGroups(target), logs, notes);
+    public TargetGroups(Copying target, Map<TopicPartition, TargetLog> logs, History history, CopyReport report) {
+        this(new OfConsumerGroups(target), logs, history, report);
     }
 
-    TargetGroups(Positions target, Map<TopicPartition, TargetLog> logs, Consumer<String> notes) {
+    TargetGroups(Positions target, Map<TopicPartition, TargetLog> logs, History history, CopyReport report) {
         this.target = target;
         this.logs = logs;
-        this.notes = notes;
+        this.history = history;
+        this.report = report;
     }
 
-    /** Returns the groups that stay behind because they have members in the target. */
-    public List<String> place(Map<String, Map<TopicPartition, CommittedOffset>> groups) {
+    public void place(Map<String, Map<TopicPartition, CommittedOffset>> groups) {
         placed.keySet().removeIf(key -> !groups.containsKey(key.group()));
-        ahead.retainAll(groups.keySet());
-        Set<String> inUse = ConcurrentHashMap.newKeySet();
-        Workers.each(groups.entrySet(), group -> {
-            try {
-                place(group.getKey(), group.getValue());
-            } catch (ThalwegException e) {
-                if (e.reason() != ErrorReason.GROUP_NOT_EMPTY) {
-                    throw e;
-                }
-                inUse.add(group.getKey());
-            }
-        });
-        return inUse.stream().sorted().toList();
+        report.tryEach(target.kind(), groups, this::place);
     }
 
     private void place(String group, Map<TopicPartition, CommittedOffset> positions) {
@@ -101,22 +96,73 @@ public final class TargetGroups {
         changed.forEach((key, next) -> {
             CommittedOffset now = present.get(key.log().partition());
             Placed before = placed.get(key);
-            if (now == null || now.offset() < next.target() || before != null && before.target() == now.offset()) {
-                // Leader epochs of the source mean nothing here.
-                wanted.put(key.log().partition(), new CommittedOffset(next.target(), -1, metadataOf(next.source())));
-            } else if (now.offset() > next.target() && next.done() == Long.MAX_VALUE && ahead.add(group)) {
-                notes.accept(target.kind() + " " + Words.printable(group)
-                        + " is ahead in the target and is not rewound; use `thalweg " + target.kind()
-                        + " reset` to move it");
+            if (now == null || (before != null && before.target().equals(now))) {
+                wanted.put(key.log().partition(), next.target());
+                return;
+            }
+            CommittedOffset merged = merge(now, next.target());
+            if (!merged.equals(now)) {
+                wanted.put(key.log().partition(), merged);
+            }
+            if (now.offset() > next.target().offset() && next.done() == Long.MAX_VALUE) {
+                report.note(ahead(target.kind(), group));
             }
         });
         target.set(group, wanted, ids);
         placed.putAll(changed);
     }
 
-    /** In the copy, other records may get the offsets that a listener has finished: it would skip them. */
-    private static String metadataOf(CommittedOffset position) {
-        return position.metadata().startsWith(FINISHED_OFFSETS) ? "" : position.metadata();
+    static String ahead(String kind, String group) {
+        return kind + " " + Words.printable(group) + " is ahead in the target and is not rewound; use `thalweg " + kind
+                + " reset` to move it";
+    }
+
+    /** Returns the higher position, with the records that a listener has finished in either cluster. */
+    private static CommittedOffset merge(CommittedOffset present, CommittedOffset copied) {
+        CommittedOffset higher = present.offset() < copied.offset() ? copied : present;
+        if (!higher.metadata().isEmpty() && !higher.metadata().startsWith(FINISHED_OFFSETS)) {
+            return higher;
+        }
+        FinishedOffsets all = FinishedOffsets.of(present);
+        FinishedOffsets added = FinishedOffsets.of(copied);
+        added.ranges().forEach((start, end) -> all.add(start, end, added.leaderEpoch()));
+        return all.commitAt(higher.offset(), higher.leaderEpoch());
+    }
+
+    /** Leader epochs of the source mean nothing here. Ranges end with the copy, because other records may follow it. */
+    private CommittedOffset translate(String group, TopicPartition partition, CommittedOffset position, TargetLog log) {
+        long end = Math.min(endOf(position), log.checkpoint().recordsEnd());
+        long offset = log.translate(position.offset());
+        if (!position.metadata().startsWith(FINISHED_OFFSETS)) {
+            return new CommittedOffset(offset, -1, position.metadata());
+        }
+        if (end <= position.offset()) {
+            return CommittedOffset.of(offset);
+        }
+        FinishedOffsets finished = FinishedOffsets.of(position);
+        if (!history.isNoNewer(partition, end - 1, finished.leaderEpoch())) {
+            report.note("group " + Words.printable(group) + " repeats the records of " + partition
+                    + " that it finished out of order, because their leader epoch cannot be confirmed");
+            return CommittedOffset.of(offset);
+        }
+        long epoch = log.readKept(log.translate(end - 1)).stream()
+                .mapToLong(StoredBatch::leaderEpoch)
+                .max()
+                .orElse(-1);
+        FinishedOffsets copied = FinishedOffsets.none();
+        for (OffsetRun run : log.runs(position.offset(), end)) {
+            long limit = Math.min(end, run.end());
+            finished.ranges()
+                    .forEach((from, to) -> copied.add(
+                            Math.max(from, run.start()) + run.shift(), Math.min(to, limit) + run.shift(), epoch));
+        }
+        return copied.commitAt(offset, -1);
+    }
+
+    /** The offset after the last finished record. */
+    private static long endOf(CommittedOffset position) {
+        Map.Entry<Long, Long> last = FinishedOffsets.of(position).ranges().lastEntry();
+        return last == null ? position.offset() : last.getValue();
     }
 
     private Map<Key, Placed> changed(String group, Map<TopicPartition, CommittedOffset> positions) {
@@ -128,10 +174,10 @@ public final class TargetGroups {
             }
             var key = new Key(group, log.name());
             Checkpoint reached = log.checkpoint();
-            long done = position.offset() <= reached.done() ? Long.MAX_VALUE : reached.targetEnd();
+            long done = endOf(position) <= reached.done() ? Long.MAX_VALUE : reached.targetEnd();
             Placed before = placed.get(key);
             if (before == null || !before.source().equals(position) || before.done() != done) {
-                changed.put(key, new Placed(position, done, log.translate(position.offset())));
+                changed.put(key, new Placed(position, done, translate(group, partition, position, log)));
             }
         });
         return changed;

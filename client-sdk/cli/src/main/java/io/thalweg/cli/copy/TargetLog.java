@@ -4,6 +4,7 @@ import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.OffsetRun;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
 import java.time.Duration;
@@ -53,6 +54,10 @@ public final class TargetLog {
 
     public LogName name() {
         return name;
+    }
+
+    public UUID sourceTopicId() {
+        return sourceTopicId;
     }
 
     public Checkpoint checkpoint() {
@@ -260,6 +265,35 @@ public final class TargetLog {
         if (fruitless > 0) {
             logs.awaitCommit(name, state.targetEnd(), FIRST_WAIT.multipliedBy(fruitless));
         }
+    }
+
+    /** Returns where the copied records of this range of the source are. The runs may extend beyond the range. */
+    public List<OffsetRun> runs(long from, long to) {
+        Checkpoint now = state;
+        List<OffsetRun> runs = new ArrayList<>();
+        if (now.shiftedFrom() > 0) {
+            runs.add(new OffsetRun(0, now.shiftedFrom(), 0));
+        }
+        long reached = now.shiftedFrom();
+        long at = Math.max(from, reached);
+        while (at < now.targetEnd() && reached < to) {
+            List<StoredBatch> batches = readKept(at);
+            for (StoredBatch batch : batches) {
+                if (!batch.control() && batch.sourceOffset() >= reached) {
+                    long shift = batch.offset() - batch.sourceOffset();
+                    boolean continues =
+                            !runs.isEmpty() && runs.get(runs.size() - 1).shift() == shift;
+                    long start = continues ? runs.remove(runs.size() - 1).start() : batch.sourceOffset();
+                    reached = batch.sourceOffset() + batch.count();
+                    runs.add(new OffsetRun(start, reached, shift));
+                }
+                at = batch.nextOffset();
+            }
+            if (batches.isEmpty()) {
+                at = Math.max(at, logStart());
+            }
+        }
+        return runs;
     }
 
     /** Where a reader goes on in this log who stands there in the source; it misses no record. */

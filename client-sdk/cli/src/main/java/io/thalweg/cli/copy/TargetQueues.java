@@ -1,6 +1,7 @@
 package io.thalweg.cli.copy;
 
 import io.thalweg.cli.terminal.Words;
+import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
@@ -15,23 +16,26 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the queues of a source in the target, and moves them as {@link TargetGroups} moves consumer groups. */
+/** Gives the target the queues of a source, with their settings and progress. */
 public final class TargetQueues {
+    private static final int QUEUE_LEVEL = 3;
     private static final String DELIVERY_LIMIT = "share.delivery.count.limit";
 
+    private final ThalwegClient client;
     private final Admin admin;
     private final Map<TopicPartition, TargetLog> logs;
     private final boolean overwrite;
-    private final Consumer<String> notes;
+    private final CopyReport report;
+    /** For a target at feature level 3, which accepts only start offsets. */
     private final TargetGroups offsets;
 
     /** The settings that each queue was last given. */
     private final Map<String, Wanted> configured = new ConcurrentHashMap<>();
 
-    private boolean reportedUnsupported;
+    private final Map<String, QueueProgress> progress = new ConcurrentHashMap<>();
+    private int featureLevel;
 
     /** @param copiedDeadLetterTopic the name of the dead-letter topic's copy; null if it is not copied */
     private record Wanted(
@@ -41,45 +45,79 @@ public final class TargetQueues {
      * @param logs by the partition of the source
      * @param overwrite whether a queue that exists in the target gets the source's settings
      */
-    public TargetQueues(Admin admin, Map<TopicPartition, TargetLog> logs, boolean overwrite, Consumer<String> notes) {
-        this.admin = admin;
+    public TargetQueues(
+            ThalwegClient client, Map<TopicPartition, TargetLog> logs, boolean overwrite, CopyReport report) {
+        this.client = client;
+        this.admin = client.admin();
         this.logs = logs;
         this.overwrite = overwrite;
-        this.notes = notes;
-        this.offsets = new TargetGroups(new OfQueues(admin.queues()), logs, notes);
+        this.report = report;
+        this.offsets = new TargetGroups(new OfQueues(admin.queues()), logs, TargetGroups.History.UNKNOWN, report);
     }
 
-    /** Returns the queues that stay behind because they are in use in the target. */
-    public List<String> place(Map<String, QueueCopy> queues) {
-        configured.keySet().retainAll(queues.keySet());
-        if (configured.isEmpty() && !queues.isEmpty() && !isSupported(queues.keySet())) {
-            return List.of();
+    /** Whether the target imports complete states, and supports {@link #hold}. */
+    public boolean acceptsStates() {
+        if (featureLevel < QueueCopy.STATE_LEVEL) {
+            featureLevel = Workers.await(admin.describeFeatures()).finalised();
         }
-        Set<String> inUse = ConcurrentHashMap.newKeySet();
-        Map<String, Map<TopicPartition, CommittedOffset>> positions = new ConcurrentHashMap<>();
-        Workers.each(queues.entrySet(), queue -> {
-            try {
-                configure(queue.getKey(), queue.getValue().settings());
-                positions.put(queue.getKey(), asPositions(queue.getValue().startOffsets()));
-            } catch (ThalwegException e) {
-                if (e.reason() != ErrorReason.GROUP_NOT_EMPTY) {
-                    throw e;
+        return featureLevel >= QueueCopy.STATE_LEVEL;
+    }
+
+    /** Returns those of these queues that have members in the target. */
+    public List<String> withMembers(Set<String> names) {
+        return StoredQueues.names(admin.queues()).orElse(List.of()).stream()
+                .filter(names::contains)
+                .filter(name -> !Workers.await(admin.queues().describeStored(name))
+                        .members()
+                        .isEmpty())
+                .toList();
+    }
+
+    /** Keeps running workers away from the logs that are still empty, until {@link #place} has marked finished jobs. */
+    public void hold(Map<String, QueueCopy> queues) {
+        report.tryEach("queue", queues, (name, queue) -> {
+            configure(name, queue.settings());
+            for (TopicPartition partition : queue.startOffsets().keySet()) {
+                TargetLog log = logs.get(partition);
+                if (log != null && client.copying().ends(log.name()).logEnd() == 0) {
+                    client.copying().holdQueue(name, log.name());
                 }
-                inUse.add(queue.getKey());
             }
         });
-        inUse.addAll(offsets.place(positions));
-        return inUse.stream().sorted().toList();
     }
 
-    private boolean isSupported(Set<String> names) {
-        boolean supported = StoredQueues.names(admin.queues()).isPresent();
-        if (!supported && !reportedUnsupported) {
-            reportedUnsupported = true;
-            notes.accept("these queues are not copied, because the target is below feature level 3: "
-                    + Words.printable(String.join(", ", names)));
+    public void place(Map<String, QueueCopy> queues) {
+        configured.keySet().retainAll(queues.keySet());
+        progress.keySet().retainAll(queues.keySet());
+        if (queues.isEmpty()) {
+            return;
         }
-        return supported;
+        if (acceptsStates()) {
+            report.tryEach("queue", queues, (name, queue) -> {
+                configure(name, queue.settings());
+                progress.computeIfAbsent(name, unused -> new QueueProgress(client, name, report))
+                        .place(queue, logs);
+            });
+        } else if (featureLevel == QUEUE_LEVEL) {
+            placeStartOffsets(queues);
+        } else {
+            report.note("these queues are not copied, because the target is below feature level 3: "
+                    + Words.printable(String.join(", ", queues.keySet())) + "; their workers cannot run there");
+        }
+    }
+
+    private void placeStartOffsets(Map<String, QueueCopy> queues) {
+        Map<String, Map<TopicPartition, CommittedOffset>> positions = new ConcurrentHashMap<>();
+        report.tryEach("queue", queues, (name, queue) -> {
+            configure(name, queue.settings());
+            positions.put(name, asPositions(queue.startOffsets()));
+            queue.states().forEach((partition, state) -> {
+                if (state.readPosition() > queue.startOffsets().getOrDefault(partition, 0L)) {
+                    report.note(QueueCopy.startOnly(name, partition, "the target is below feature level 4"));
+                }
+            });
+        });
+        offsets.place(positions);
     }
 
     private void configure(String name, Map<String, String> source) {
@@ -93,44 +131,71 @@ public final class TargetQueues {
         Map<String, String> settings = new HashMap<>(source);
         if (copy != null) {
             settings.put(QueueAdmin.DEAD_LETTER_TOPIC, copy.name().partition().topic());
-        } else if (!deadLetterTopic.isEmpty() && !acceptsDeadLetters(deadLetterTopic)) {
+        }
+        try {
+            createOrUpdate(name, settings);
+        } catch (ThalwegException e) {
+            if (deadLetterTopic.isEmpty() || !isRejection(e)) {
+                throw e;
+            }
             // With a limit and without the topic, the queue would drop records.
             settings.put(QueueAdmin.DEAD_LETTER_TOPIC, "");
             settings.put(DELIVERY_LIMIT, "auto");
-            notes.accept("queue " + Words.printable(name) + " is copied without a dead-letter topic and a delivery"
-                    + " limit, because the target has no dead-letter topic " + Words.printable(deadLetterTopic)
-                    + "; set one with `thalweg queue alter --dead-letter-topic`");
-        }
-        if (!Workers.await(admin.queues().create(name, settings))) {
-            update(name, settings);
+            createOrUpdate(name, settings);
+            report.note("queue " + Words.printable(name)
+                    + " is copied without a dead-letter topic and a delivery limit, so it retries failing jobs until you run `thalweg queue alter --dead-letter-topic`: "
+                    + e.getMessage());
         }
         configured.put(name, wanted);
     }
 
-    private void update(String name, Map<String, String> settings) {
+    private static boolean isRejection(ThalwegException failure) {
+        return failure.reason() == ErrorReason.INVALID_CONFIG || failure.reason() == ErrorReason.FORBIDDEN;
+    }
+
+    private void createOrUpdate(String name, Map<String, String> settings) {
+        if (Workers.await(admin.queues().create(name, settings))) {
+            return;
+        }
         QueueCopy present = QueueCopy.of(Workers.await(admin.queues().describeStored(name)));
         Map<String, String> changed = new TreeMap<>(settings);
         changed.entrySet().removeAll(present.settings().entrySet());
         if (changed.isEmpty()) {
             return;
         }
-        if (overwrite) {
-            Workers.await(admin.queues().alter(name, changed, Set.of()));
-        } else {
-            notes.accept("queue " + Words.printable(name) + " exists in the target and keeps its values of "
-                    + Words.printable(String.join(", ", changed.keySet())));
+        String kept = "queue " + Words.printable(name) + " exists in the target and keeps its values of "
+                + Words.printable(String.join(", ", changed.keySet()));
+        if (!overwrite) {
+            report.note(kept);
+            return;
+        }
+        try {
+            alter(name, changed, present);
+        } catch (ThalwegException e) {
+            if (!isRejection(e)
+                    || !changed.getOrDefault(QueueAdmin.DEAD_LETTER_TOPIC, "").isEmpty()) {
+                throw e;
+            }
+            report.fail(kept, e);
         }
     }
 
-    private boolean acceptsDeadLetters(String topic) {
+    private void alter(String name, Map<String, String> changed, QueueCopy present) {
         try {
-            return Boolean.parseBoolean(
-                    Workers.await(admin.describeTopic(topic)).config().get(QueueAdmin.ACCEPTS_DEAD_LETTERS));
+            Workers.await(admin.queues().alter(name, changed, Set.of()));
         } catch (ThalwegException e) {
-            if (e.reason() != ErrorReason.TOPIC_NOT_FOUND && e.reason() != ErrorReason.FORBIDDEN) {
+            Map<TopicPartition, Long> starts = new HashMap<>(present.startOffsets());
+            starts.keySet().retainAll(logs.keySet());
+            if (e.reason() != ErrorReason.GROUP_NOT_EMPTY || starts.isEmpty()) {
                 throw e;
             }
-            return false;
+            // The unfinished records of an earlier import prevent a change of order. The next import replaces them.
+            Workers.await(admin.queues().applyReset(new OffsetPlan(name, Map.of(), starts), false));
+            progress.remove(name);
+            report.note(
+                    "queue " + Words.printable(name)
+                            + " has another order in the source, so it repeats the jobs above its start offsets that were finished only in the target");
+            Workers.await(admin.queues().alter(name, changed, Set.of()));
         }
     }
 

@@ -2,7 +2,7 @@ package io.thalweg.cli.mirror;
 
 import static java.util.Objects.requireNonNull;
 
-import io.thalweg.cli.copy.CopyFailures;
+import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.QueueCopy;
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TargetCluster;
@@ -14,7 +14,6 @@ import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.terminal.Amount;
 import io.thalweg.cli.terminal.Progress;
 import io.thalweg.cli.terminal.Terminal;
-import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
@@ -26,6 +25,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -48,6 +48,11 @@ final class Mirror {
      */
     private static final int THOROUGH_EVERY = 15;
 
+    /** Queue states are copied in every round up to this total size, and otherwise in the thorough rounds. */
+    private static final int MAX_CHEAP_STATE_BYTES = 256 << 10;
+    /** What the calls for one partition count as. */
+    private static final int STATE_OVERHEAD_BYTES = 2 << 10;
+
     private static final int THREADS = 8;
     private static final long SHORTEST_REST_MILLIS = 20;
     private static final long LONGEST_REST_MILLIS = 1_000;
@@ -64,7 +69,8 @@ final class Mirror {
     private final AtomicLong records = new AtomicLong();
     private final BlockingQueue<Throwable> firstFailure = new ArrayBlockingQueue<>(1);
     private final AtomicReference<String> trouble = new AtomicReference<>();
-    private List<String> groupsInUse = List.of();
+    private final CopyReport report;
+    private boolean statesAreCheap = true;
 
     /** @param readers null to leave out groups and queues */
     Mirror(
@@ -73,7 +79,9 @@ final class Mirror {
             @Nullable Readers readers,
             TopicChoice choice,
             MirroredLog.Rules rules,
+            CopyReport report,
             Terminal terminal) {
+        this.report = report;
         this.source = source;
         this.target = target;
         this.readers = readers;
@@ -100,15 +108,20 @@ final class Mirror {
         List<MirroredLog> logs = adopt(source.topics(choice));
         // With the start time of new copies, in case this run is interrupted.
         target.saveCheckpoints();
-        Positions positions = positions();
+        Positions positions = positions(true);
+        Set<UUID> failed = ConcurrentHashMap.newKeySet();
         try (Progress progress = terminal.progress("mirror", -1)) {
-            Workers.each(logs, log -> log.copyToEnd(count -> progress.to(records.addAndGet(count))));
+            Workers.each(logs, log -> {
+                Runnable copy = () -> log.copyToEnd(count -> progress.to(records.addAndGet(count)));
+                if (!report.tryTopic(log.name().partition().topic(), copy)) {
+                    failed.add(log.name().topicId());
+                }
+            });
         }
         target.saveCheckpoints();
-        List<String> inUse = place(positions);
-        if (!inUse.isEmpty()) {
-            throw CopyFailures.groupsInUse(inUse);
-        }
+        failed.forEach(id -> target.forget(requireNonNull(topics.get(id))));
+        place(positions);
+        report.requireComplete();
         return new Outcome(topics.size(), records.get(), positions.size());
     }
 
@@ -126,7 +139,7 @@ final class Mirror {
                     patiently(target::saveCheckpoints);
                 }
                 patiently(() -> adopt(changedTopics(thorough)).forEach(log -> schedule(pool, log, 0)));
-                patiently(this::followGroups);
+                patiently(() -> place(positions(thorough || statesAreCheap)));
                 report(thorough);
             }
         } finally {
@@ -192,29 +205,28 @@ final class Mirror {
                 .toList();
     }
 
-    private Positions positions() {
-        return readers == null
-                ? new Positions(Map.of(), Map.of())
-                : new Positions(source.groups(topics.values()), source.queues(topics.values(), choice));
+    private Positions positions(boolean withStates) {
+        if (readers == null) {
+            return new Positions(Map.of(), Map.of());
+        }
+        Map<String, QueueCopy> queues = source.queues(topics.values(), choice);
+        if (withStates) {
+            queues = source.withStates(queues, topics.values(), report::note);
+            long bytes = queues.values().stream()
+                    .flatMap(queue -> queue.states().values().stream())
+                    .mapToLong(state ->
+                            STATE_OVERHEAD_BYTES + (long) state.encoded().length())
+                    .sum();
+            statesAreCheap = bytes <= MAX_CHEAP_STATE_BYTES && target.shifted() == 0;
+        }
+        return new Positions(source.groups(topics.values()), queues);
     }
 
-    private List<String> place(Positions positions) {
-        List<String> inUse = new ArrayList<>();
+    private void place(Positions positions) {
         if (readers != null) {
-            inUse.addAll(readers.groups().place(positions.groups()));
-            inUse.addAll(readers.queues().place(positions.queues()));
+            readers.groups().place(positions.groups());
+            readers.queues().place(positions.queues());
         }
-        return inUse;
-    }
-
-    private void followGroups() {
-        List<String> inUse = place(positions());
-        for (String group : inUse) {
-            if (!groupsInUse.contains(group)) {
-                terminal.note("group " + Words.printable(group) + " has members in the target and is skipped");
-            }
-        }
-        groupsInUse = inUse;
     }
 
     private void schedule(ScheduledExecutorService pool, MirroredLog log, long restMillis) {

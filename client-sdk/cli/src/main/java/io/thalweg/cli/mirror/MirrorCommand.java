@@ -2,6 +2,7 @@ package io.thalweg.cli.mirror;
 
 import io.thalweg.cli.connection.Connection;
 import io.thalweg.cli.connection.Invocation;
+import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TargetAccess;
 import io.thalweg.cli.copy.TargetCluster;
@@ -21,9 +22,12 @@ import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.ThalwegClientBuilder;
 import io.thalweg.client.api.copy.ExportedAccess;
+import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.security.Profile;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -105,22 +109,23 @@ public final class MirrorCommand implements Callable<Integer> {
         if (kafka.isSource() == (from != null)) {
             throw new IllegalArgumentException("specify the source with either --from or --from-kafka");
         }
-        if (from == null) {
-            mirrorKafka();
-        } else {
-            kafka.requireUnused();
-            mirrorThalweg(from);
+        try (var report = new CopyReport(terminal::note, !untilEnd)) {
+            if (from == null) {
+                mirrorKafka(report);
+            } else {
+                kafka.requireUnused();
+                mirrorThalweg(from, report);
+            }
         }
         return 0;
     }
 
-    private void mirrorKafka() throws InterruptedException {
-        var rules =
-                new KafkaMirror.Rules(topics, options, new LossReport(skipLost, terminal::note), kafka.compression());
+    private void mirrorKafka(CopyReport report) throws InterruptedException {
+        var rules = new KafkaMirror.Rules(topics, options, new LossReport(skipLost, report::note), kafka.compression());
         try (KafkaCluster source = kafka.connect(timeout);
                 ThalwegClient writer = connect(to);
-                var mirror = new KafkaMirror(source, writer, rules, terminal)) {
-            var access = new KafkaAccess(source, writer, terminal::note);
+                var mirror = new KafkaMirror(source, writer, rules, report, terminal)) {
+            var access = new KafkaAccess(source, writer, report::note);
             if (withAccess) {
                 access.copy(WITHOUT_ACCESS);
             } else {
@@ -128,33 +133,37 @@ public final class MirrorCommand implements Callable<Integer> {
             }
             if (untilEnd) {
                 KafkaMirror.Outcome outcome = mirror.copyToEnd();
-                print(new Mirror.Outcome(outcome.topics(), outcome.records(), outcome.groups()), 0);
+                print(new Mirror.Outcome(outcome.topics(), outcome.records(), outcome.groups()), 0, report);
             } else {
                 mirror.follow(output.json());
             }
         }
     }
 
-    private void mirrorThalweg(String cluster) throws InterruptedException {
+    private void mirrorThalweg(String cluster, CopyReport report) throws InterruptedException {
         try (ThalwegClient reader = connect(cluster);
                 ThalwegClient writer = connect(to)) {
             var source = new SourceCluster(reader);
             if (withAccess) {
                 ExportedAccess access = source.access(WITHOUT_ACCESS);
                 TargetAccess.check(writer, access, WITHOUT_ACCESS);
-                TargetAccess.copy(writer, access, terminal);
+                TargetAccess.copy(writer, access, report::note);
             }
-            var target = new TargetCluster(writer, options, new TargetCluster.Job("mirror", "", true), terminal::note);
+            var target = new TargetCluster(writer, options, new TargetCluster.Job("mirror", "", true), report::note);
+            TargetGroups.History history = (partition, offset, epoch) -> {
+                UUID id = Objects.requireNonNull(target.logs().get(partition)).sourceTopicId();
+                return source.isNoNewer(new LogName(partition, id), offset, epoch);
+            };
             Mirror.Readers readers = options.withGroups()
                     ? new Mirror.Readers(
-                            new TargetGroups(writer.copying(), target.logs(), terminal::note),
-                            new TargetQueues(writer.admin(), target.logs(), true, terminal::note))
+                            new TargetGroups(writer.copying(), target.logs(), history, report),
+                            new TargetQueues(writer, target.logs(), true, report))
                     : null;
             var rules = new MirroredLog.Rules(
-                    new LossReport(skipLost, terminal::note), !noCompaction, System::currentTimeMillis, terminal::note);
-            var mirror = new Mirror(source, target, readers, topics, rules, terminal);
+                    new LossReport(skipLost, report::note), !noCompaction, System::currentTimeMillis, terminal::note);
+            var mirror = new Mirror(source, target, readers, topics, rules, report, terminal);
             if (untilEnd) {
-                print(mirror.copyToEnd(), target.shifted());
+                print(mirror.copyToEnd(), target.shifted(), report);
             } else {
                 mirror.follow();
             }
@@ -177,7 +186,7 @@ public final class MirrorCommand implements Callable<Integer> {
         return builder.connect();
     }
 
-    private void print(Mirror.Outcome outcome, long shifted) {
+    private void print(Mirror.Outcome outcome, long shifted, CopyReport report) {
         output.print(
                 terminal,
                 () -> Json.object(
@@ -188,7 +197,9 @@ public final class MirrorCommand implements Callable<Integer> {
                         "groups",
                         outcome.groups(),
                         "shiftedPartitions",
-                        shifted),
+                        shifted,
+                        "notCopied",
+                        report.entries()),
                 () -> Table.of("TOPICS", "NEW RECORDS", "GROUPS", "SHIFTED PARTITIONS")
                         .row(outcome.topics(), outcome.records(), outcome.groups(), shifted)
                         .text());

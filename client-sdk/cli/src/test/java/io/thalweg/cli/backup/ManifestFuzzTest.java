@@ -8,6 +8,7 @@ import io.thalweg.cli.copy.QueueCopy;
 import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.ExportedAccess;
+import io.thalweg.client.api.copy.QueueState;
 import io.thalweg.fuzzing.FuzzRules;
 import java.time.Instant;
 import java.util.Arrays;
@@ -31,7 +32,10 @@ final class ManifestFuzzTest implements FuzzRules {
                 Map.of("grüppe", Map.of(log.name().partition(), new CommittedOffset(5, -1, "a\nb"))),
                 Map.of(
                         "mail",
-                        new QueueCopy(Map.of("order", "key"), Map.of(log.name().partition(), 4L))),
+                        new QueueCopy(
+                                Map.of("order", "key"),
+                                Map.of(log.name().partition(), 4L),
+                                Map.of(log.name().partition(), new QueueState(4, 5, 0, "AQAFBQA=")))),
                 ExportedAccess.NONE));
     }
 

@@ -10,6 +10,7 @@ import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.copy.OffsetRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +97,14 @@ final class MirroredLogTest {
         NavigableMap<Long, String> copies = target.records();
         assertThat(List.copyOf(copies.values())).as("seed %s", seed).isEqualTo(List.copyOf(originals.values()));
         assertThat(losses).isEmpty();
+        long from = end / 3;
+        List<OffsetRun> runs = last.copy().runs(from, end);
+        originals
+                .tailMap(from)
+                .forEach((offset, record) -> assertThat(runs.stream()
+                                .filter(run -> run.start() <= offset && offset < run.end())
+                                .map(run -> copies.getOrDefault(offset + run.shift(), "")))
+                        .containsExactly(record));
         for (long position = 0; position <= end; position++) {
             assertThat(copies.tailMap(last.copy().translate(position)).size())
                     .as("seed %s, unread at %s", seed, position)

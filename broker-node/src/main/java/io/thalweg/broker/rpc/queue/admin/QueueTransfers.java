@@ -30,7 +30,8 @@ record QueueTransfers(ImageView view, FreshImages images, ShareGroups groups, Qu
                 .thenApply(state -> ExportQueueStateResponse.newBuilder()
                         .setState(ByteString.copyFrom(state.encode()))
                         .setReadPosition(state.readPosition())
-                        .setStartOffset(state.startOffset()).setEpoch(state.epoch())
+                        .setStartOffset(state.startOffset())
+                        .setEpoch(state.epoch())
                         .build()));
     }
 

@@ -15,14 +15,15 @@ import org.jspecify.annotations.Nullable;
  * @param terminated whether the file ends with YAML's end marker, and therefore was not truncated
  */
 public record Declaration(
-        List<Topic> topics, List<Queue> queues,
+        List<Topic> topics,
+        List<Queue> queues,
         List<User> users,
         List<Acl> acls,
         List<UserQuota> quotas,
         Set<String> sections,
         boolean terminated) {
     public static final String TOPICS = "topics";
-public static final String QUEUES = "queues";
+    public static final String QUEUES = "queues";
     public static final String USERS = "users";
     public static final String ACLS = "acls";
     public static final String QUOTAS = "quotas";
@@ -63,9 +64,9 @@ public static final String QUEUES = "queues";
     }
 
     /** A queue, with the canonical values of its settings. */
-public record Queue(int line, String name, Map<String, String> config) {}
+    public record Queue(int line, String name, Map<String, String> config) {}
 
-/** One ACL. An entry of the file has one for each operation. */
+    /** One ACL. An entry of the file has one for each operation. */
     public record Acl(int line, AccessRule rule) {}
 
     /** A user's quota. */

@@ -1,9 +1,7 @@
 package io.thalweg.cli.apply.file;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Locale;
-import io.thalweg.broker.share.ShareSettingCatalogue;
 import io.thalweg.broker.share.ShareException;
+import io.thalweg.broker.share.ShareSettingCatalogue;
 import io.thalweg.cli.acl.RuleView;
 import io.thalweg.cli.quota.Limits;
 import io.thalweg.client.api.access.Quota;
@@ -16,11 +14,13 @@ import io.thalweg.metadata.model.TopicNames;
 import io.thalweg.metadata.model.access.UserNames;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -35,15 +35,15 @@ public final class DeclarationReader {
             List.of(Declaration.TOPICS, Declaration.QUEUES, Declaration.USERS, Declaration.ACLS, Declaration.QUOTAS);
     private static final List<String> TOPIC_KEYS = List.of("name", "partitions", "replicas", "config");
     private static final List<String> QUEUE_KEYS = List.of("name", "config");
-private static final int MAX_GROUP_BYTES = 249;
-private static final List<String> USER_KEYS =
+    private static final int MAX_GROUP_BYTES = 249;
+    private static final List<String> USER_KEYS =
             List.of("name", "super", "disabled", PasswordReader.FILE, PasswordReader.VARIABLE);
     private static final List<String> QUOTA_KEYS = List.of("user", "produce", "consume", "connections");
 
     private final Problems problems;
     private final PasswordReader passwords;
     private final List<Declaration.Topic> topics = new ArrayList<>();
-private final List<Declaration.Queue> queues = new ArrayList<>();
+    private final List<Declaration.Queue> queues = new ArrayList<>();
     private final List<Declaration.User> users = new ArrayList<>();
     private final List<Declaration.Acl> acls = new ArrayList<>();
     private final List<Declaration.UserQuota> quotas = new ArrayList<>();
@@ -69,7 +69,8 @@ private final List<Declaration.Queue> queues = new ArrayList<>();
 
     private Declaration read(YamlText text) {
         Fields root = Fields.of(text.document(), SECTIONS, problems);
-        section(root, Declaration.TOPICS, TOPIC_KEYS, this::topic); section(root, Declaration.QUEUES, QUEUE_KEYS, this::queue);
+        section(root, Declaration.TOPICS, TOPIC_KEYS, this::topic);
+        section(root, Declaration.QUEUES, QUEUE_KEYS, this::queue);
         section(root, Declaration.USERS, USER_KEYS, this::user);
         section(root, Declaration.ACLS, AclReader.KEYS, this::acl);
         section(root, Declaration.QUOTAS, QUOTA_KEYS, this::quota);
@@ -123,40 +124,40 @@ private final List<Declaration.Queue> queues = new ArrayList<>();
     }
 
     /** Returns a spelling of the value that brokers of every release accept. */
-private static String portable(String key, String value) {
- return switch (key) {
-  case TopicConfig.CLEANUP_POLICY, TopicConfig.DURABILITY -> value.toLowerCase(Locale.ROOT);
-  // Kafka's users write the largest long for "unlimited".
-  case TopicConfig.RETENTION_MS, TopicConfig.RETENTION_BYTES -> value.matches("[1-9]\\d{18}") ? "-1" : value;
-  default -> value;
- };
-}
+    private static String portable(String key, String value) {
+        return switch (key) {
+            case TopicConfig.CLEANUP_POLICY, TopicConfig.DURABILITY -> value.toLowerCase(Locale.ROOT);
+            // Kafka's users write the largest long for "unlimited".
+            case TopicConfig.RETENTION_MS, TopicConfig.RETENTION_BYTES -> value.matches("[1-9]\\d{18}") ? "-1" : value;
+            default -> value;
+        };
+    }
 
-private void queue(Fields entry) {
- Map<String, String> config = new HashMap<>();
- Node node = entry.node("config");
- if (node != null) {
-  Fields settings = Fields.of(node, List.of(), problems);
-  for (String key : settings.keys()) {
-   String value = settings.text(key);
-   try {
-    config.putAll(ShareSettingCatalogue.normalize(value == null ? Map.of() : Map.of(key, value)));
-   } catch (ShareException e) {
-    settings.invalid(key, String.valueOf(e.getMessage()));
-   }
-  }
- }
- String name = entry.required("name");
- if (name != null) {
-  if (!name.matches("\\P{Cc}+") || name.getBytes(StandardCharsets.UTF_8).length > MAX_GROUP_BYTES) {
-   entry.invalid("name", "a queue name has 1 to " + MAX_GROUP_BYTES + " bytes and no control characters");
-  }
-  requireUnique("queue '" + name + "'", entry);
-  queues.add(new Declaration.Queue(entry.line(), name, config));
- }
-}
+    private void queue(Fields entry) {
+        Map<String, String> config = new HashMap<>();
+        Node node = entry.node("config");
+        if (node != null) {
+            Fields settings = Fields.of(node, List.of(), problems);
+            for (String key : settings.keys()) {
+                String value = settings.text(key);
+                try {
+                    config.putAll(ShareSettingCatalogue.normalize(value == null ? Map.of() : Map.of(key, value)));
+                } catch (ShareException e) {
+                    settings.invalid(key, String.valueOf(e.getMessage()));
+                }
+            }
+        }
+        String name = entry.required("name");
+        if (name != null) {
+            if (!name.matches("\\P{Cc}+") || name.getBytes(StandardCharsets.UTF_8).length > MAX_GROUP_BYTES) {
+                entry.invalid("name", "a queue name has 1 to " + MAX_GROUP_BYTES + " bytes and no control characters");
+            }
+            requireUnique("queue '" + name + "'", entry);
+            queues.add(new Declaration.Queue(entry.line(), name, config));
+        }
+    }
 
-private void checkSettings(Declaration.Topic topic) {
+    private void checkSettings(Declaration.Topic topic) {
         topic.spec().config().forEach((key, value) -> {
             if (TopicConfig.parse(Map.of(key, value)) instanceof TopicConfigParse.Invalid invalid) {
                 problems.invalid(topic.lineOf(key), invalid.problem().message());

@@ -47,8 +47,10 @@ public final class DeclarationWriter {
         tree.put(
                 Declaration.TOPICS,
                 declaration.topics().stream().map(DeclarationWriter::topic).toList());
-        tree.put(Declaration.QUEUES, declaration.queues().stream().map(DeclarationWriter::queue).toList());
-tree.put(
+        tree.put(
+                Declaration.QUEUES,
+                declaration.queues().stream().map(DeclarationWriter::queue).toList());
+        tree.put(
                 Declaration.USERS,
                 declaration.users().stream().map(DeclarationWriter::user).toList());
         tree.put(Declaration.ACLS, acls(declaration.acls()));
@@ -84,19 +86,21 @@ tree.put(
     }
 
     private static Map<String, Object> queue(Declaration.Queue queue) {
- Map<String, Object> entry = new LinkedHashMap<>();
- entry.put("name", queue.name());
- putConfig(entry, queue.config());
- return entry;
-}
+        Map<String, Object> entry = new LinkedHashMap<>();
+        entry.put("name", queue.name());
+        putConfig(entry, queue.config());
+        return entry;
+    }
 
-private static void putConfig(Map<String, Object> entry, Map<String, String> settings) {
- Map<String, Object> config = new TreeMap<>();
- settings.forEach((key, value) -> config.put(key, setting(key, value)));
- if (!config.isEmpty()) { entry.put("config", config); }
-}
+    private static void putConfig(Map<String, Object> entry, Map<String, String> settings) {
+        Map<String, Object> config = new TreeMap<>();
+        settings.forEach((key, value) -> config.put(key, setting(key, value)));
+        if (!config.isEmpty()) {
+            entry.put("config", config);
+        }
+    }
 
-/** Returns a setting's value with the largest unit that represents it exactly. */
+    /** Returns a setting's value with the largest unit that represents it exactly. */
     public static Object setting(String key, String value) {
         if (!value.matches("0|-?[1-9]\\d{0,14}")) {
             return value;

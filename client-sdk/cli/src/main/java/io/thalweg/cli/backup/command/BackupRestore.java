@@ -5,12 +5,10 @@ import io.thalweg.cli.backup.Manifest;
 import io.thalweg.cli.backup.Omissions;
 import io.thalweg.cli.backup.Restore;
 import io.thalweg.cli.backup.store.StoreOptions;
-import io.thalweg.cli.copy.CopyFailures;
+import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.TargetAccess;
 import io.thalweg.cli.copy.TargetCluster;
-import io.thalweg.cli.copy.TargetGroups;
 import io.thalweg.cli.copy.TargetOptions;
-import io.thalweg.cli.copy.TargetQueues;
 import io.thalweg.cli.copy.TopicChoice;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
@@ -22,12 +20,9 @@ import io.thalweg.cli.terminal.Progress;
 import io.thalweg.cli.terminal.Table;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.cli.terminal.Words;
-import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.copy.ExportedAccess;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -90,35 +85,28 @@ final class BackupRestore implements Callable<Integer> {
         ExportedAccess access = withoutAccess || !topics.named().isEmpty() || !prefix.isEmpty() ? null : whole.access();
         requireContent(whole, manifest, access);
         warnOfRetention(manifest);
-        try (var client = cluster.connect("restore")) {
+        try (var client = cluster.connect("restore");
+                var report = new CopyReport(terminal::note, false)) {
             if (access != null) {
                 TargetAccess.check(client, access, "add --without-access");
             }
-            var target = new TargetCluster(client, options, job(manifest), terminal::note);
+            var target = new TargetCluster(client, options, job(manifest), report::note);
+            boolean complete;
             try (Progress progress = terminal.progress("restore", manifest.bytes())) {
-                new Restore(backups, client.copying(), target, progress::to).run(manifest);
-            }
-            if (options.withGroups()) {
-                placeGroups(client, target, manifest);
+                complete =
+                        new Restore(backups, client, target, report, progress::to).run(manifest, options.withGroups());
             }
             // Last, so that applications get in only when all is there.
-            if (access != null) {
-                TargetAccess.copy(client, access, terminal);
+            if (access != null && complete) {
+                TargetAccess.copy(client, access, report::note);
+            } else if (access != null) {
+                report.note("users, ACLs and quotas are not restored until all selected topics are complete");
             }
+            report.requireComplete();
             target.dropCheckpoints();
-            print(manifest, access != null, target.shifted());
+            print(manifest, access != null, target.shifted(), report);
         }
         return 0;
-    }
-
-    private void placeGroups(ThalwegClient client, TargetCluster target, Manifest manifest) {
-        var groups = new TargetGroups(client.copying(), target.logs(), terminal::note);
-        var queues = new TargetQueues(client.admin(), target.logs(), false, terminal::note);
-        List<String> inUse = new ArrayList<>(groups.place(manifest.groups()));
-        inUse.addAll(queues.place(manifest.queues()));
-        if (!inUse.isEmpty()) {
-            throw CopyFailures.groupsInUse(inUse);
-        }
     }
 
     /** Restoring no topic must not look like a success, unless the backup consists of users and ACLs only. */
@@ -155,7 +143,7 @@ final class BackupRestore implements Callable<Integer> {
         }
     }
 
-    private void print(Manifest manifest, boolean access, long shifted) {
+    private void print(Manifest manifest, boolean access, long shifted, CopyReport report) {
         int count = manifest.topics().size();
         int groups = options.withGroups() ? manifest.groupCount() : 0;
         output.print(
@@ -172,7 +160,9 @@ final class BackupRestore implements Callable<Integer> {
                         "bytes",
                         manifest.bytes(),
                         "shiftedPartitions",
-                        shifted),
+                        shifted,
+                        "notCopied",
+                        report.entries()),
                 () -> Table.of("RESTORED", "TOPICS", "GROUPS", "ACCESS", "SIZE", "SHIFTED PARTITIONS")
                         .row(
                                 manifest.id(),

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TopicShape;
+import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
@@ -25,13 +26,16 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -59,8 +63,14 @@ public final class KafkaCluster implements AutoCloseable {
      */
     record Bounds(long start, long stableEnd, long end) {}
 
-    /** @param shareGroups their names; they have no committed offsets */
-    record Groups(Map<String, Map<TopicPartition, CommittedOffset>> positions, List<String> shareGroups) {}
+    /**
+     * @param shareGroups their names; they have no committed offsets
+     * @param forbidden the consumer groups that the user may list, but not describe
+     */
+    record Groups(
+            Map<String, Map<TopicPartition, CommittedOffset>> positions,
+            List<String> shareGroups,
+            List<String> forbidden) {}
 
     private final KafkaProperties properties;
     private final Admin admin;
@@ -73,7 +83,7 @@ public final class KafkaCluster implements AutoCloseable {
     static KafkaCluster connect(KafkaProperties properties) {
         Admin admin;
         try {
-            admin = Admin.create(properties.forAdmin());
+            admin = properties.logIn(() -> Admin.create(properties.forAdmin()));
         } catch (KafkaException e) {
             throw KafkaFailures.invalidSettings(e);
         }
@@ -220,18 +230,47 @@ public final class KafkaCluster implements AutoCloseable {
             }
         }
         Map<String, Map<TopicPartition, CommittedOffset>> positions = new TreeMap<>();
+        List<String> forbidden = new ArrayList<>();
         if (!wanted.isEmpty()) {
             var responses =
                     admin.listConsumerGroupOffsets(wanted, new ListConsumerGroupOffsetsOptions().requireStable(stable));
             for (String group : wanted.keySet()) {
-                awaitUnless(
-                                GroupIdNotFoundException.class,
-                                "read the offsets of group " + group,
-                                responses.partitionsToOffsetAndMetadata(group))
-                        .ifPresent(offsets -> positions.put(group, positions(offsets)));
+                try {
+                    awaitUnless(
+                                    GroupIdNotFoundException.class,
+                                    "read the offsets of group " + group,
+                                    responses.partitionsToOffsetAndMetadata(group))
+                            .ifPresent(offsets -> positions.put(group, positions(offsets)));
+                } catch (CommandFailure e) {
+                    if (!e.reason().equals("FORBIDDEN")) {
+                        throw e;
+                    }
+                    forbidden.add(group);
+                }
             }
         }
-        return new Groups(positions, shareGroups);
+        return new Groups(positions, shareGroups, forbidden);
+    }
+
+    /** The progress of a share group. A value is empty if Kafka has stored no start offset for the partition. */
+    Map<TopicPartition, Optional<SharePartitionOffsetInfo>> shareOffsets(String group) {
+        Map<TopicPartition, Optional<SharePartitionOffsetInfo>> found = new HashMap<>();
+        var response = admin.listShareGroupOffsets(Map.of(group, new ListShareGroupOffsetsSpec()));
+        await("read the offsets of share group " + group, response.partitionsToOffsetInfo(group))
+                .forEach((partition, info) -> found.put(
+                        KafkaReader.ownPartition(partition),
+                        Optional.ofNullable(info).filter(known -> known.startOffset() >= 0)));
+        return found;
+    }
+
+    Collection<ConfigEntry> groupSettings(String group) {
+        var resource = new ConfigResource(ConfigResource.Type.GROUP, group);
+        return await(
+                        "read the settings of group " + group,
+                        requireNonNull(admin.describeConfigs(List.of(resource))
+                                .values()
+                                .get(resource)))
+                .entries();
     }
 
     /** Kafka's leader epochs mean nothing in the target. */

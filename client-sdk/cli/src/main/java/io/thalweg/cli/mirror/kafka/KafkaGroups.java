@@ -27,8 +27,10 @@ final class KafkaGroups {
     /** Returns the offsets in these partitions, by group. */
     Map<String, Map<TopicPartition, CommittedOffset>> select(KafkaCluster.Groups groups, Set<TopicPartition> copied) {
         Set<String> remarks = new HashSet<>();
-        for (String group : groups.shareGroups()) {
-            remarks.add("share group " + Words.printable(group) + " is not copied: Thalweg has no share groups");
+        for (String group : groups.forbidden()) {
+            remarks.add(
+                    "group " + Words.printable(group)
+                            + " is not copied, because the mirror's Kafka user may not describe it; in a copied topic, it would start at its auto.offset.reset");
         }
         Map<String, Map<TopicPartition, CommittedOffset>> selected = new TreeMap<>();
         groups.positions().forEach((group, all) -> {

@@ -2,11 +2,13 @@ package io.thalweg.cli.mirror.kafka;
 
 import static java.util.Objects.requireNonNull;
 
-import io.thalweg.cli.copy.CopyFailures;
+import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.Losses;
+import io.thalweg.cli.copy.QueueCopy;
 import io.thalweg.cli.copy.TargetCluster;
 import io.thalweg.cli.copy.TargetGroups;
 import io.thalweg.cli.copy.TargetOptions;
+import io.thalweg.cli.copy.TargetQueues;
 import io.thalweg.cli.copy.TopicChoice;
 import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.mirror.kafka.KafkaCluster.Bounds;
@@ -25,7 +27,6 @@ import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.producer.Compression;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -62,30 +63,38 @@ public final class KafkaMirror implements AutoCloseable {
     private final TrimFollower trims;
     private final KafkaGroups kafkaGroups;
     private final @Nullable TargetGroups groups;
+    private final TargetQueues queues;
+    private final KafkaQueues kafkaQueues;
+    private final CopyReport report;
     private final AtomicReference<@Nullable RetriableException> trouble = new AtomicReference<>();
-    private List<String> groupsInUse = List.of();
 
     /** Fails if the target cannot keep Kafka's offsets. */
-    public KafkaMirror(KafkaCluster source, ThalwegClient writer, Rules rules, Terminal terminal) {
+    public KafkaMirror(KafkaCluster source, ThalwegClient writer, Rules rules, CopyReport report, Terminal terminal) {
+        this.report = report;
         this.source = source;
         this.terminal = terminal;
-        target = new TargetCluster(writer, rules.target(), new TargetCluster.Job("mirror", "", false), terminal::note);
+        target = new TargetCluster(writer, rules.target(), new TargetCluster.Job("mirror", "", false), report::note);
         target.requireFeatureLevel(FEATURE_LEVEL, "to keep Kafka's offsets");
         var logRules = new KafkaLog.Rules(
                 rules.losses(), Words.of(rules.compression()), source::countRecords, System::currentTimeMillis);
-        var settings = new TargetSettings(writer.admin(), rules.target(), terminal::note);
+        var settings = new TargetSettings(writer.admin(), rules.target(), report::note);
         topics = new MirroredTopics(source, target, settings, rules.topics(), logRules, terminal::note);
         trims = new TrimFollower(writer.admin(), rules.target());
-        kafkaGroups = new KafkaGroups(terminal::note);
-        groups = rules.target().withGroups() ? new TargetGroups(writer.copying(), target.logs(), terminal::note) : null;
-        pump = new KafkaPump(source, topics, trouble::set);
+        kafkaGroups = new KafkaGroups(report::note);
+        kafkaQueues = new KafkaQueues(source, rules.topics().named().isEmpty(), report);
+        queues = new TargetQueues(writer, target.logs(), true, report);
+        groups = rules.target().withGroups()
+                ? new TargetGroups(writer.copying(), target.logs(), TargetGroups.History.UNKNOWN, report)
+                : null;
+        pump = new KafkaPump(source, topics, report, trouble::set);
     }
 
     /** Copies all records and group offsets that Kafka had committed before this call. */
     public Outcome copyToEnd() throws InterruptedException {
         topics.start();
         // Before the ends, so that no group is ahead of the copy.
-        Map<String, Map<TopicPartition, CommittedOffset>> positions = positions();
+        Readers readers = readers(true);
+        Map<String, Map<TopicPartition, CommittedOffset>> positions = readers.groups();
         if (!positions.isEmpty()) {
             kafkaGroups.reportPending(positions, source.groups(true));
         }
@@ -94,12 +103,13 @@ public final class KafkaMirror implements AutoCloseable {
         topics.refresh(false);
         trims.follow(topics, kafka);
         target.saveCheckpoints();
-        List<String> inUse = groups == null ? List.of() : groups.place(positions);
-        if (!inUse.isEmpty()) {
-            throw CopyFailures.groupsInUse(inUse);
-        }
+        place(readers);
         reportDifferences(positions, kafka);
-        return new Outcome(topics.topics().size(), pump.records(), positions.size());
+        report.requireComplete();
+        return new Outcome(
+                topics.topics().size(),
+                pump.records(),
+                positions.size() + readers.queues().size());
     }
 
     /** Returns the latest bounds. Fails if the copy does not advance within the timeout. */
@@ -160,7 +170,7 @@ public final class KafkaMirror implements AutoCloseable {
             Map<String, Map<TopicPartition, CommittedOffset>> positions, Map<TopicPartition, Bounds> kafka) {
         positions.forEach((group, offsets) -> {
             if (MirrorStatus.isAhead(offsets, topics.logs())) {
-                terminal.note("group " + Words.printable(group)
+                report.note("group " + Words.printable(group)
                         + " has committed an offset beyond the end of a partition, and is set to the end");
             }
         });
@@ -168,7 +178,7 @@ public final class KafkaMirror implements AutoCloseable {
             Bounds bounds = kafka.get(log.name().partition());
             long start = log.target().logStart();
             if (bounds != null && start > bounds.start()) {
-                terminal.note("the target has deleted offsets " + bounds.start() + " to " + (start - 1) + " of "
+                report.note("the target has deleted offsets " + bounds.start() + " to " + (start - 1) + " of "
                         + log.name() + ", which Kafka still has; to keep them, delete the topic in the target and"
                         + " copy it again with a higher retention in --config");
             }
@@ -241,25 +251,30 @@ public final class KafkaMirror implements AutoCloseable {
         return MirrorStatus.of(pump.records(), topics.logs(), kafka, positions);
     }
 
-    private Map<String, Map<TopicPartition, CommittedOffset>> positions() {
+    private record Readers(Map<String, Map<TopicPartition, CommittedOffset>> groups, Map<String, QueueCopy> queues) {}
+
+    private Readers readers(boolean last) {
         if (groups == null) {
-            return Map.of();
+            return new Readers(Map.of(), Map.of());
         }
         KafkaCluster.Groups all = source.groups(false);
+        Map<String, QueueCopy> shared =
+                kafkaQueues.read(all.shareGroups(), topics.logs().keySet(), last);
         topics.confirm(Set.copyOf(topics.logs().keySet()));
-        return kafkaGroups.select(all, topics.logs().keySet());
+        return new Readers(kafkaGroups.select(all, topics.logs().keySet()), shared);
+    }
+
+    private void place(Readers readers) {
+        if (groups != null) {
+            groups.place(readers.groups());
+            queues.place(readers.queues());
+        }
     }
 
     private Map<String, Map<TopicPartition, CommittedOffset>> followGroups() {
-        Map<String, Map<TopicPartition, CommittedOffset>> positions = positions();
-        List<String> inUse = groups == null ? List.of() : groups.place(positions);
-        for (String group : inUse) {
-            if (!groupsInUse.contains(group)) {
-                terminal.note("group " + Words.printable(group) + " has members in the target and is skipped");
-            }
-        }
-        groupsInUse = inUse;
-        return positions;
+        Readers readers = readers(false);
+        place(readers);
+        return readers.groups();
     }
 
     private void patiently(Runnable work) {

@@ -2,6 +2,9 @@ package io.thalweg.cli.mirror.kafka;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.thalweg.cli.terminal.CommandFailure;
+import io.thalweg.cli.terminal.ExitCode;
+import io.thalweg.stream.deadline.BoundedCall;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -12,8 +15,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.common.config.SaslConfigs;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +29,6 @@ final class KafkaProperties {
     private static final Duration DEFAULT_CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration DEFAULT_REQUEST_TIMEOUT = Duration.ofSeconds(30);
 
-    /** A poll decompresses this many records, whatever their size, and a command has a small heap. */
     private static final int DEFAULT_POLL_RECORDS = 100;
 
     private static final int DEFAULT_FETCH_BYTES = 8 << 20;
@@ -60,6 +64,9 @@ final class KafkaProperties {
                 CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG,
                 Math.min(millis(requestTimeout), millis(DEFAULT_REQUEST_TIMEOUT)));
         common.put(CommonClientConfigs.ENABLE_METRICS_PUSH_CONFIG, false);
+        // Kafka's requests to an OAuth token endpoint have no timeouts by default.
+        common.putIfAbsent(SaslConfigs.SASL_LOGIN_CONNECT_TIMEOUT_MS, millis(connectTimeout));
+        common.putIfAbsent(SaslConfigs.SASL_LOGIN_READ_TIMEOUT_MS, millis(requestTimeout));
     }
 
     static KafkaProperties of(String bootstrap, @Nullable Path file, @Nullable Duration timeout) {
@@ -73,7 +80,20 @@ final class KafkaProperties {
                 throw new IllegalArgumentException("--kafka-config: cannot read " + file + ": " + e.getMessage(), e);
             }
         }
+        allowOauth(given, "url");
+        allowOauth(given, "file");
         return new KafkaProperties(bootstrap, given, timeout);
+    }
+
+    /** Kafka's allow lists protect servers from the settings of their users. This file is the user's own. */
+    private static void allowOauth(Properties given, String kind) {
+        String values = given.stringPropertyNames().stream()
+                .filter(name -> name.startsWith("sasl.oauthbearer.") && name.endsWith("." + kind))
+                .map(name -> given.getProperty(name).strip())
+                .collect(Collectors.joining(","));
+        if (!values.isEmpty()) {
+            System.getProperties().putIfAbsent("org.apache.kafka.sasl.oauthbearer.allowed." + kind + "s", values);
+        }
     }
 
     private static int millis(Duration duration) {
@@ -90,6 +110,19 @@ final class KafkaProperties {
 
     Duration requestTimeout() {
         return requestTimeout;
+    }
+
+    /** Creates a client. Its constructor logs in, which may call a token endpoint or a Kerberos server. */
+    <T> T logIn(BoundedCall.Exchange<T> constructor) {
+        try {
+            return new BoundedCall(connectTimeout.plus(requestTimeout)).run(constructor, () -> {});
+        } catch (IOException e) {
+            throw new CommandFailure(
+                    ExitCode.UNREACHABLE,
+                    "TIMED_OUT",
+                    "cannot log in to Kafka: " + e.getMessage(),
+                    "check the identity provider in --kafka-config, or raise --timeout");
+        }
     }
 
     Map<String, Object> forAdmin() {

@@ -2,6 +2,7 @@ package io.thalweg.cli.mirror.kafka;
 
 import static java.util.Objects.requireNonNull;
 
+import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.mirror.kafka.KafkaCluster.Bounds;
 import io.thalweg.client.api.RetriableException;
@@ -26,13 +27,15 @@ final class KafkaPump implements AutoCloseable {
     private final MirroredTopics topics;
     private final Consumer<RetriableException> trouble;
     private final KafkaReader reader;
+    private final CopyReport report;
     private final AtomicLong records = new AtomicLong();
 
     /** The logs that the reader was started for. A topic that is adopted again has new ones. */
     private final Map<TopicPartition, KafkaLog> running = new HashMap<>();
 
     /** @param trouble is called from any thread */
-    KafkaPump(KafkaCluster source, MirroredTopics topics, Consumer<RetriableException> trouble) {
+    KafkaPump(KafkaCluster source, MirroredTopics topics, CopyReport report, Consumer<RetriableException> trouble) {
+        this.report = report;
         this.source = source;
         this.topics = topics;
         this.trouble = trouble;
@@ -112,7 +115,11 @@ final class KafkaPump implements AutoCloseable {
         Set<TopicPartition> failed = ConcurrentHashMap.newKeySet();
         Workers.each(partitions.stream().map(this::log).toList(), log -> {
             try {
-                work.accept(log);
+                String topic = log.name().partition().topic();
+                if (!report.tryTopic(topic, () -> work.accept(log))) {
+                    failed.add(log.name().partition());
+                    topics.abandon(topic);
+                }
             } catch (RetriableException e) {
                 failed.add(log.name().partition());
                 trouble.accept(e);

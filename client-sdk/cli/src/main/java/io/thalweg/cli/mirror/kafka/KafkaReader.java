@@ -16,7 +16,6 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Reads the committed records of many partitions with one Kafka consumer. For one thread. */
 final class KafkaReader implements AutoCloseable {
@@ -44,16 +43,19 @@ final class KafkaReader implements AutoCloseable {
     record Read(Map<TopicPartition, Chunk> chunks, Map<TopicPartition, Long> outOfRange) {}
 
     private final Consumer<byte[], byte[]> consumer;
+    private final List<PollBudget> budgets;
     private final Set<TopicPartition> started = new HashSet<>();
 
-    KafkaReader(Consumer<byte[], byte[]> consumer) {
+    KafkaReader(Consumer<byte[], byte[]> consumer, PollBudget... budgets) {
+        this.budgets = List.of(budgets);
         this.consumer = consumer;
     }
 
     static KafkaReader open(KafkaProperties properties) {
         try {
-            return new KafkaReader(new KafkaConsumer<>(
-                    properties.forConsumer(), new ByteArrayDeserializer(), new ByteArrayDeserializer()));
+            var keys = new PollBudget();
+            var values = new PollBudget();
+            return new KafkaReader(new KafkaConsumer<>(properties.forConsumer(), keys, values), keys, values);
         } catch (KafkaException e) {
             throw KafkaFailures.invalidSettings(e);
         }
@@ -98,6 +100,7 @@ final class KafkaReader implements AutoCloseable {
         try {
             long bytes = 0;
             for (Duration wait = POLL_WAIT; !isIdle() && bytes < MAX_READ_BYTES; wait = Duration.ZERO) {
+                budgets.forEach(PollBudget::reset);
                 ConsumerRecords<byte[], byte[]> polled = consumer.poll(wait);
                 if (polled.nextOffsets().isEmpty()) {
                     break;

@@ -72,6 +72,9 @@ record KafkaSettings(Map<String, String> required, Map<String, String> optional,
             adjusted.put(
                     MAX_MESSAGE_BYTES + "=" + value,
                     "is lowered to " + (limit >> 20) + " MiB, Thalweg's limit" + (compacted ? " with compaction" : ""));
+        } else if (value != null && Long.parseLong(value) < 1) {
+            required.put(MAX_MESSAGE_BYTES, "1");
+            adjusted.put(MAX_MESSAGE_BYTES + "=" + value, "is raised to 1, which also rejects every new record");
         }
     }
 

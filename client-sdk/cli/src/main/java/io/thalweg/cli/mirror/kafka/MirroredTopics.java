@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** Keeps the target's topics like Kafka's, and has a {@link KafkaLog} for each of their partitions. For one thread. */
@@ -27,6 +28,7 @@ final class MirroredTopics {
     private final Consumer<String> notes;
     private final Map<String, TopicShape> topics = new HashMap<>();
     private final Map<TopicPartition, KafkaLog> logs = new HashMap<>();
+    private final Set<String> abandoned = ConcurrentHashMap.newKeySet();
 
     MirroredTopics(
             KafkaCluster source,
@@ -59,8 +61,10 @@ final class MirroredTopics {
 
     /** @param withSettings whether to read the settings of unchanged topics too */
     void refresh(boolean withSettings) {
-        Map<String, TopicShape> outlines =
-                source.outlines(source.topicNames().stream().filter(choice::has).toList());
+        abandoned.forEach(this::forget);
+        Map<String, TopicShape> outlines = source.outlines(source.topicNames().stream()
+                .filter(name -> choice.has(name) && !abandoned.contains(name))
+                .toList());
         forgetReplaced(Set.copyOf(topics.keySet()), outlines);
         List<String> due = outlines.values().stream()
                 .filter(outline -> {
@@ -105,6 +109,7 @@ final class MirroredTopics {
      * copied only if they still have their ids afterwards. This drops the logs of those that do not.
      */
     void confirm(Collection<TopicPartition> partitions) {
+        abandoned.forEach(this::forget);
         Set<String> names = new HashSet<>();
         partitions.forEach(partition -> names.add(partition.topic()));
         if (!names.isEmpty()) {
@@ -117,11 +122,22 @@ final class MirroredTopics {
             TopicShape known = topics.get(name);
             TopicShape current = outlines.get(name);
             if (known != null && (current == null || !current.id().equals(known.id()))) {
-                topics.remove(name);
-                known.logs().forEach(log -> logs.remove(log.partition()));
-                target.forget(known);
+                forget(name);
                 notes.accept("topic " + name + " was deleted in Kafka; its copy is kept");
             }
+        }
+    }
+
+    /** Makes the next {@link #confirm} or {@link #refresh} drop a topic for the rest of the run. From any thread. */
+    void abandon(String name) {
+        abandoned.add(name);
+    }
+
+    private void forget(String name) {
+        TopicShape known = topics.remove(name);
+        if (known != null) {
+            known.logs().forEach(log -> logs.remove(log.partition()));
+            target.forget(known);
         }
     }
 }

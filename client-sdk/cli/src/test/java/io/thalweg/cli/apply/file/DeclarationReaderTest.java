@@ -224,7 +224,8 @@ final class DeclarationReaderTest {
             })
     void shouldReadBackWhatItWrites(String user) throws IOException {
         Quota quota = Quota.of(user).produceBytesPerSecond(1 << 20).fetchBytesPerSecond(Long.MAX_VALUE);
-        var written = new Declaration(List.of(),
+        var written = new Declaration(
+                List.of(),
                 List.of(),
                 List.of(),
                 List.of(),

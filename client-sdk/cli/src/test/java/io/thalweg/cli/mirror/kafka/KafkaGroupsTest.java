@@ -25,13 +25,15 @@ final class KafkaGroupsTest {
                         Map.of(ORDERS, CommittedOffset.of(1)),
                         "elsewhere",
                         Map.of(new TopicPartition("excluded", 0), CommittedOffset.of(1))),
-                List.of("queue"));
+                List.of("queue"),
+                List.of("payroll"));
 
         groups.select(kafka, Set.of(ORDERS));
 
         assertThat(groups.select(kafka, Set.of(ORDERS)))
                 .isEqualTo(Map.of("verbose", Map.of(ORDERS, CommittedOffset.of(7))));
         assertThat(notes).hasSize(3);
-        assertThat(String.join("\n", notes)).contains("share group queue", "1 to 249 bytes", "without their metadata");
+        assertThat(String.join("\n", notes))
+                .contains("group payroll is not copied", "1 to 249 bytes", "without their metadata");
     }
 }

@@ -73,4 +73,12 @@ final class KafkaSettingsTest {
     private static ConfigEntry entry(String name, String value, ConfigEntry.ConfigSource source) {
         return new ConfigEntry(name, value, source, false, false, List.of(), ConfigEntry.ConfigType.STRING, "");
     }
+
+    @Test
+    void shouldKeepAClosedTopicClosed() {
+        KafkaSettings settings = KafkaSettings.of(List.of(new ConfigEntry("max.message.bytes", "0")));
+
+        assertThat(settings.required()).containsEntry("max.message.bytes", "1");
+        assertThat(settings.adjusted()).containsKey("max.message.bytes=0");
+    }
 }

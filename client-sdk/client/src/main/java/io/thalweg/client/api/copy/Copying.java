@@ -53,4 +53,28 @@ public interface Copying extends StoredLogs {
     default List<AccessRule> skippedRules(ExportedAccess access) {
         return List.of();
     }
+
+    /** Returns a queue's progress in a log. Requires feature level 4. */
+    default QueueState exportQueue(String group, LogName log) {
+        throw new UnsupportedOperationException("exportQueue");
+    }
+
+    /**
+     * Adds exported progress to an existing queue: a record is finished if it is finished in either state. Requires
+     * feature level 4. Fails with {@code GROUP_NOT_EMPTY} while the queue has members, or locked records in this log.
+     *
+     * @param runs where the source's records are in this log, in order
+     * @param readPosition the state's read position as an offset of this log, and at most its end
+     * @param replace whether to discard the queue's present progress in this log
+     * @return whether the queue had finished a record that is not finished in the imported state
+     */
+    default boolean importQueue(
+            String group, LogName log, QueueState state, List<OffsetRun> runs, long readPosition, boolean replace) {
+        throw new UnsupportedOperationException("importQueue");
+    }
+
+    /** Discards a queue's progress in a log, and stops its deliveries from that log until the next import or reset. */
+    default void holdQueue(String group, LogName log) {
+        throw new UnsupportedOperationException("holdQueue");
+    }
 }

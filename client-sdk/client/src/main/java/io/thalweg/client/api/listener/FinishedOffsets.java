@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -73,6 +74,16 @@ public final class FinishedOffsets {
             touched = endByStart.floorEntry(end);
         }
         endByStart.put(start, end);
+    }
+
+    /** Returns a copy of the ranges, as a map from the first offset to the offset after the last. */
+    public NavigableMap<Long, Long> ranges() {
+        return new TreeMap<>(endByStart);
+    }
+
+    /** Returns the newest leader epoch to which the ranges apply. */
+    public long leaderEpoch() {
+        return leaderEpoch;
     }
 
     /** Whether the record at this offset, of this leader epoch, is finished. */

@@ -1,5 +1,6 @@
 package io.thalweg.client.internal.rpc;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.CallOptions;
@@ -12,6 +13,8 @@ import io.thalweg.client.api.access.AccessMode;
 import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.copy.ExportedAccess;
 import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.OffsetRun;
+import io.thalweg.client.api.copy.QueueState;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
 import io.thalweg.client.internal.runtime.port.CopyCalls;
@@ -24,10 +27,14 @@ import io.thalweg.proto.v1.CopyBatchesResponse;
 import io.thalweg.proto.v1.CreateTokenRequest;
 import io.thalweg.proto.v1.ExportAccessRequest;
 import io.thalweg.proto.v1.ExportAccessResponse;
+import io.thalweg.proto.v1.ExportQueueStateRequest;
 import io.thalweg.proto.v1.FetchRequest;
 import io.thalweg.proto.v1.FetchServiceGrpc;
+import io.thalweg.proto.v1.ImportQueueStateRequest;
+import io.thalweg.proto.v1.ImportQueueStateResponse;
 import io.thalweg.proto.v1.Permission;
 import io.thalweg.proto.v1.ProduceServiceGrpc;
+import io.thalweg.proto.v1.QueueAdminServiceGrpc;
 import io.thalweg.proto.v1.SetQuotaRequest;
 import io.thalweg.proto.v1.UserQuota;
 import io.thalweg.proto.v1.WhoAmIRequest;
@@ -137,6 +144,62 @@ final class GrpcCopyCalls implements CopyCalls {
                 .setCompact(true)
                 .build();
         return call(leader, ProduceServiceGrpc.getCopyBatchesMethod(), request, CopyBatchesResponse::getCompacting);
+    }
+
+    @Override
+    public CompletableFuture<QueueState> exportQueue(BrokerAddress broker, String group, LogName log) {
+        var request = ExportQueueStateRequest.newBuilder()
+                .setGroup(group)
+                .setTopic(log.partition().topic())
+                .setPartition(log.partition().partition())
+                .setTopicId(Ids.toBytes(log.topicId()))
+                .build();
+        return call(
+                broker,
+                QueueAdminServiceGrpc.getExportQueueStateMethod(),
+                request,
+                found -> new QueueState(
+                        found.getStartOffset(),
+                        found.getReadPosition(),
+                        found.getEpoch(),
+                        Base64.getEncoder().encodeToString(found.getState().toByteArray())));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> importQueue(
+            BrokerAddress broker,
+            String group,
+            LogName log,
+            QueueState state,
+            List<OffsetRun> runs,
+            long readPosition,
+            boolean replace) {
+        var request = ImportQueueStateRequest.newBuilder()
+                .setState(ByteString.copyFrom(Base64.getDecoder().decode(state.encoded())))
+                .setReadPosition(readPosition)
+                .setReplace(replace);
+        runs.forEach(run ->
+                request.addRunsBuilder().setStart(run.start()).setEnd(run.end()).setShift(run.shift()));
+        return sendImport(broker, group, log, request);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> holdQueue(BrokerAddress broker, String group, LogName log) {
+        return sendImport(
+                broker, group, log, ImportQueueStateRequest.newBuilder().setHold(true));
+    }
+
+    private CompletableFuture<Boolean> sendImport(
+            BrokerAddress broker, String group, LogName log, ImportQueueStateRequest.Builder request) {
+        request.setGroup(group)
+                .setTopic(log.partition().topic())
+                .setPartition(log.partition().partition())
+                .setTopicId(Ids.toBytes(log.topicId()));
+        return call(
+                broker,
+                QueueAdminServiceGrpc.getImportQueueStateMethod(),
+                request.build(),
+                ImportQueueStateResponse::getAhead);
     }
 
     private static CopyBatchesRequest.Builder copyTo(LogName log, long logEnd) {

@@ -13,6 +13,8 @@ import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.Copying;
 import io.thalweg.client.api.copy.ExportedAccess;
 import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.OffsetRun;
+import io.thalweg.client.api.copy.QueueState;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.internal.batching.BatchSeed;
 import io.thalweg.client.internal.batching.FetchedBatch;
@@ -205,6 +207,22 @@ public final class ClusterCopying implements Copying {
     @Override
     public List<AccessRule> skippedRules(ExportedAccess access) {
         return calls.skippedRules(access);
+    }
+
+    @Override
+    public QueueState exportQueue(String group, LogName log) {
+        return await(core.onAny(broker -> calls.exportQueue(broker, group, log)));
+    }
+
+    @Override
+    public boolean importQueue(
+            String group, LogName log, QueueState state, List<OffsetRun> runs, long readPosition, boolean replace) {
+        return await(core.onAny(broker -> calls.importQueue(broker, group, log, state, runs, readPosition, replace)));
+    }
+
+    @Override
+    public void holdQueue(String group, LogName log) {
+        await(core.onAny(broker -> calls.holdQueue(broker, group, log)));
     }
 
     private <T> T onLeader(LogName log, Function<BrokerAddress, CompletableFuture<T>> call) {

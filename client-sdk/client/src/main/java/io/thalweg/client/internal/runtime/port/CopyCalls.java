@@ -4,6 +4,8 @@ import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.copy.ExportedAccess;
 import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.OffsetRun;
+import io.thalweg.client.api.copy.QueueState;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
 import java.util.List;
@@ -48,4 +50,17 @@ public interface CopyCalls {
 
     /** The rules that {@link #importSteps} omits, because brokers reject them. */
     List<AccessRule> skippedRules(ExportedAccess access);
+
+    CompletableFuture<QueueState> exportQueue(BrokerAddress broker, String group, LogName log);
+
+    CompletableFuture<Boolean> importQueue(
+            BrokerAddress broker,
+            String group,
+            LogName log,
+            QueueState state,
+            List<OffsetRun> runs,
+            long readPosition,
+            boolean replace);
+
+    CompletableFuture<Boolean> holdQueue(BrokerAddress broker, String group, LogName log);
 }

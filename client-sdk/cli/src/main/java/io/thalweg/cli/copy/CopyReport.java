@@ -1,0 +1,122 @@
+package io.thalweg.cli.copy;
+
+import io.thalweg.cli.terminal.CommandFailure;
+import io.thalweg.cli.terminal.Words;
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.RetriableException;
+import io.thalweg.client.api.ThalwegException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * What a restore or a mirror has not copied, and what follows from that. A run that ends prints the entries together
+ * when the report is closed. A continuous mirror prints each entry once, when it arises. Thread-safe.
+ */
+public final class CopyReport implements AutoCloseable {
+    private static final int MAX_REMEMBERED = 100_000;
+    /** The client retries an overloaded target until its timeout, so each further group would take as long. */
+    private static final int MAX_CONSECUTIVE_OVERLOADS = 8;
+
+    private final Consumer<String> notes;
+    private final boolean continuous;
+    private final Set<String> entries = new ConcurrentSkipListSet<>();
+    private final Set<String> inUse = new ConcurrentSkipListSet<>();
+    private final AtomicReference<Throwable> firstFailure = new AtomicReference<>();
+
+    public CopyReport(Consumer<String> notes, boolean continuous) {
+        this.notes = notes;
+        this.continuous = continuous;
+    }
+
+    /** Adds a difference that does not make the command fail. */
+    public void note(String text) {
+        if (continuous && entries.size() >= MAX_REMEMBERED) {
+            entries.clear();
+        }
+        if (entries.add(text) && continuous) {
+            notes.accept(text);
+        }
+    }
+
+    /** Copies records of a topic, and returns false if the run has to continue without that topic. */
+    public boolean tryTopic(String topic, Runnable work) {
+        try {
+            work.run();
+            return true;
+        } catch (CommandFailure | ThalwegException e) {
+            if (continuous || e instanceof RetriableException) {
+                throw e;
+            }
+            fail("topic " + topic + " is incomplete, and the progress of its groups and queues is not copied", e);
+            return false;
+        }
+    }
+
+    /** Copies groups or queues, and continues past those that the target rejects. */
+    <T> void tryEach(String kind, Map<String, T> groups, BiConsumer<String, T> work) {
+        var overloads = new AtomicInteger();
+        Workers.each(groups.entrySet(), group -> {
+            String name = Words.printable(group.getKey());
+            String omission = kind + " " + name + " is not copied completely, so it may repeat or skip records";
+            if (overloads.get() >= MAX_CONSECUTIVE_OVERLOADS) {
+                note(omission + ": the target is at a limit");
+                return;
+            }
+            try {
+                work.accept(group.getKey(), group.getValue());
+                overloads.set(0);
+            } catch (ThalwegException e) {
+                rethrowOutage(e);
+                if (e.reason() == ErrorReason.GROUP_NOT_EMPTY) {
+                    note("group " + name + " has members in the target and is skipped");
+                    if (!continuous) {
+                        inUse.add(group.getKey());
+                    }
+                } else {
+                    overloads.addAndGet(e.reason() == ErrorReason.OVERLOADED ? 1 : 0);
+                    fail(omission, e);
+                }
+            }
+        });
+    }
+
+    /** Throws a failure that concerns the cluster rather than one item. */
+    static void rethrowOutage(ThalwegException failure) {
+        if (failure.reason() == ErrorReason.CLOSED
+                || failure.reason() == ErrorReason.UNAUTHENTICATED
+                || (failure instanceof RetriableException && failure.reason() != ErrorReason.OVERLOADED)) {
+            throw failure;
+        }
+    }
+
+    /** Adds an omission with which the command fails after it has copied everything else. */
+    public void fail(String omission, RuntimeException cause) {
+        firstFailure.compareAndSet(null, cause);
+        note(omission + ": " + cause.getMessage());
+    }
+
+    /** Throws the first failure that the run has continued past. */
+    public void requireComplete() {
+        Workers.rethrow(firstFailure.get());
+        if (!inUse.isEmpty()) {
+            throw CopyFailures.groupsInUse(List.copyOf(inUse));
+        }
+    }
+
+    public List<String> entries() {
+        return List.copyOf(entries);
+    }
+
+    @Override
+    public void close() {
+        if (!continuous) {
+            entries.forEach(notes);
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.thalweg.cli.mirror.kafka;
+
+import io.thalweg.broker.share.ShareException;
+import io.thalweg.broker.share.ShareSettingCatalogue;
+import io.thalweg.cli.copy.CopyReport;
+import io.thalweg.cli.copy.QueueCopy;
+import io.thalweg.cli.copy.Workers;
+import io.thalweg.cli.terminal.CommandFailure;
+import io.thalweg.cli.terminal.Words;
+import io.thalweg.client.api.TopicPartition;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
+
+/**
+ * Reads Kafka's share groups as queues. Kafka exposes only their settings and start offsets.
+ *
+ * @param withUnused whether to copy the groups that have not read any topic
+ */
+record KafkaQueues(KafkaCluster source, boolean withUnused, CopyReport report) {
+    /** @param last whether the workers have stopped, so that jobs which will be repeated are worth reporting */
+    Map<String, QueueCopy> read(List<String> names, Set<TopicPartition> copied, boolean last) {
+        Map<String, QueueCopy> queues = new ConcurrentHashMap<>();
+        Workers.each(names, name -> {
+            try {
+                var offsets = source.shareOffsets(name);
+                boolean unused = offsets.isEmpty();
+                offsets.keySet().retainAll(copied);
+                if (!offsets.isEmpty() || (unused && withUnused)) {
+                    Map<TopicPartition, Long> starts = new HashMap<>();
+                    offsets.forEach(
+                            (partition, info) -> info.ifPresent(known -> starts.put(partition, known.startOffset())));
+                    queues.put(name, new QueueCopy(settings(name), starts, Map.of()));
+                }
+                if (last && !offsets.isEmpty()) {
+                    reportHidden(name, offsets);
+                }
+            } catch (CommandFailure e) {
+                String omission = "share group " + Words.printable(name)
+                        + " is not copied, so its workers would skip the jobs that wait now";
+                if (e.reason().equals("FORBIDDEN")) {
+                    report.note(omission + ": " + e.getMessage());
+                } else {
+                    report.fail(omission, e);
+                }
+            }
+        });
+        return new TreeMap<>(queues);
+    }
+
+    private void reportHidden(String name, Map<TopicPartition, Optional<SharePartitionOffsetInfo>> offsets) {
+        source.bounds(offsets.keySet(), Workers::rethrow).forEach((partition, bounds) -> {
+            SharePartitionOffsetInfo info =
+                    offsets.getOrDefault(partition, Optional.empty()).orElse(null);
+            if (info == null && bounds.end() > bounds.start()) {
+                note(
+                        name,
+                        "has no start offset for " + partition
+                                + " in Kafka, so it starts at its share.auto.offset.reset; use `thalweg queue reset` to deliver earlier jobs");
+            } else if (info != null && info.lag().orElse(0L) < bounds.end() - info.startOffset()) {
+                report.note(QueueCopy.startOnly(name, partition, "Kafka does not export the state of single records"));
+            }
+        });
+    }
+
+    /** Returns every setting, because the defaults of the native API differ from Kafka's. */
+    private Map<String, String> settings(String name) {
+        Map<String, String> settings = new HashMap<>();
+        try {
+            source.groupSettings(name).forEach(entry -> add(name, entry, settings));
+            return ShareSettingCatalogue.effective(settings);
+        } catch (CommandFailure | ShareException e) {
+            note(name, "is copied with Kafka's default settings, but without a delivery limit: " + e.getMessage());
+            return ShareSettingCatalogue.effective(Map.of(ShareSettingCatalogue.DELIVERY_LIMIT, "0"));
+        }
+    }
+
+    private void add(String name, ConfigEntry entry, Map<String, String> settings) {
+        try {
+            if (entry.value() != null) {
+                settings.put(
+                        entry.name(),
+                        ShareSettingCatalogue.require(entry.name()).normalize(entry.value()));
+            }
+        } catch (ShareException e) {
+            if (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG) {
+                note(name, "is copied without its setting " + entry.name() + ": " + e.getMessage());
+            }
+        }
+    }
+
+    private void note(String name, String text) {
+        report.note("share group " + Words.printable(name) + " " + text);
+    }
+}

@@ -1,0 +1,56 @@
+package io.thalweg.cli.mirror.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.thalweg.harness.Slow;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.errors.SerializationException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class KafkaClientsTest {
+    @Test
+    void shouldEndAPollAfterItsBudget() {
+        var budget = new PollBudget();
+        byte[] large = new byte[9 << 20];
+
+        assertThat(budget.deserialize("t", large)).isSameAs(large);
+        assertThatThrownBy(() -> budget.deserialize("t", large)).isInstanceOf(SerializationException.class);
+        budget.reset();
+        assertThat(budget.deserialize("t", large)).isSameAs(large);
+    }
+
+    @Test
+    @Slow
+    void shouldLogInWithOauthFromThePropertiesAlone(@TempDir Path directory) throws IOException {
+        byte[] claims = "{\"sub\":\"mirror\",\"exp\":99999999999}".getBytes(StandardCharsets.UTF_8);
+        Path token = Files.writeString(
+                directory.resolve("token"), "e30." + Base64.getUrlEncoder().encodeToString(claims) + ".e30");
+        Path file = Files.writeString(directory.resolve("client.properties"), """
+                security.protocol=SASL_PLAINTEXT
+                sasl.mechanism=OAUTHBEARER
+                sasl.oauthbearer.token.endpoint.url=%1$s
+                sasl.login.callback.handler.class=%2$s.OAuthBearerLoginCallbackHandler
+                sasl.jaas.config=%2$s.OAuthBearerLoginModule required;
+                """.formatted(
+                        token.toUri(), "org.apache.kafka.common.security.oauthbearer"));
+
+        try (var broker = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var properties = KafkaProperties.of("localhost:" + broker.getLocalPort(), file, null);
+            properties.logIn(() -> Admin.create(properties.forAdmin())).close(Duration.ZERO);
+
+            assertThat(properties.forAdmin()).containsKey("sasl.login.read.timeout.ms");
+        } finally {
+            System.clearProperty("org.apache.kafka.sasl.oauthbearer.allowed.urls");
+        }
+    }
+}
