@@ -8,9 +8,7 @@ import io.thalweg.client.api.admin.TopicAlteration;
 import io.thalweg.client.api.admin.queue.QueueAdmin;
 import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerBuilder;
-import io.thalweg.client.api.consumer.OffsetReset;
 import io.thalweg.client.api.listener.ListenerBuilder;
-import io.thalweg.client.api.listener.ListenerHealth;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.serde.Serdes;
 import java.time.Instant;
@@ -77,19 +75,18 @@ final class RealQueuesIT extends QueueContract {
 
     @Test
     void shouldReadALaterTopicFromItsStartDespiteLatest() {
-        var builder = listener().group("later").topics("later").queue().reset(OffsetReset.LATEST);
-        try (var first = builder.start((record, out) -> {})) {
-            until(() -> first.health().state() == ListenerHealth.State.WAITING_FOR_TOPIC);
+        QueueAdmin queues = client.admin().queues();
+        queues.create(topic, Map.of("order", "key", "share.auto.offset.reset", "latest"))
+                .join();
+        create(topic);
+        var listener = queue().topics(topic, "later").start((record, out) -> {});
+        try (listener) {
+            until(() -> queues.describeStored(topic).join().startOffsets().size() == 1);
         }
 
         create("later");
 
-        until(() -> client.admin()
-                .queues()
-                .describeStored("later")
-                .join()
-                .startOffsets()
-                .containsValue(0L));
+        until(() -> queues.describeStored(topic).join().startOffsets().size() == 2);
     }
 
     @Test
