@@ -178,15 +178,17 @@ final class LogReplacement {
         if (kept == null
                 || !context.hasView()
                 || copying
-                || previousDamaged
                 || context.recoveredCuts().copying()) {
             return;
         }
         boolean replaced = !current.isIncomplete() && current.reachedEpoch() > 0;
-        if (!replaced && !spaceNeeded && isUsable(kept)) {
+        if (!replaced && !spaceNeeded && (previousDamaged || isUsable(kept))) {
             return;
         }
         long recovery = context.view().recoveryEpoch();
+        if (previousDamaged && recovery > 0) {
+            return;
+        }
         boolean mayBeLost = kept.logEnd() > kept.logStart() && kept.reachedEpoch() < recovery;
         if (previousInQuarantine || !mayBeLost) {
             previous = null;

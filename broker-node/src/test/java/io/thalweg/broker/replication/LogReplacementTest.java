@@ -136,6 +136,15 @@ final class LogReplacementTest {
     }
 
     @Test
+    void shouldDeleteADamagedOldLogThatIsReplacedWithoutARecovery() {
+        reset(100);
+        fixture.replica.onPreviousDamaged();
+
+        assertThat(steps(fixture.replica.onTick())).isEmpty();
+        assertThat(steps(hear(new LeaderMessage.Matched(EPOCH, 100, 100, 100)))).contains(Step.DELETE_PREVIOUS);
+    }
+
+    @Test
     void shouldQuarantineALogThatBeginsBelowARecoveredLeaders() {
         fixture.recovered(2, 50);
         fixture.replica.onLeaderConnected(stream(2));

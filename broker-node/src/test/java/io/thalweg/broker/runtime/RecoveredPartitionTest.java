@@ -8,6 +8,9 @@ import static io.thalweg.broker.runtime.testing.Appends.produced;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.thalweg.broker.compaction.LayoutTracker;
+import io.thalweg.broker.log.LogChanges;
+import io.thalweg.broker.log.LogState;
 import io.thalweg.broker.log.QuarantinedPart;
 import io.thalweg.broker.log.testing.MemoryLogStore;
 import io.thalweg.broker.record.LogId;
@@ -16,6 +19,7 @@ import io.thalweg.broker.record.RecordBatches;
 import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.action.Appended;
 import io.thalweg.broker.runtime.access.ReplicaReport;
+import io.thalweg.broker.runtime.partition.HostedName;
 import io.thalweg.broker.runtime.testing.DirectMetadata;
 import io.thalweg.broker.runtime.testing.LocalBroker;
 import io.thalweg.metadata.command.Command;
@@ -150,6 +154,34 @@ final class RecoveredPartitionTest {
         awaitFault(2, "is damaged at offset 3");
         assertThat(broker(2).quarantine().parts()).isEmpty();
         assertThat(positions(broker(2).access(), PARTITION).logEnd()).isEqualTo(4);
+    }
+
+    @Test
+    void shouldKeepADamagedPreviousLogAndQuarantineTheRestOfIt() {
+        // given: broker 2 had set its log aside, and the batch in the middle is damaged
+        stopBroker(1);
+        stopBroker(2);
+        byte[] mark = {1};
+        store(2).write(new LogChanges()
+                .state(log(), new LogState(0, 4, 4))
+                .put(log(), LayoutTracker.STORE_TABLE, new byte[] {2}, mark)
+                .create(log().twin(), HostedName.seedOf(PARTITION))
+                .put(log().twin(), LayoutTracker.STORE_TABLE, new byte[] {1}, mark));
+        store(2).sync();
+        store(2).corrupt(log(), 1);
+        startBroker(3);
+        recover();
+
+        // when
+        startBroker(2);
+        awaitInSync(2);
+
+        // then
+        await().untilAsserted(() -> assertThat(broker(2).quarantine().parts())
+                .extracting(QuarantinedPart::from)
+                .containsExactly(0L, 3L));
+        join(appendTo(3, "goes on"));
+        assertThat(batches(2, 3)).hasSize(1);
     }
 
     /** Broker 2 goes on and hears of nothing. */
