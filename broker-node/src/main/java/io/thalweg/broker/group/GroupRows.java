@@ -1,11 +1,10 @@
 package io.thalweg.broker.group;
 
 import io.thalweg.broker.coordinator.Row;
+import io.thalweg.broker.coordinator.RowFields;
 import io.thalweg.broker.coordinator.RowKind;
 import io.thalweg.metadata.model.PartitionId;
-import io.thalweg.metadata.model.TopicId;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -17,7 +16,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,13 +37,8 @@ final class GroupRows {
         void consumerType(GroupId group);
     }
 
-    interface Fields {
-        void writeTo(DataOutputStream out) throws IOException;
-    }
-
     static byte[] memberKey(GroupId group, MemberId member) {
-        return bytes(out -> {
-            out.writeByte(RowKind.MEMBER.code);
+        return RowFields.bytes(RowKind.MEMBER.code, out -> {
             out.writeUTF(group.value());
             out.writeUTF(member.value());
         });
@@ -65,25 +58,20 @@ final class GroupRows {
     }
 
     static byte[] offsetKey(GroupId group, PartitionId partition) {
-        return bytes(out -> {
-            out.writeByte(RowKind.OFFSET.code);
+        return RowFields.bytes(RowKind.OFFSET.code, out -> {
             out.writeUTF(group.value());
-            write(out, partition);
+            RowFields.writePartition(out, partition);
         });
     }
 
     /** The row that gives a group the consumer type, or its removal. */
     static Row consumerType(GroupId group, boolean present) {
-        byte[] key = bytes(out -> {
-            out.writeByte(RowKind.CONSUMER_TYPE.code);
-            out.writeUTF(group.value());
-        });
+        byte[] key = RowFields.bytes(RowKind.CONSUMER_TYPE.code, out -> out.writeUTF(group.value()));
         return new Row(key, present ? new byte[] {VERSION} : null);
     }
 
     static byte[] encode(CommittedOffset offset) {
-        return bytes(out -> {
-            out.writeByte(VERSION);
+        return RowFields.bytes(VERSION, out -> {
             out.writeLong(offset.offset());
             out.writeLong(offset.leaderEpoch());
             out.writeUTF(offset.metadata());
@@ -94,8 +82,7 @@ final class GroupRows {
     }
 
     static byte[] encode(GroupMember member) {
-        return bytes(out -> {
-            out.writeByte(VERSION);
+        return RowFields.bytes(VERSION, out -> {
             out.writeUTF(member.staticId());
             out.writeUTF(member.origin().clientId());
             out.writeUTF(member.origin().host());
@@ -104,12 +91,12 @@ final class GroupRows {
             out.writeLong(member.epoch());
             out.writeInt(member.assigned().size());
             for (Map.Entry<PartitionId, Long> entry : member.assigned().entrySet()) {
-                write(out, entry.getKey());
+                RowFields.writePartition(out, entry.getKey());
                 out.writeLong(entry.getValue());
             }
             out.writeInt(member.revoking().size());
             for (PartitionId partition : member.revoking()) {
-                write(out, partition);
+                RowFields.writePartition(out, partition);
             }
             // Last and optional, under the same version: brokers that do not know them stop reading before.
             HeartbeatTerms terms = member.origin().heartbeats();
@@ -142,7 +129,7 @@ final class GroupRows {
             }
             switch (RowKind.of(kind)) {
                 case MEMBER -> reader.member(group, readMember(new MemberId(keyIn.readUTF()), valueIn));
-                case OFFSET -> reader.offset(group, readPartition(keyIn), readOffset(valueIn));
+                case OFFSET -> reader.offset(group, RowFields.readPartition(keyIn), readOffset(valueIn));
                 case CONSUMER_TYPE -> reader.consumerType(group);
                 default -> throw new IllegalArgumentException("unknown group row kind " + kind);
             }
@@ -164,11 +151,11 @@ final class GroupRows {
         long epoch = in.readLong();
         SortedMap<PartitionId, Long> assigned = GroupMember.sorted(Map.of());
         for (int left = in.readInt(); left > 0; left--) {
-            assigned.put(readPartition(in), in.readLong());
+            assigned.put(RowFields.readPartition(in), in.readLong());
         }
         Set<PartitionId> revoking = new LinkedHashSet<>();
         for (int left = in.readInt(); left > 0; left--) {
-            revoking.add(readPartition(in));
+            revoking.add(RowFields.readPartition(in));
         }
         String user = in.available() > 0 ? in.readUTF() : "";
         HeartbeatTerms terms =
@@ -200,25 +187,5 @@ final class GroupRows {
             topics.add(in.readUTF());
         }
         return new TopicSubscription(topics, pattern, assignor);
-    }
-
-    static void write(DataOutputStream out, PartitionId partition) throws IOException {
-        out.writeLong(partition.topic().value().getMostSignificantBits());
-        out.writeLong(partition.topic().value().getLeastSignificantBits());
-        out.writeInt(partition.index());
-    }
-
-    static PartitionId readPartition(DataInputStream in) throws IOException {
-        return new PartitionId(new TopicId(new UUID(in.readLong(), in.readLong())), in.readInt());
-    }
-
-    static byte[] bytes(Fields fields) {
-        var buffer = new ByteArrayOutputStream();
-        try (var out = new DataOutputStream(buffer)) {
-            fields.writeTo(out);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return buffer.toByteArray();
     }
 }

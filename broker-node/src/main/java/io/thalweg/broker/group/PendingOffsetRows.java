@@ -1,6 +1,7 @@
 package io.thalweg.broker.group;
 
 import io.thalweg.broker.coordinator.Row;
+import io.thalweg.broker.coordinator.RowFields;
 import io.thalweg.broker.coordinator.RowKind;
 import io.thalweg.broker.group.PendingOffsets.Owner;
 import io.thalweg.broker.group.PendingOffsets.PendingOffset;
@@ -19,8 +20,7 @@ final class PendingOffsetRows {
     }
 
     static Row of(PendingOffset entry) {
-        return new Row(key(entry), GroupRows.bytes(out -> {
-            out.writeByte(VERSION);
+        return new Row(key(entry), RowFields.bytes(VERSION, out -> {
             out.writeLong(entry.sequence());
             out.writeLong(entry.offset().offset());
             out.writeLong(entry.offset().leaderEpoch());
@@ -34,10 +34,7 @@ final class PendingOffsetRows {
     }
 
     static Row ended(long producerId, long number) {
-        return new Row(endedKey(producerId), GroupRows.bytes(out -> {
-            out.writeByte(VERSION);
-            out.writeLong(number);
-        }));
+        return new Row(endedKey(producerId), RowFields.bytes(VERSION, out -> out.writeLong(number)));
     }
 
     static Row endedRemoval(long producerId) {
@@ -60,7 +57,7 @@ final class PendingOffsetRows {
                 into.put(new PendingOffset(
                         new Owner(producerId, keyIn.readLong()),
                         new GroupId(keyIn.readUTF()),
-                        GroupRows.readPartition(keyIn),
+                        RowFields.readPartition(keyIn),
                         in.readLong(),
                         GroupRows.readOffset(in)));
             }
@@ -70,19 +67,15 @@ final class PendingOffsetRows {
     }
 
     private static byte[] key(PendingOffset entry) {
-        return GroupRows.bytes(out -> {
-            out.writeByte(RowKind.PENDING_OFFSET.code);
+        return RowFields.bytes(RowKind.PENDING_OFFSET.code, out -> {
             out.writeLong(entry.owner().producerId());
             out.writeLong(entry.owner().number());
             out.writeUTF(entry.group().value());
-            GroupRows.write(out, entry.partition());
+            RowFields.writePartition(out, entry.partition());
         });
     }
 
     private static byte[] endedKey(long producerId) {
-        return GroupRows.bytes(out -> {
-            out.writeByte(RowKind.ENDED_TRANSACTION.code);
-            out.writeLong(producerId);
-        });
+        return RowFields.bytes(RowKind.ENDED_TRANSACTION.code, out -> out.writeLong(producerId));
     }
 }

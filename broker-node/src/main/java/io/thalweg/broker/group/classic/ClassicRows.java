@@ -1,18 +1,17 @@
 package io.thalweg.broker.group.classic;
 
 import io.thalweg.broker.coordinator.Row;
+import io.thalweg.broker.coordinator.RowFields;
 import io.thalweg.broker.coordinator.RowKind;
 import io.thalweg.broker.group.ClassicState;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.OpaqueBytes;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -46,21 +45,17 @@ final class ClassicRows {
         void floor(int generation);
     }
 
-    private interface Fields {
-        void writeTo(DataOutputStream out) throws IOException;
-    }
-
     static boolean isClassic(byte[] key) {
         return key.length > 0 && key[0] >= RowKind.CLASSIC_GROUP.code && key[0] <= RowKind.CLASSIC_FLOOR.code;
     }
 
     /** @param head null removes the row */
     static Row group(GroupId group, @Nullable Head head) {
-        byte[] key = bytes(RowKind.CLASSIC_GROUP.code, out -> out.writeUTF(group.value()));
+        byte[] key = RowFields.bytes(RowKind.CLASSIC_GROUP.code, out -> out.writeUTF(group.value()));
         if (head == null) {
             return new Row(key, null);
         }
-        return new Row(key, bytes(VERSION, out -> {
+        return new Row(key, RowFields.bytes(VERSION, out -> {
             out.writeByte(STATES.indexOf(head.state()));
             out.writeInt(head.generation());
             out.writeUTF(head.protocolType());
@@ -75,7 +70,7 @@ final class ClassicRows {
         if (profile == null) {
             return new Row(key, null);
         }
-        return new Row(key, bytes(VERSION, out -> {
+        return new Row(key, RowFields.bytes(VERSION, out -> {
             out.writeUTF(profile.instanceId());
             out.writeUTF(profile.clientId());
             out.writeUTF(profile.host());
@@ -93,12 +88,13 @@ final class ClassicRows {
     static Row assignment(GroupId group, String member, OpaqueBytes assignment) {
         return new Row(
                 key(RowKind.CLASSIC_ASSIGNMENT.code, group, member),
-                assignment.size() == 0 ? null : bytes(VERSION, out -> write(out, assignment)));
+                assignment.size() == 0 ? null : RowFields.bytes(VERSION, out -> write(out, assignment)));
     }
 
     /** The highest generation of the groups that were forgotten. */
     static Row floor(int generation) {
-        return new Row(new byte[] {RowKind.CLASSIC_FLOOR.code}, bytes(VERSION, out -> out.writeInt(generation)));
+        return new Row(
+                new byte[] {RowKind.CLASSIC_FLOOR.code}, RowFields.bytes(VERSION, out -> out.writeInt(generation)));
     }
 
     /** @throws IllegalArgumentException if the bytes are not a row of a known kind and version */
@@ -165,20 +161,9 @@ final class ClassicRows {
     }
 
     private static byte[] key(int kind, GroupId group, String member) {
-        return bytes(kind, out -> {
+        return RowFields.bytes(kind, out -> {
             out.writeUTF(group.value());
             out.writeUTF(member);
         });
-    }
-
-    private static byte[] bytes(int first, Fields fields) {
-        var buffer = new ByteArrayOutputStream();
-        try (var out = new DataOutputStream(buffer)) {
-            out.writeByte(first);
-            fields.writeTo(out);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return buffer.toByteArray();
     }
 }

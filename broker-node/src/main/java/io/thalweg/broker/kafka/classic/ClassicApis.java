@@ -6,7 +6,7 @@ import io.thalweg.broker.group.classic.ClassicJoin;
 import io.thalweg.broker.kafka.ApiTable;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaParts;
-import io.thalweg.broker.runtime.group.ClassicAccess;
+import io.thalweg.broker.runtime.group.ClassicRequests;
 import io.thalweg.broker.runtime.group.GroupListener;
 import io.thalweg.broker.runtime.group.GroupRefusal;
 import io.thalweg.broker.security.authorization.Right;
@@ -29,10 +29,10 @@ import thalweg.shaded.kafka.common.protocol.Errors;
 
 /** JoinGroup, SyncGroup, Heartbeat and LeaveGroup. Each needs the right to read the group. Thread-safe. */
 public final class ClassicApis {
-    private final ClassicAccess groups;
+    private final ClassicRequests groups;
     private final Supplier<UUID> ids;
 
-    private ClassicApis(ClassicAccess groups, Supplier<UUID> ids) {
+    private ClassicApis(ClassicRequests groups, Supplier<UUID> ids) {
         this.groups = groups;
         this.ids = ids;
     }

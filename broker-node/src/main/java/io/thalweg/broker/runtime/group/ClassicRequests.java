@@ -18,16 +18,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Takes the requests of classic members to the loops of their groups. Thread-safe. */
-record ClassicRequests(CoordinatorRoute route, Supplier<ClusterImage> image) implements ClassicAccess {
+/**
+ * The requests of classic members, used like {@link GroupAccess}. What the protocol's rules say is an answer; a
+ * refusal means that this broker cannot answer for the group now.
+ */
+public final class ClassicRequests {
+    private final CoordinatorRoute route;
+    private final Supplier<ClusterImage> image;
+
+    ClassicRequests(CoordinatorRoute route, Supplier<ClusterImage> image) {
+        this.route = route;
+        this.image = image;
+    }
+
     /** One request, as the shard takes it. */
     interface Call {
         ClassicDecision on(ClassicShard shard, Ticket ticket, long nowMillis);
     }
 
-    /** All rows of classic groups follow from a join. A broker that cannot read them could not coordinate any more. */
-    @Override
+    /** May wait for as long as the group's rebalance timeout. */
     public void join(ClassicJoin join, GroupListener<ClassicAnswer> listener) {
+        // All rows of classic groups follow from a join. A broker that cannot read them could not coordinate any more.
         if (image.get().counters().featureLevel() < FeatureLevel.KAFKA_RECORDS) {
             listener.done(new ClassicAnswer.Plain(ClassicError.COORDINATOR_NOT_AVAILABLE));
         } else {
@@ -41,23 +52,25 @@ record ClassicRequests(CoordinatorRoute route, Supplier<ClusterImage> image) imp
         }
     }
 
-    @Override
+    /** May wait for as long as the group's rebalance timeout. */
     public void sync(ClassicSync sync, GroupListener<ClassicAnswer> listener) {
         run(sync.group(), (shard, ticket, now) -> shard.onSync(sync, ticket, now), listener);
     }
 
-    @Override
     public void heartbeat(
             GroupId group, ClassicIdentity identity, int generation, GroupListener<ClassicAnswer> listener) {
         run(group, (shard, ticket, now) -> shard.onHeartbeat(group, identity, generation, ticket, now), listener);
     }
 
-    @Override
     public void leave(GroupId group, List<ClassicIdentity> leaving, GroupListener<ClassicAnswer> listener) {
         run(group, (shard, ticket, now) -> shard.onLeave(group, leaving, ticket, now), listener);
     }
 
-    @Override
+    /**
+     * Commits positions in partitions that the caller has looked up.
+     *
+     * @param generation negative for a commit from outside, taken only while the group has no members
+     */
     public void commit(
             GroupId group,
             ClassicIdentity identity,

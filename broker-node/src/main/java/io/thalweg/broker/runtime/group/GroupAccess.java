@@ -79,10 +79,10 @@ public interface GroupAccess {
     void deleteOffsets(GroupId group, Set<PartitionId> partitions, GroupListener<Set<TopicId>> listener);
 
     /** For members that use Kafka's classic protocol. Their groups are among those of all other methods. */
-    ClassicAccess classic();
+    ClassicRequests classic();
 
     /** For members that send heartbeats instead of holding a stream. */
-    HeartbeatAccess heartbeats();
+    HeartbeatRequests heartbeats();
 
     /** For transactions, whose coordinators share the partitions of the groups. */
     TransactionAccess transactions();

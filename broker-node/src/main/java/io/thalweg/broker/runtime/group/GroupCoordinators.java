@@ -55,8 +55,8 @@ public final class GroupCoordinators implements GroupAccess {
     final HostedCoordinators<Drivers> hosted;
     private final CoordinatorRoute route;
     private final AtomicLong connections = new AtomicLong();
-    private final ClassicAccess classic;
-    private final HeartbeatAccess heartbeats;
+    private final ClassicRequests classic;
+    private final HeartbeatRequests heartbeats;
     private final TransactionContext context;
     private final TransactionAccess transactions;
     private final ShareCoordinators shares;
@@ -243,12 +243,12 @@ public final class GroupCoordinators implements GroupAccess {
     }
 
     @Override
-    public ClassicAccess classic() {
+    public ClassicRequests classic() {
         return classic;
     }
 
     @Override
-    public HeartbeatAccess heartbeats() {
+    public HeartbeatRequests heartbeats() {
         return heartbeats;
     }
 

@@ -19,11 +19,21 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Takes the requests of heartbeat members to the loops of their groups. Thread-safe. */
-record HeartbeatRequests(CoordinatorRoute route, Supplier<ClusterImage> image) implements HeartbeatAccess {
-    /** A broker of the first feature level cannot restore a member that subscribes by names and by pattern at once. */
-    @Override
+/**
+ * The requests of heartbeat members, used like {@link GroupAccess}. What the protocol's rules say is an answer; a
+ * refusal means that this broker cannot answer for the group now.
+ */
+public final class HeartbeatRequests {
+    private final CoordinatorRoute route;
+    private final Supplier<ClusterImage> image;
+
+    HeartbeatRequests(CoordinatorRoute route, Supplier<ClusterImage> image) {
+        this.route = route;
+        this.image = image;
+    }
+
     public void heartbeat(HeartbeatRequest request, GroupListener<HeartbeatAnswer> listener) {
+        // A broker of the first feature level cannot restore a member that subscribes by names and by pattern at once.
         int level = image.get().counters().featureLevel();
         if (level < FeatureLevel.KAFKA_RECORDS) {
             listener.done(HeartbeatAnswer.refused(
@@ -41,7 +51,7 @@ record HeartbeatRequests(CoordinatorRoute route, Supplier<ClusterImage> image) i
         }
     }
 
-    @Override
+    /** Commits positions in partitions that the caller has looked up. */
     public void commit(
             GroupId group,
             MemberId member,

@@ -1,23 +1,20 @@
 package io.thalweg.broker.share.coordinator;
 
 import io.thalweg.broker.coordinator.Row;
+import io.thalweg.broker.coordinator.RowFields;
 import io.thalweg.broker.coordinator.RowKind;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.share.ShareGroupDescription.Member;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 
 /**
  * The rows of share groups as bytes; docs/design/groups.md has the layout. A value starts with a version byte. Strings
@@ -49,24 +46,21 @@ final class ShareRows {
         void page(GroupId group, PartitionId partition, long number, byte[] content);
     }
 
-    private interface Fields {
-        void writeTo(DataOutputStream out) throws IOException;
-    }
-
     static boolean owns(byte[] key) {
         return key.length > 0 && key[0] >= RowKind.SHARE_EPOCH.code && key[0] <= RowKind.SHARE_PAGE.code;
     }
 
     static Row epoch(long lastIssued) {
-        return new Row(new byte[] {RowKind.SHARE_EPOCH.code}, bytes(VERSION, out -> out.writeLong(lastIssued)));
+        return new Row(
+                new byte[] {RowKind.SHARE_EPOCH.code}, RowFields.bytes(VERSION, out -> out.writeLong(lastIssued)));
     }
 
     static byte[] groupKey(GroupId group) {
-        return bytes(RowKind.SHARE_GROUP.code, out -> out.writeUTF(group.value()));
+        return RowFields.bytes(RowKind.SHARE_GROUP.code, out -> out.writeUTF(group.value()));
     }
 
     static Row group(ShareGroup group) {
-        return new Row(groupKey(group.id), bytes(VERSION, out -> {
+        return new Row(groupKey(group.id), RowFields.bytes(VERSION, out -> {
             out.writeInt(group.epoch);
             out.writeInt(group.storedSettings().size());
             for (Map.Entry<String, String> setting : group.storedSettings().entrySet()) {
@@ -83,14 +77,14 @@ final class ShareRows {
     }
 
     static byte[] memberKey(GroupId group, String member) {
-        return bytes(RowKind.SHARE_MEMBER.code, out -> {
+        return RowFields.bytes(RowKind.SHARE_MEMBER.code, out -> {
             out.writeUTF(group.value());
             out.writeUTF(member);
         });
     }
 
     static Row member(GroupId group, ShareMember member) {
-        return new Row(memberKey(group, member.id()), bytes(VERSION, out -> {
+        return new Row(memberKey(group, member.id()), RowFields.bytes(VERSION, out -> {
             out.writeInt(member.epoch());
             out.writeInt(member.previousEpoch());
             out.writeUTF(member.description().clientId());
@@ -102,17 +96,16 @@ final class ShareRows {
             }
             out.writeInt(member.assignment().size());
             for (Map.Entry<TopicId, Integer> topic : member.assignment().entrySet()) {
-                write(out, topic.getKey());
+                RowFields.writeTopic(out, topic.getKey());
                 out.writeInt(topic.getValue());
             }
         }));
     }
 
     static byte[] headKey(GroupId group, PartitionId partition) {
-        return bytes(RowKind.SHARE_HEAD.code, out -> {
+        return RowFields.bytes(RowKind.SHARE_HEAD.code, out -> {
             out.writeUTF(group.value());
-            write(out, partition.topic());
-            out.writeInt(partition.index());
+            RowFields.writePartition(out, partition);
         });
     }
 
@@ -175,9 +168,14 @@ final class ShareRows {
                             value.available() > 0 ? readNames(value) : List.of());
                 case SHARE_MEMBER -> reader.member(readGroup(key), readMember(key.readUTF(), value));
                 case SHARE_HEAD ->
-                    reader.head(readGroup(key), readPartition(key), readHead(value), value.readInt(), value.readInt());
+                    reader.head(
+                            readGroup(key),
+                            RowFields.readPartition(key),
+                            readHead(value),
+                            value.readInt(),
+                            value.readInt());
                 case SHARE_PAGE ->
-                    reader.page(readGroup(key), readPartition(key), key.readLong(), value.readAllBytes());
+                    reader.page(readGroup(key), RowFields.readPartition(key), key.readLong(), value.readAllBytes());
                 default -> throw new IllegalArgumentException("unknown share row kind " + kind);
             }
         } catch (IOException e) {
@@ -214,7 +212,7 @@ final class ShareRows {
         List<String> topics = readNames(in);
         Map<TopicId, Integer> assignment = new LinkedHashMap<>();
         for (int left = in.readInt(); left > 0; left--) {
-            assignment.put(readTopic(in), in.readInt());
+            assignment.put(RowFields.readTopic(in), in.readInt());
         }
         return new ShareMember(
                 new Member(id, epoch, clientId, host, rack, List.copyOf(topics)), previousEpoch, assignment);
@@ -229,29 +227,5 @@ final class ShareRows {
                 in.readLong(),
                 in.readLong(),
                 in.readLong());
-    }
-
-    private static PartitionId readPartition(DataInputStream in) throws IOException {
-        return new PartitionId(readTopic(in), in.readInt());
-    }
-
-    private static TopicId readTopic(DataInputStream in) throws IOException {
-        return new TopicId(new UUID(in.readLong(), in.readLong()));
-    }
-
-    private static void write(DataOutputStream out, TopicId topic) throws IOException {
-        out.writeLong(topic.value().getMostSignificantBits());
-        out.writeLong(topic.value().getLeastSignificantBits());
-    }
-
-    private static byte[] bytes(byte first, Fields fields) {
-        var buffer = new ByteArrayOutputStream();
-        try (var out = new DataOutputStream(buffer)) {
-            out.writeByte(first);
-            fields.writeTo(out);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return buffer.toByteArray();
     }
 }

@@ -1,18 +1,15 @@
 package io.thalweg.broker.transaction.coordinator;
 
 import io.thalweg.broker.coordinator.Row;
+import io.thalweg.broker.coordinator.RowFields;
 import io.thalweg.broker.coordinator.RowKind;
 import io.thalweg.metadata.model.PartitionId;
-import io.thalweg.metadata.model.TopicId;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.UUID;
 
 /**
  * The rows of ids, transactions and participants, encoded like the rows of groups. docs/design/transactions.md has the
@@ -32,17 +29,12 @@ final class TransactionRows {
 
     private TransactionRows() {}
 
-    private interface Fields {
-        void writeTo(DataOutputStream out) throws IOException;
-    }
-
     static boolean owns(byte[] key) {
         return key.length > 0 && key[0] >= RowKind.TRANSACTIONAL_ID.code && key[0] <= RowKind.PARTICIPANT.code;
     }
 
     static Row of(IdState state) {
-        return new Row(key(state.id), bytes(out -> {
-            out.writeByte(VERSION);
+        return new Row(key(state.id), RowFields.bytes(VERSION, out -> {
             write(out, state.current);
             out.writeInt(state.timeoutMillis);
             out.writeUTF(state.user);
@@ -72,8 +64,7 @@ final class TransactionRows {
     }
 
     static Row of(Transaction transaction) {
-        return new Row(key(transaction), bytes(out -> {
-            out.writeByte(VERSION);
+        return new Row(key(transaction), RowFields.bytes(VERSION, out -> {
             out.writeUTF(transaction.owner.id.value());
             out.writeInt(transaction.ref.producerEpoch());
             out.writeLong(transaction.startTimeMillis);
@@ -155,8 +146,7 @@ final class TransactionRows {
         if (transaction == null) {
             return false;
         }
-        var topic = new TopicId(new UUID(key.readLong(), key.readLong()));
-        transactions.add(transaction, new PartitionId(topic, key.readInt()));
+        transactions.add(transaction, RowFields.readPartition(key));
         return true;
     }
 
@@ -183,10 +173,7 @@ final class TransactionRows {
     }
 
     private static byte[] key(TransactionalId id) {
-        return bytes(out -> {
-            out.writeByte(RowKind.TRANSACTIONAL_ID.code);
-            out.writeUTF(id.value());
-        });
+        return RowFields.bytes(RowKind.TRANSACTIONAL_ID.code, out -> out.writeUTF(id.value()));
     }
 
     private static byte[] key(Transaction transaction) {
@@ -198,24 +185,10 @@ final class TransactionRows {
     }
 
     private static byte[] key(Transaction transaction, PartitionId participant) {
-        UUID topic = participant.topic().value();
-        return ByteBuffer.allocate(1 + 4 * Long.BYTES + Integer.BYTES)
-                .put(RowKind.PARTICIPANT.code)
-                .putLong(transaction.ref.producerId())
-                .putLong(transaction.ref.number())
-                .putLong(topic.getMostSignificantBits())
-                .putLong(topic.getLeastSignificantBits())
-                .putInt(participant.index())
-                .array();
-    }
-
-    private static byte[] bytes(Fields fields) {
-        var buffer = new ByteArrayOutputStream(128);
-        try (var out = new DataOutputStream(buffer)) {
-            fields.writeTo(out);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return buffer.toByteArray();
+        return RowFields.bytes(RowKind.PARTICIPANT.code, out -> {
+            out.writeLong(transaction.ref.producerId());
+            out.writeLong(transaction.ref.number());
+            RowFields.writePartition(out, participant);
+        });
     }
 }
