@@ -130,6 +130,10 @@ final class ClientServices {
         return new GuardedGroups(queues.groups(), NodeQueueAdmin.guard(sources, queues));
     }
 
+    private TopicRules.Guard topicGuard() {
+        return NodeQueueAdmin.guard(sources, queues).forCaller(() -> statistics.isAnyDiskFull(view().image()));
+    }
+
     NodeQueues queues() {
         return queues;
     }
@@ -201,7 +205,7 @@ final class ClientServices {
                 sources.partitions(),
                 sources.membership().proposer(),
                 sources.membership().voters(),
-                new TopicRules(planning(), NodeQueueAdmin.guard(sources, queues)::forCaller),
+                new TopicRules(planning(), this::topicGuard),
                 sources.membership().channels(),
                 new LocalSignals(sources.membership()::diskDelayMillis, authorization.activity()),
                 sources.metadataLeader(),

@@ -32,6 +32,7 @@ import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.group.GroupAccess;
 import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.broker.storage.folder.FreeSpace;
+import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Topic;
@@ -145,6 +146,18 @@ final class NodeStatistics {
     /** How a broker, this one included, is asked for its report. */
     Function<Broker, BrokerReports> reports() {
         return reports;
+    }
+
+    /** Brokers that do not respond count as not full. */
+    CompletableFuture<Boolean> isAnyDiskFull(ClusterImage image) {
+        CompletableFuture<Boolean> any = CompletableFuture.completedFuture(false);
+        for (Broker broker : image.brokers()) {
+            CompletableFuture<Boolean> full = reports.apply(broker)
+                    .statistics(DescribeStatisticsRequest.getDefaultInstance())
+                    .handle((found, failure) -> failure == null && found.getDiskFreeBytes() < DiskWatch.RESUME_BYTES);
+            any = any.thenCombine(full, Boolean::logicalOr);
+        }
+        return any;
     }
 
     BindableService forClients() {

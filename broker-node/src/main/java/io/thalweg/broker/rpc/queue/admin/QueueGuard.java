@@ -42,8 +42,8 @@ public final class QueueGuard {
         this.leaders = leaders;
     }
 
-    public TopicRules.Guard forCaller() {
-        return new TopicGuard(census, Caller.current().visible(ResourceType.GROUP));
+    public TopicRules.Guard forCaller(Supplier<CompletableFuture<Boolean>> anyDiskFull) {
+        return new TopicGuard(census, Caller.current().visible(ResourceType.GROUP), anyDiskFull);
     }
 
     CompletableFuture<Void> checkChange(GroupId group, Map<String, String> set, Set<String> unset) {

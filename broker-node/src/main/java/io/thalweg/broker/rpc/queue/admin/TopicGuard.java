@@ -18,10 +18,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a change of a topic against all queues. If some cannot be checked, a change of the retention still passes with
- * a warning, because it is the way out of a full disk, on which coordinators are unavailable.
+ * Checks a change of a topic against all queues, and rejects it if some cannot be checked. A full disk can make
+ * coordinators unavailable, and a lower retention is the remedy, so that change then passes with a warning.
  */
-record TopicGuard(QueueCensus census, Predicate<String> visibleGroup) implements TopicRules.Guard {
+record TopicGuard(QueueCensus census, Predicate<String> visibleGroup, Supplier<CompletableFuture<Boolean>> anyDiskFull)
+        implements TopicRules.Guard {
     @Override
     public CompletableFuture<List<String>> check(
             Topic before, @Nullable Topic after, Supplier<CompletableFuture<DescribeTopicResponse>> sizes) {
@@ -37,7 +38,9 @@ record TopicGuard(QueueCensus census, Predicate<String> visibleGroup) implements
                             ? checkBacklogs(all, before, after, sizes)
                             : CompletableFuture.completedFuture(true);
                 })
-                .thenApply(complete -> complete && !incomplete.get() ? List.<String>of() : unchecked(before, after))
+                .thenCompose(complete -> complete && !incomplete.get()
+                        ? CompletableFuture.completedFuture(List.<String>of())
+                        : anyDiskFull.get().thenApply(full -> unchecked(before, after, full)))
                 .exceptionallyCompose(
                         problem -> CompletableFuture.failedFuture(new RejectedException(QueueFailures.of(problem))));
     }
@@ -94,10 +97,10 @@ record TopicGuard(QueueCensus census, Predicate<String> visibleGroup) implements
         }
     }
 
-    private static List<String> unchecked(Topic before, @Nullable Topic after) {
+    private static List<String> unchecked(Topic before, @Nullable Topic after, boolean diskFull) {
         String cause = "The queues of topic " + before.name() + " cannot be checked, because a coordinator or a leader"
                 + " does not respond.";
-        if (QueueConditions.changesMoreThanRetention(before, after)) {
+        if (!diskFull || QueueConditions.changesMoreThanRetention(before, after)) {
             throw new ShareException(
                     ShareError.COORDINATOR_UNAVAILABLE,
                     cause + " Retry the request. To free space, use `thalweg topic trim`.");

@@ -34,6 +34,8 @@ final class QueueConditionsTest {
     private static final long HOUR = 3_600_000;
     private static final TopicId ID = new TopicId(new UUID(1, 1));
 
+    private boolean diskFull;
+
     @ParameterizedTest
     @CsvSource({
         "retention.ms, 30m, 10, true",
@@ -94,10 +96,13 @@ final class QueueConditionsTest {
     }
 
     @Test
-    void shouldAllowOnlyALowerRetentionWhileACoordinatorIsUnavailable() {
+    void shouldAllowOnlyALowerRetentionOnAFullDiskWhileACoordinatorIsUnavailable() {
         CompletableFuture<List<ShareGroupDescription>> queues =
                 CompletableFuture.failedFuture(new ShareException(ShareError.NOT_COORDINATOR, "full"));
 
+        assertThatThrownBy(check(queues, "retention.ms", "1m")::join).hasMessageContaining("cannot be checked");
+
+        diskFull = true;
         assertThat(check(queues, "retention.ms", "1m").join())
                 .singleElement()
                 .asString()
@@ -106,7 +111,7 @@ final class QueueConditionsTest {
     }
 
     /** The last tenth of 1 GiB is unfinished, and the caller may not describe the queue. */
-    private static CompletableFuture<List<String>> check(
+    private CompletableFuture<List<String>> check(
             CompletableFuture<List<ShareGroupDescription>> queues, String setting, String value) {
         var metadata = new LaggingMetadata(2, 1);
         var replicas = List.of(List.of(new BrokerId(1), new BrokerId(2)));
@@ -118,7 +123,8 @@ final class QueueConditionsTest {
         sizes.addPositionsBuilder().setLogEnd(100).setSizeBytes(1 << 30);
         return new TopicGuard(
                         new QueueCensus(metadata::image, shard -> queues, key -> figures, Duration.ofMinutes(5)),
-                        group -> false)
+                        group -> false,
+                        () -> CompletableFuture.completedFuture(diskFull))
                 .check(
                         topic(Map.of()),
                         topic(Map.of(setting, value)),
