@@ -1,5 +1,10 @@
 package io.thalweg.cli;
 
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
+import io.thalweg.cli.terminal.Terminal;
+import java.io.PrintStream;
 import static io.thalweg.cli.QueueCommandsIT.acknowledge;
 import static io.thalweg.cli.QueueCommandsIT.receive;
 import static io.thalweg.cli.QueueCommandsIT.values;
@@ -220,7 +225,22 @@ final class RoundTripIT {
         }
     }
 
-    private void finishAllButTheFirst(String name) {
+    @Test
+void shouldFollowAResetThatKeepsTheStartOffset() throws InterruptedException {
+ finishAllButTheFirst("replay");
+ var discarded = OutputStream.nullOutputStream();
+ var terminal = Terminal.of(InputStream.nullInputStream(), discarded, new PrintStream(discarded, true, StandardCharsets.UTF_8), false, false);
+ String[] command = CopiedCluster.arguments("mirror --timeout 5m --topic replay --from", source.name(), "--to", target.name());
+ var mirror = new Thread(() -> Main.run(terminal, Map.of(), command));
+ mirror.start();
+ try {
+  await().atMost(CopiedCluster.PATIENCE).until(() -> figures(target, "replay").backlog() == 1);
+  source.run("queue reset replay --to 0 --yes --force").ended(0);
+  await().atMost(CopiedCluster.PATIENCE).until(() -> figures(target, "replay").backlog() == 3);
+ } finally { mirror.interrupt(); mirror.join(); }
+}
+
+private void finishAllButTheFirst(String name) {
         source.run("topic create " + name + " --partitions 1").ended(0);
         CommandRun.withInput("a\nb\nc\n", source.command("produce " + name)).ended(0);
         receive(source, name, name, 3).subList(1, 3).forEach(job -> acknowledge(source, name, job, AckOutcome.ACCEPT));

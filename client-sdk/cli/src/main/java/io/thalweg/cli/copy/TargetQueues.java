@@ -143,7 +143,7 @@ public final class TargetQueues {
             settings.put(DELIVERY_LIMIT, "auto");
             createOrUpdate(name, settings);
             report.note("queue " + Words.printable(name)
-                    + " is copied without a dead-letter topic and a delivery limit, so it retries failing jobs until you run `thalweg queue alter --dead-letter-topic`: "
+                    + " is copied without a dead-letter topic and a delivery limit, so it retries failing" + " jobs until you run `thalweg queue alter --dead-letter-topic`: "
                     + e.getMessage());
         }
         configured.put(name, wanted);
@@ -194,7 +194,7 @@ public final class TargetQueues {
             progress.remove(name);
             report.note(
                     "queue " + Words.printable(name)
-                            + " has another order in the source, so it repeats the jobs above its start offsets that were finished only in the target");
+                            + " has another order in the source, so it repeats the jobs above" + " its start offsets that were finished only in the target");
             Workers.await(admin.queues().alter(name, changed, Set.of()));
         }
     }

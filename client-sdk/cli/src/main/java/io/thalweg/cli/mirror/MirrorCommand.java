@@ -121,7 +121,7 @@ public final class MirrorCommand implements Callable<Integer> {
     }
 
     private void mirrorKafka(CopyReport report) throws InterruptedException {
-        var rules = new KafkaMirror.Rules(topics, options, new LossReport(skipLost, report::note), kafka.compression());
+        var rules = new KafkaMirror.Rules(topics, options, losses(report), kafka.compression());
         try (KafkaCluster source = kafka.connect(timeout);
                 ThalwegClient writer = connect(to);
                 var mirror = new KafkaMirror(source, writer, rules, report, terminal)) {
@@ -160,7 +160,7 @@ public final class MirrorCommand implements Callable<Integer> {
                             new TargetQueues(writer, target.logs(), true, report))
                     : null;
             var rules = new MirroredLog.Rules(
-                    new LossReport(skipLost, report::note), !noCompaction, System::currentTimeMillis, terminal::note);
+                    losses(report), !noCompaction, System::currentTimeMillis, terminal::note);
             var mirror = new Mirror(source, target, readers, topics, rules, report, terminal);
             if (untilEnd) {
                 print(mirror.copyToEnd(), target.shifted(), report);
@@ -170,7 +170,12 @@ public final class MirrorCommand implements Callable<Integer> {
         }
     }
 
-    /** Variables and the current profile do not count: they cannot mean both clusters. */
+    /** A loss is also printed at once, because a run that resumes an interrupted one does not see it again. */
+private LossReport losses(CopyReport report) {
+ return new LossReport(skipLost, text -> { if (untilEnd) { terminal.note(text); } report.note(text); });
+}
+
+/** Variables and the current profile do not count: they cannot mean both clusters. */
     private ThalwegClient connect(String cluster) {
         Invocation invocation = Invocation.of(command);
         Connection connection = cluster.contains(":") && !cluster.contains("/")

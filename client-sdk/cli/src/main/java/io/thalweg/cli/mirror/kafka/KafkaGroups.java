@@ -30,7 +30,7 @@ final class KafkaGroups {
         for (String group : groups.forbidden()) {
             remarks.add(
                     "group " + Words.printable(group)
-                            + " is not copied, because the mirror's Kafka user may not describe it; in a copied topic, it would start at its auto.offset.reset");
+                            + " is not copied, because the mirror's Kafka user may not describe it;" + " in a copied topic, it would start at its auto.offset.reset");
         }
         Map<String, Map<TopicPartition, CommittedOffset>> selected = new TreeMap<>();
         groups.positions().forEach((group, all) -> {

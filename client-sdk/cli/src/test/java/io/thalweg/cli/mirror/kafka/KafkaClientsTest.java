@@ -1,5 +1,12 @@
 package io.thalweg.cli.mirror.kafka;
 
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.internals.KafkaFutureImpl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -53,4 +60,15 @@ final class KafkaClientsTest {
             System.clearProperty("org.apache.kafka.sasl.oauthbearer.allowed.urls");
         }
     }
+
+@Test
+void shouldContinuePastAGroupThatItMayNotDescribe() {
+ var denied = new KafkaFutureImpl<Map<TopicPartition, OffsetAndMetadata>>();
+ denied.completeExceptionally(GroupAuthorizationException.forGroupId("payroll"));
+
+ var groups = KafkaCluster.awaitGroups(Map.of("payroll", denied, "billing", KafkaFuture.completedFuture(Map.of())), List.of());
+
+ assertThat(groups.positions()).containsOnlyKeys("billing");
+ assertThat(groups.forbidden()).containsExactly("payroll");
+}
 }
