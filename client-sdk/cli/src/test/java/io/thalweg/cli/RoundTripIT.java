@@ -1,10 +1,5 @@
 package io.thalweg.cli;
 
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
-import java.io.InputStream;
-import io.thalweg.cli.terminal.Terminal;
-import java.io.PrintStream;
 import static io.thalweg.cli.QueueCommandsIT.acknowledge;
 import static io.thalweg.cli.QueueCommandsIT.receive;
 import static io.thalweg.cli.QueueCommandsIT.values;
@@ -13,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.thalweg.broker.coordinator.RowKind;
 import io.thalweg.broker.share.ShareSettingCatalogue;
+import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.admin.queue.QueueFigures;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.listener.FinishedOffsets;
@@ -26,7 +22,11 @@ import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicSetting;
 import io.thalweg.proto.v1.AckOutcome;
 import io.thalweg.proto.v1.ReceivedRecord;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.lang.reflect.Modifier;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,6 +43,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Carries every kind of stored state through a backup and through a mirror. A new coordinator row, metadata field or
@@ -188,6 +190,7 @@ final class RoundTripIT {
         finishAllButTheFirst("part");
         source.run("queue alter part --dead-letter-topic part.dead").ended(0);
         source.run("queue reset clash --topic part --to 1 --yes").ended(0);
+        target.client().admin().queues().create("part", Map.of()).join();
         target.run("topic create other").ended(0);
         target.commit("clash", "other", 0);
         source.run("backup create --without-access --topic part*", store).ended(0);
@@ -201,46 +204,72 @@ final class RoundTripIT {
         assertThat(values(receive(target, "clash", "part", 2))).containsExactly("b", "c");
     }
 
-    @Test
-    void shouldGiveRunningWorkersOnlyTheUnfinishedJobs(@TempDir Path store) {
-        source.run("queue alter live --config order=key").ended(0);
-        finishAllButTheFirst("live");
-        source.run("backup create --without-access --topic live", store).ended(0);
-        target.run("topic create live --partitions 1").ended(0);
+    @ParameterizedTest
+    @ValueSource(strings = {"restored", "mirrored"})
+    void shouldGiveRunningWorkersOnlyTheUnfinishedJobs(String name, @TempDir Path store) {
+        source.run("queue alter " + name + " --config order=key").ended(0);
+        finishAllButTheFirst(name);
+        source.run("backup create --without-access --topic " + name, store).ended(0);
+        target.run("topic create " + name + " --partitions 1").ended(0);
         List<String> seen = new CopyOnWriteArrayList<>();
         Listener listener = target.client()
                 .listener(Serdes.string(), Serdes.string())
-                .group("live")
-                .topics("live")
+                .group(name)
+                .topics(name)
                 .queue()
                 .start((job, out) -> seen.add(String.valueOf(job.value())));
         try (listener) {
-            assertThat(figures(target, "live").backlog()).isZero();
+            assertThat(figures(target, name).backlog()).isZero();
 
-            target.run("backup restore", store).ended(0);
+            (name.equals("restored") ? target.run("backup restore", store) : mirror(name)).ended(0);
 
             await().atMost(CopiedCluster.PATIENCE)
-                    .until(() -> !seen.isEmpty() && figures(target, "live").backlog() == 0);
+                    .until(() -> !seen.isEmpty() && figures(target, name).backlog() == 0);
             assertThat(seen).containsExactly("a");
         }
     }
 
     @Test
-void shouldFollowAResetThatKeepsTheStartOffset() throws InterruptedException {
- finishAllButTheFirst("replay");
- var discarded = OutputStream.nullOutputStream();
- var terminal = Terminal.of(InputStream.nullInputStream(), discarded, new PrintStream(discarded, true, StandardCharsets.UTF_8), false, false);
- String[] command = CopiedCluster.arguments("mirror --timeout 5m --topic replay --from", source.name(), "--to", target.name());
- var mirror = new Thread(() -> Main.run(terminal, Map.of(), command));
- mirror.start();
- try {
-  await().atMost(CopiedCluster.PATIENCE).until(() -> figures(target, "replay").backlog() == 1);
-  source.run("queue reset replay --to 0 --yes --force").ended(0);
-  await().atMost(CopiedCluster.PATIENCE).until(() -> figures(target, "replay").backlog() == 3);
- } finally { mirror.interrupt(); mirror.join(); }
-}
+    void shouldMirrorASettingThatTheOutdatedQueueOfTheTargetForbids() {
+        finishAllButTheFirst("turn");
+        source.run("queue alter turn --dead-letter-topic turn.old").ended(0);
+        mirror("turn*").ended(0);
+        source.run("queue alter turn --dead-letter-topic turn.new").ended(0);
+        source.run("topic alter turn.old --config errors.deadletterqueue.group.enable=false")
+                .ended(0);
 
-private void finishAllButTheFirst(String name) {
+        mirror("turn* --config retention.ms=90d").ended(0, "--config limits the retention");
+
+        assertThat(target.run("topic describe turn.old").out()).doesNotContain("deadletterqueue");
+    }
+
+    @Test
+    void shouldFollowAResetThatKeepsTheStartOffset() throws InterruptedException {
+        finishAllButTheFirst("replay");
+        var discarded = OutputStream.nullOutputStream();
+        var terminal = Terminal.of(
+                InputStream.nullInputStream(),
+                discarded,
+                new PrintStream(discarded, true, StandardCharsets.UTF_8),
+                false,
+                false);
+        String[] command = CopiedCluster.arguments(
+                "mirror --timeout 5m --topic replay --from", source.name(), "--to", target.name());
+        var mirror = new Thread(() -> Main.run(terminal, Map.of(), command));
+        mirror.start();
+        try {
+            await().atMost(CopiedCluster.PATIENCE)
+                    .until(() -> figures(target, "replay").backlog() == 1);
+            source.run("queue reset replay --to 0 --yes --force").ended(0);
+            await().atMost(CopiedCluster.PATIENCE)
+                    .until(() -> figures(target, "replay").backlog() == 3);
+        } finally {
+            mirror.interrupt();
+            mirror.join();
+        }
+    }
+
+    private void finishAllButTheFirst(String name) {
         source.run("topic create " + name + " --partitions 1").ended(0);
         CommandRun.withInput("a\nb\nc\n", source.command("produce " + name)).ended(0);
         receive(source, name, name, 3).subList(1, 3).forEach(job -> acknowledge(source, name, job, AckOutcome.ACCEPT));

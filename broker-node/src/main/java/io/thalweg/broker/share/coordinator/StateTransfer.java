@@ -74,7 +74,7 @@ final class StateTransfer {
         if (state != null && state.pages.containsKey(SavedState.HOLD_PAGE)) {
             throw new ShareException(
                     ShareError.LIMIT_REACHED,
-                    "Queue " + group.id + " waits for a restore of this topic. If the restore was interrupted, run it"
+                    "Queue " + group.id + " waits for a restore or mirror of this topic. If it was interrupted, run it"
                             + " again, or use `thalweg queue reset --force`.");
         }
     }

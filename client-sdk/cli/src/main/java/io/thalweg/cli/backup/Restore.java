@@ -83,6 +83,7 @@ public final class Restore {
         if (withGroups) {
             placeGroups(manifest, queues);
         }
+        target.retrySettings(report);
         return failed.isEmpty();
     }
 
@@ -108,6 +109,7 @@ public final class Restore {
                 (partition, offset, epoch) -> isNoNewer(requireNonNull(logs.get(partition)), offset, epoch);
         new TargetGroups(copying, target.logs(), history, report).place(manifest.groups());
         queues.place(manifest.queues());
+        target.checkRetention(manifest.queues(), report);
         manifest.queues()
                 .forEach((name, queue) -> queue.startOffsets().forEach((partition, start) -> {
                     Manifest.Log log = logs.get(partition);

@@ -72,8 +72,8 @@ public final class CopyFailures {
         return new CommandFailure(
                 ExitCode.REFUSED,
                 "GROUP_NOT_EMPTY",
-                "nothing was restored, because these groups have members in the target, which would" + " process finished records again: "
-                        + Words.printable(String.join(", ", groups)),
+                "nothing was restored, because these groups have members in the target, which would"
+                        + " process finished records again: " + Words.printable(String.join(", ", groups)),
                 "stop their consumers and run the command again, or add --without-groups");
     }
 

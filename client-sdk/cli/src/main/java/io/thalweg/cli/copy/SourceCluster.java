@@ -113,9 +113,9 @@ public final class SourceCluster {
             return queues;
         }
         if (Workers.await(client.admin().describeFeatures()).finalised() < QueueCopy.STATE_LEVEL) {
-            notes.accept(
-                    "the source is below feature level 4, so these queues are copied with their start" + " offsets only, and repeat the later jobs that they have finished: "
-                            + Words.printable(String.join(", ", queues.keySet())));
+            notes.accept("the source is below feature level 4, so these queues are copied with their start"
+                    + " offsets only, and repeat the later jobs that they have finished: "
+                    + Words.printable(String.join(", ", queues.keySet())));
             return queues;
         }
         Map<String, UUID> ids = TopicShape.ids(topics);

@@ -2,7 +2,9 @@ package io.thalweg.cli.copy;
 
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
+import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.RejectedException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.ListedOffset;
@@ -59,6 +61,8 @@ public final class TargetCluster {
     private final Map<TopicPartition, TargetLog> logs = new ConcurrentHashMap<>();
 
     private final Map<TopicPartition, CommittedOffset> saved = new HashMap<>();
+    /** The topics whose new settings a queue in the target does not allow, by name. */
+    private final Map<String, Postponed> postponed = new ConcurrentHashMap<>();
 
     /** The target's feature level when it was last asked. */
     private int featureLevel;
@@ -71,6 +75,8 @@ public final class TargetCluster {
         this.notes = notes;
         this.level2Settings = new Level2Settings(notes);
     }
+
+    private record Postponed(TopicShape source, RejectedException cause) {}
 
     /** The topics of the wanted names that the target has already. */
     private record Present(Map<String, TopicShape> topics, Map<TopicPartition, CommittedOffset> checkpoints) {}
@@ -208,14 +214,43 @@ public final class TargetCluster {
     }
 
     private UUID alter(TopicShape source, TopicShape found) {
+        postponed.remove(source.name());
         if (differs(source, found)) {
             Map<String, String> settings = options.settings(source, found.replicas());
             Set<String> reset = new HashSet<>(found.config().keySet());
             reset.removeAll(settings.keySet());
-            Workers.await(
-                    client.admin().alterTopic(new TopicAlteration(found.name(), settings, reset, source.partitions())));
+            try {
+                Workers.await(client.admin()
+                        .alterTopic(new TopicAlteration(found.name(), settings, reset, source.partitions())));
+            } catch (RejectedException e) {
+                if (e.reason() != ErrorReason.INVALID_CONFIG
+                        || !String.valueOf(e.getMessage()).contains(" queue ")) {
+                    throw e;
+                }
+                postponed.put(source.name(), new Postponed(source, e));
+                if (found.partitions() < source.partitions()) {
+                    Workers.await(client.admin()
+                            .alterTopic(new TopicAlteration(found.name(), Map.of(), Set.of(), source.partitions())));
+                }
+            }
         }
         return found.id();
+    }
+
+    /** Repeats the changes of settings that the target's queues prevented before they were brought up to date. */
+    public void retrySettings(CopyReport report) {
+        if (!postponed.isEmpty()) {
+            prepare(postponed.values().stream().map(Postponed::source).toList());
+            postponed.forEach((name, topic) -> report.fail("topic " + name + " keeps its settings", topic.cause()));
+        }
+    }
+
+    /** Names the queues whose jobs an overridden setting may remove. */
+    public void checkRetention(Map<String, QueueCopy> queues, CopyReport report) {
+        if (options.limitsRetention() && !queues.isEmpty()) {
+            report.note("--config limits the retention, which can remove the waiting and scheduled jobs of"
+                    + " these queues: " + Words.printable(String.join(", ", queues.keySet())));
+        }
     }
 
     private String nameOf(TopicShape source) {
@@ -229,6 +264,7 @@ public final class TargetCluster {
 
     /** The copy of this topic stays as it is from now on. */
     public void forget(TopicShape source) {
+        postponed.remove(source.name());
         source.logs().forEach(log -> logs.remove(log.partition()));
         saved.keySet().removeIf(partition -> partition.topic().equals(nameOf(source)));
     }

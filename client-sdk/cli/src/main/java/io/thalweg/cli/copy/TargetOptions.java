@@ -2,6 +2,7 @@ package io.thalweg.cli.copy;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The options that make a copy differ from its source. */
@@ -27,6 +28,12 @@ public final class TargetOptions {
 
     public boolean overrides(String setting) {
         return config.containsKey(setting);
+    }
+
+    boolean limitsRetention() {
+        return config.getOrDefault("cleanup.policy", "").contains("compact")
+                || Stream.of("retention.ms", "retention.bytes")
+                        .anyMatch(key -> !config.getOrDefault(key, "-1").equals("-1"));
     }
 
     int replicas(TopicShape source) {

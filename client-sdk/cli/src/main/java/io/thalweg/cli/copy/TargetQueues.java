@@ -1,5 +1,6 @@
 package io.thalweg.cli.copy;
 
+import io.thalweg.broker.share.ShareSettingCatalogue;
 import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.ErrorReason;
@@ -8,6 +9,7 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.group.OffsetPlan;
 import io.thalweg.client.api.admin.queue.QueueAdmin;
+import io.thalweg.client.api.admin.queue.QueueDescription;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import java.util.HashMap;
 import java.util.List;
@@ -75,6 +77,9 @@ public final class TargetQueues {
 
     /** Keeps running workers away from the logs that are still empty, until {@link #place} has marked finished jobs. */
     public void hold(Map<String, QueueCopy> queues) {
+        if (queues.isEmpty() || !acceptsStates()) {
+            return;
+        }
         report.tryEach("queue", queues, (name, queue) -> {
             configure(name, queue.settings());
             for (TopicPartition partition : queue.startOffsets().keySet()) {
@@ -143,7 +148,8 @@ public final class TargetQueues {
             settings.put(DELIVERY_LIMIT, "auto");
             createOrUpdate(name, settings);
             report.note("queue " + Words.printable(name)
-                    + " is copied without a dead-letter topic and a delivery limit, so it retries failing" + " jobs until you run `thalweg queue alter --dead-letter-topic`: "
+                    + " is copied without a dead-letter topic and a delivery limit, so it retries failing"
+                    + " jobs until you run `thalweg queue alter --dead-letter-topic`: "
                     + e.getMessage());
         }
         configured.put(name, wanted);
@@ -157,15 +163,20 @@ public final class TargetQueues {
         if (Workers.await(admin.queues().create(name, settings))) {
             return;
         }
-        QueueCopy present = QueueCopy.of(Workers.await(admin.queues().describeStored(name)));
+        QueueDescription found = Workers.await(admin.queues().describeStored(name));
+        QueueCopy present = QueueCopy.of(found);
         Map<String, String> changed = new TreeMap<>(settings);
         changed.entrySet().removeAll(present.settings().entrySet());
         if (changed.isEmpty()) {
             return;
         }
         String kept = "queue " + Words.printable(name) + " exists in the target and keeps its values of "
-                + Words.printable(String.join(", ", changed.keySet()));
-        if (!overwrite) {
+                + Words.printable(String.join(", ", changed.keySet()))
+                + ", so its jobs may be scheduled, ordered or retried differently";
+        // A worker that polls the target creates such a queue, whose settings nobody has chosen.
+        boolean fresh = found.storedSettings().equals(ShareSettingCatalogue.NATIVE_DEFAULTS)
+                && present.startOffsets().values().stream().allMatch(offset -> offset == 0);
+        if (!overwrite && !fresh) {
             report.note(kept);
             return;
         }
@@ -193,8 +204,8 @@ public final class TargetQueues {
             Workers.await(admin.queues().applyReset(new OffsetPlan(name, Map.of(), starts), false));
             progress.remove(name);
             report.note(
-                    "queue " + Words.printable(name)
-                            + " has another order in the source, so it repeats the jobs above" + " its start offsets that were finished only in the target");
+                    "queue " + Words.printable(name) + " has another order in the source, so it repeats the jobs above"
+                            + " its start offsets that were finished only in the target");
             Workers.await(admin.queues().alter(name, changed, Set.of()));
         }
     }

@@ -109,6 +109,9 @@ final class Mirror {
         // With the start time of new copies, in case this run is interrupted.
         target.saveCheckpoints();
         Positions positions = positions(true);
+        if (readers != null) {
+            readers.queues().hold(positions.queues());
+        }
         Set<UUID> failed = ConcurrentHashMap.newKeySet();
         try (Progress progress = terminal.progress("mirror", -1)) {
             Workers.each(logs, log -> {
@@ -121,6 +124,7 @@ final class Mirror {
         target.saveCheckpoints();
         failed.forEach(id -> target.forget(requireNonNull(topics.get(id))));
         place(positions);
+        target.retrySettings(report);
         report.requireComplete();
         return new Outcome(topics.size(), records.get(), positions.size());
     }
@@ -140,6 +144,9 @@ final class Mirror {
                 }
                 patiently(() -> adopt(changedTopics(thorough)).forEach(log -> schedule(pool, log, 0)));
                 patiently(() -> place(positions(thorough || statesAreCheap)));
+                if (thorough) {
+                    patiently(() -> target.retrySettings(report));
+                }
                 report(thorough);
             }
         } finally {
@@ -226,6 +233,7 @@ final class Mirror {
         if (readers != null) {
             readers.groups().place(positions.groups());
             readers.queues().place(positions.queues());
+            target.checkRetention(positions.queues(), report);
         }
     }
 

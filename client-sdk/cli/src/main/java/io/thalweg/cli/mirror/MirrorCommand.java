@@ -159,8 +159,7 @@ public final class MirrorCommand implements Callable<Integer> {
                             new TargetGroups(writer.copying(), target.logs(), history, report),
                             new TargetQueues(writer, target.logs(), true, report))
                     : null;
-            var rules = new MirroredLog.Rules(
-                    losses(report), !noCompaction, System::currentTimeMillis, terminal::note);
+            var rules = new MirroredLog.Rules(losses(report), !noCompaction, System::currentTimeMillis, terminal::note);
             var mirror = new Mirror(source, target, readers, topics, rules, report, terminal);
             if (untilEnd) {
                 print(mirror.copyToEnd(), target.shifted(), report);
@@ -171,11 +170,16 @@ public final class MirrorCommand implements Callable<Integer> {
     }
 
     /** A loss is also printed at once, because a run that resumes an interrupted one does not see it again. */
-private LossReport losses(CopyReport report) {
- return new LossReport(skipLost, text -> { if (untilEnd) { terminal.note(text); } report.note(text); });
-}
+    private LossReport losses(CopyReport report) {
+        return new LossReport(skipLost, text -> {
+            if (untilEnd) {
+                terminal.note(text);
+            }
+            report.note(text);
+        });
+    }
 
-/** Variables and the current profile do not count: they cannot mean both clusters. */
+    /** Variables and the current profile do not count: they cannot mean both clusters. */
     private ThalwegClient connect(String cluster) {
         Invocation invocation = Invocation.of(command);
         Connection connection = cluster.contains(":") && !cluster.contains("/")

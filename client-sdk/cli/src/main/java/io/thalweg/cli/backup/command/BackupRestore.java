@@ -92,7 +92,7 @@ final class BackupRestore implements Callable<Integer> {
             }
             var target = new TargetCluster(client, options, job(manifest), report::note);
             reportUnusedQueues(whole, manifest, report);
-boolean complete;
+            boolean complete;
             try (Progress progress = terminal.progress("restore", manifest.bytes())) {
                 complete =
                         new Restore(backups, client, target, report, progress::to).run(manifest, options.withGroups());
@@ -111,14 +111,17 @@ boolean complete;
     }
 
     private void reportUnusedQueues(Manifest whole, Manifest selected, CopyReport report) {
- whole.queues().forEach((name, queue) -> {
-  if (options.withGroups() && queue.startOffsets().isEmpty() && !selected.queues().containsKey(name)) {
-   report.note("the settings of queue " + Words.printable(name) + " are not restored, because it has read none of the selected topics");
-  }
- });
-}
+        whole.queues().forEach((name, queue) -> {
+            if (options.withGroups()
+                    && queue.startOffsets().isEmpty()
+                    && !selected.queues().containsKey(name)) {
+                report.note("the settings of queue " + Words.printable(name)
+                        + " are not restored, because it has read none of the selected topics");
+            }
+        });
+    }
 
-/** Restoring no topic must not look like a success, unless the backup consists of users and ACLs only. */
+    /** Restoring no topic must not look like a success, unless the backup consists of users and ACLs only. */
     private static void requireContent(Manifest whole, Manifest selected, @Nullable ExportedAccess access) {
         if (!selected.topics().isEmpty()) {
             return;

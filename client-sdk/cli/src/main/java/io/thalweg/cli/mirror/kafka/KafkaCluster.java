@@ -229,23 +229,33 @@ public final class KafkaCluster implements AutoCloseable {
                 wanted.put(group.groupId(), new ListConsumerGroupOffsetsSpec());
             }
         }
-        Map<String, KafkaFuture<Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata>>> responses = new HashMap<>();
-if (!wanted.isEmpty()) {
- var all = admin.listConsumerGroupOffsets(wanted, new ListConsumerGroupOffsetsOptions().requireStable(stable));
- wanted.keySet().forEach(group -> responses.put(group, all.partitionsToOffsetAndMetadata(group)));
-}
-return awaitGroups(responses, shareGroups);
-}
+        Map<String, KafkaFuture<Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata>>> responses =
+                new HashMap<>();
+        if (!wanted.isEmpty()) {
+            var all =
+                    admin.listConsumerGroupOffsets(wanted, new ListConsumerGroupOffsetsOptions().requireStable(stable));
+            wanted.keySet().forEach(group -> responses.put(group, all.partitionsToOffsetAndMetadata(group)));
+        }
+        return awaitGroups(responses, shareGroups);
+    }
 
-static Groups awaitGroups(Map<String, KafkaFuture<Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata>>> responses, List<String> shareGroups) {
-Map<String, Map<TopicPartition, CommittedOffset>> positions = new TreeMap<>();
-List<String> forbidden = new ArrayList<>();
-responses.forEach((group, response) -> {
- try {
-  awaitUnless(GroupIdNotFoundException.class, "read the offsets of group " + group, response).ifPresent(offsets -> positions.put(group, positions(offsets)));
- } catch (CommandFailure e) { if (!e.reason().equals("FORBIDDEN")) { throw e; } forbidden.add(group); }
-});
-return new Groups(positions, shareGroups, forbidden);
+    static Groups awaitGroups(
+            Map<String, KafkaFuture<Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata>>> responses,
+            List<String> shareGroups) {
+        Map<String, Map<TopicPartition, CommittedOffset>> positions = new TreeMap<>();
+        List<String> forbidden = new ArrayList<>();
+        responses.forEach((group, response) -> {
+            try {
+                awaitUnless(GroupIdNotFoundException.class, "read the offsets of group " + group, response)
+                        .ifPresent(offsets -> positions.put(group, positions(offsets)));
+            } catch (CommandFailure e) {
+                if (!e.reason().equals("FORBIDDEN")) {
+                    throw e;
+                }
+                forbidden.add(group);
+            }
+        });
+        return new Groups(positions, shareGroups, forbidden);
     }
 
     /** The progress of a share group. A value is empty if Kafka has stored no start offset for the partition. */

@@ -28,9 +28,9 @@ final class KafkaGroups {
     Map<String, Map<TopicPartition, CommittedOffset>> select(KafkaCluster.Groups groups, Set<TopicPartition> copied) {
         Set<String> remarks = new HashSet<>();
         for (String group : groups.forbidden()) {
-            remarks.add(
-                    "group " + Words.printable(group)
-                            + " is not copied, because the mirror's Kafka user may not describe it;" + " in a copied topic, it would start at its auto.offset.reset");
+            remarks.add("group " + Words.printable(group)
+                    + " is not copied, because the mirror's Kafka user may not describe it;"
+                    + " in a copied topic, it would start at its auto.offset.reset");
         }
         Map<String, Map<TopicPartition, CommittedOffset>> selected = new TreeMap<>();
         groups.positions().forEach((group, all) -> {

@@ -94,6 +94,7 @@ public final class KafkaMirror implements AutoCloseable {
         topics.start();
         // Before the ends, so that no group is ahead of the copy.
         Readers readers = readers(true);
+        queues.hold(readers.queues());
         Map<String, Map<TopicPartition, CommittedOffset>> positions = readers.groups();
         if (!positions.isEmpty()) {
             kafkaGroups.reportPending(positions, source.groups(true));
@@ -104,6 +105,7 @@ public final class KafkaMirror implements AutoCloseable {
         trims.follow(topics, kafka);
         target.saveCheckpoints();
         place(readers);
+        target.retrySettings(report);
         reportDifferences(positions, kafka);
         report.requireComplete();
         return new Outcome(
@@ -204,6 +206,9 @@ public final class KafkaMirror implements AutoCloseable {
             if (checkpoint || round == 1) {
                 patiently(target::saveCheckpoints);
             }
+            if (checkpoint) {
+                patiently(() -> target.retrySettings(report));
+            }
             patiently(() -> trims.follow(topics, kafka));
             patiently(() -> positions.putAll(followGroups()));
 
@@ -268,6 +273,7 @@ public final class KafkaMirror implements AutoCloseable {
         if (groups != null) {
             groups.place(readers.groups());
             queues.place(readers.queues());
+            target.checkRetention(readers.queues(), report);
         }
     }
 

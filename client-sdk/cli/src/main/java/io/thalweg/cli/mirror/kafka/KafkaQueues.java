@@ -62,7 +62,8 @@ record KafkaQueues(KafkaCluster source, boolean withUnused, CopyReport report) {
                 note(
                         name,
                         "has no start offset for " + partition
-                                + " in Kafka, so it starts at its share.auto.offset.reset;" + " use `thalweg queue reset` to deliver earlier jobs");
+                                + " in Kafka, so it starts at its share.auto.offset.reset;"
+                                + " use `thalweg queue reset` to deliver earlier jobs");
             } else if (info != null && info.lag().orElse(0L) < bounds.end() - info.startOffset()) {
                 report.note(QueueCopy.startOnly(name, partition, "Kafka does not export the state of single records"));
             }

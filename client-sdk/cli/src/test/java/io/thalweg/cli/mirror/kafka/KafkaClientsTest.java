@@ -1,12 +1,5 @@
 package io.thalweg.cli.mirror.kafka;
 
-import java.util.List;
-import java.util.Map;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.common.KafkaFuture;
-import org.apache.kafka.common.errors.GroupAuthorizationException;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.internals.KafkaFutureImpl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,8 +12,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
+import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.internals.KafkaFutureImpl;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,14 +61,15 @@ final class KafkaClientsTest {
         }
     }
 
-@Test
-void shouldContinuePastAGroupThatItMayNotDescribe() {
- var denied = new KafkaFutureImpl<Map<TopicPartition, OffsetAndMetadata>>();
- denied.completeExceptionally(GroupAuthorizationException.forGroupId("payroll"));
+    @Test
+    void shouldContinuePastAGroupThatItMayNotDescribe() {
+        var denied = new KafkaFutureImpl<Map<TopicPartition, OffsetAndMetadata>>();
+        denied.completeExceptionally(GroupAuthorizationException.forGroupId("payroll"));
 
- var groups = KafkaCluster.awaitGroups(Map.of("payroll", denied, "billing", KafkaFuture.completedFuture(Map.of())), List.of());
+        var groups = KafkaCluster.awaitGroups(
+                Map.of("payroll", denied, "billing", KafkaFuture.completedFuture(Map.of())), List.of());
 
- assertThat(groups.positions()).containsOnlyKeys("billing");
- assertThat(groups.forbidden()).containsExactly("payroll");
-}
+        assertThat(groups.positions()).containsOnlyKeys("billing");
+        assertThat(groups.forbidden()).containsExactly("payroll");
+    }
 }
