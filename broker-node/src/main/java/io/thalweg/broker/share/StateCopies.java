@@ -76,6 +76,16 @@ public final class StateCopies {
         return out.finish(List.of(state));
     }
 
+    /** Returns the state of a group without order that has finished these records, counted from its start offset. */
+    public static SavedState withFinished(long startOffset, BitSet finished, long nowMillis) {
+        var out = new StateCopies(startOffset + finished.length());
+        var open = new BitSet();
+        open.set(0, finished.length());
+        open.andNot(finished);
+        slices(open, startOffset, out.like(new UnfinishedRange(0, 0, nowMillis)));
+        return out.finish(List.of());
+    }
+
     /** Returns the state in which a record is finished if it is finished in either. */
     public static Merged merge(SavedState present, SavedState imported) {
         boolean presentLeads = present.readPosition() > imported.readPosition();

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TopicShape;
+import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.RetriableException;
@@ -20,9 +21,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -128,6 +131,37 @@ public final class KafkaCluster implements AutoCloseable {
             }
         }
         return count;
+    }
+
+    /** Passes on the keys and values that a topic has now; none if it does not exist. */
+    void scan(String topic, BiConsumer<byte[], byte[]> records) {
+        List<TopicPartition> partitions = outlines(List.of(topic)).values().stream()
+                .flatMap(shape -> shape.logs().stream())
+                .map(LogName::partition)
+                .toList();
+        Map<TopicPartition, Bounds> all = bounds(partitions, Workers::rethrow);
+        all.values().removeIf(bounds -> bounds.start() == bounds.end());
+        try (KafkaReader reader = newReader()) {
+            all.forEach((partition, bounds) -> reader.start(Map.of(partition, bounds.start())));
+            long advancedNanos = System.nanoTime();
+            while (!reader.isIdle()) {
+                for (var chunk : reader.read().chunks().entrySet()) {
+                    chunk.getValue().records().forEach(record -> records.accept(record.key(), record.value()));
+                    if (chunk.getValue().next()
+                            >= requireNonNull(all.get(chunk.getKey())).end()) {
+                        reader.stop(Set.of(chunk.getKey()));
+                        all.remove(chunk.getKey());
+                    }
+                    advancedNanos = System.nanoTime();
+                }
+                if (System.nanoTime() - advancedNanos > timeout().toNanos()) {
+                    break;
+                }
+            }
+        }
+        if (!all.isEmpty()) {
+            throw ThalwegException.of(ErrorReason.TIMED_OUT, "Kafka does not send the records of " + topic);
+        }
     }
 
     /** The names of the topics that the user may describe, without Kafka's internal ones. */

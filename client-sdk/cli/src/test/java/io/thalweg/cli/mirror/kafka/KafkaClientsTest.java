@@ -7,6 +7,7 @@ import io.thalweg.harness.Slow;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaFuture;
@@ -71,5 +73,34 @@ final class KafkaClientsTest {
 
         assertThat(groups.positions()).containsOnlyKeys("billing");
         assertThat(groups.forbidden()).containsExactly("payroll");
+    }
+
+    @Test
+    void shouldFindTheFinishedRecordsOfAShareGroupOnlyIfItsLagAgrees() {
+        var key = new ShareStateLog.Key("g", new UUID(1, 2), 3);
+        ByteBuffer name = ByteBuffer.allocate(25)
+                .putInt(0x1_0001)
+                .put((byte) 'g')
+                .putLong(1)
+                .putLong(2)
+                .putInt(3);
+        // An update that acknowledges offsets 10 to 12, and 15.
+        ByteBuffer update = ByteBuffer.allocate(60).position(18).put((byte) 3);
+        update.putLong(10)
+                .putLong(12)
+                .putInt(0x0200_0100)
+                .putLong(15)
+                .putLong(15)
+                .putInt(0x0200_0100);
+        var log = new ShareStateLog();
+
+        log.want(key, 10, 4);
+        log.accept(name.array(), update.array());
+        assertThat(log.state(key, 0).map(state -> List.of(state.startOffset(), state.readPosition())))
+                .contains(List.of(13L, 16L));
+
+        log.want(key, 10, 3);
+        log.accept(name.array(), update.array());
+        assertThat(log.state(key, 0)).isEmpty();
     }
 }
