@@ -36,7 +36,8 @@ final class CombinedSimulationTest {
     @ParameterizedTest
     @EnumSource(names = {"LEASE_WITHOUT_ROWS", "AWAIT_EARLIER_ROWS"})
     void shouldNeedEachRuleForResponsesWithoutRows(CoordinatorRules.Rule rule) {
-        seeds(CoordinatorRules.without(rule)).expectViolation(rule, "G2", 1);
+        int knownSeed = rule == CoordinatorRules.Rule.LEASE_WITHOUT_ROWS ? 456 : 1;
+        seeds(CoordinatorRules.without(rule)).expectViolation(rule, "G2", knownSeed);
     }
 
     @Test
