@@ -47,7 +47,7 @@ final class FailurePageTest {
         assertThat(named)
                 .hasSizeGreaterThan(5)
                 .allSatisfy(rule -> assertThat(SOURCES.get("RuleMutationTest.java")
-                                + SOURCES.get("Mutation.java")
+                                + SOURCES.get("ParticipantRule.java")
                                 + SOURCES.get("CoordinatorRules.java")
                                 + SOURCES.get("EpochScenariosTest.java"))
                         .contains(rule.group(1)));
