@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 public final class RedeliveryCheck {
+    /** The description of a topic omits the settings that have their default value. */
+    private static final String DEFAULT_MAX_MESSAGE_BYTES = "1048576";
+
     private final ThalwegClient client;
     private final @Nullable String namedTopic;
     private final SourceRecords originals;
@@ -81,7 +84,7 @@ public final class RedeliveryCheck {
                     "topic " + name + " is compacted, so the record would replace the current value of its key",
                     "produce the key's current value again if the group still needs it, then discard the letter");
         }
-        long maxBytes = Long.parseLong(topic.config().getOrDefault("max.message.bytes", "0"));
+        long maxBytes = Long.parseLong(topic.config().getOrDefault("max.message.bytes", DEFAULT_MAX_MESSAGE_BYTES));
         if (name.equals(namedTopic) && !letter.isReference()) {
             return new Allowed(letter.redelivery(), maxBytes);
         }
