@@ -39,19 +39,24 @@ final class LogicalTypeCheck {
             for (Schema.Field field : record.writer.getFields()) {
                 visit(record.fieldActions[field.pos()], path + "." + field.name());
             }
-        } else if (!meaning(action.writer).equals(meaning(action.reader))) {
+        } else if (hasUnit(action.writer)
+                && hasUnit(action.reader)
+                && !meaning(action.writer).equals(meaning(action.reader))) {
             throw new IllegalArgumentException(path + " was written with " + meaning(action.writer)
                     + ", and would be misread with " + meaning(action.reader)
                     + "; keep the field's logical type, and add a new field for the new type");
         }
     }
 
-    /** Neither a decimal's precision nor the annotation {@code uuid} changes a value. */
+    /** A plain number states no unit, so adding or removing a logical type contradicts nothing. */
+    private static boolean hasUnit(Schema schema) {
+        String name = schema.getProp(LogicalType.LOGICAL_TYPE_PROP);
+        return name != null && !name.equals("uuid");
+    }
+
+    /** A decimal's precision changes no value. */
     private static String meaning(Schema schema) {
         String name = schema.getProp(LogicalType.LOGICAL_TYPE_PROP);
-        if (name == null || name.equals("uuid")) {
-            return "no logical type";
-        }
         return name.equals("decimal")
                 ? "decimal scale " + Objects.requireNonNullElse(schema.getObjectProp("scale"), 0)
                 : name;

@@ -42,7 +42,7 @@ final class AvroSerdeTest {
             for (List<String> change : List.of(
                     List.of(decimal(9, 2), decimal(9, 4)),
                     List.of(time("millis"), time("micros")),
-                    List.of("'int'", time("millis")))) {
+                    List.of("{'type':'int','logicalType':'date'}", time("millis")))) {
                 Schema before = product("old", shape.replace("@", change.get(0)));
                 var serde = AvroSerde.of(product("renamed", shape.replace("@", change.get(1))));
 
@@ -75,6 +75,18 @@ final class AvroSerdeTest {
         var serde = AvroSerde.of(product("old", decimal(12, 2))).alsoReading(before);
 
         assertThat(serde.deserialize("t", ByteBuffer.wrap(value)).get("old")).isEqualTo(digits);
+    }
+
+    @Test
+    void shouldReadANumberThatGainedALogicalType() {
+        Schema before = product("old", "'long'");
+        byte[] value = AvroSerde.of(before)
+                .serialize("t", new GenericRecordBuilder(before).set("old", 7L).build());
+
+        var serde = AvroSerde.of(product("renamed", time("millis"))).alsoReading(before);
+
+        assertThat(serde.deserialize("t", ByteBuffer.wrap(value)).get("renamed"))
+                .isEqualTo(7L);
     }
 
     private static Schema product(String field, String type) {
