@@ -104,6 +104,13 @@ final class PythonWorkerIT {
         Files.createFile(directory.resolve("sent.txt"));
     }
 
+    @Test
+    void shouldWaitLessThanTheDefaultTimeoutOfEnvoy() throws IOException {
+        String wait = block("python", "wait_millis").replaceAll("(?s).*wait_millis=([0-9_]+).*", "$1");
+
+        assertThat(Integer.parseInt(wait.replace("_", ""))).isLessThan(15_000);
+    }
+
     private static String block(String language, String containing) throws IOException {
         return Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
                 .matcher(Files.readString(HOME.resolve("docs/queues.md")))
