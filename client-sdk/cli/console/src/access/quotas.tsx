@@ -16,8 +16,12 @@ const rate = (title: string, of: "produceBytesPerSecond" | "fetchBytesPerSecond"
   cell: (quota) => (quota[of] === "0" ? NO_LIMIT : `${size(quota[of])}/s`),
 });
 
+const entity = (user: string, clientId = "") => (clientId ? `${user} client-id=${clientId}`.trimStart() : user);
+const userOf = (quota: UserQuota) => quota.client?.user ?? quota.user;
+const nameOf = (quota: UserQuota) => entity(userOf(quota), quota.client?.clientId);
+
 const COLUMNS: Column<UserQuota>[] = [
-  { title: "User", kind: "name", value: ({ user }) => (user === "*" ? "* (default)" : user) },
+  { title: "User", kind: "name", value: (quota) => (quota.user === "*" ? "* (default)" : nameOf(quota)) },
   rate("Produce", "produceBytesPerSecond"),
   rate("Consume", "fetchBytesPerSecond"),
   {
@@ -31,7 +35,9 @@ const COLUMNS: Column<UserQuota>[] = [
 export function Quotas() {
   const quotas = usePoll(
     (signal) =>
-      allPages((page) => call("AccessService/ListQuotas", { page }, signal).then((got) => [got.quotas, got.nextPage])),
+      allPages((page) =>
+        call("AccessService/ListQuotas", { page, withClients: true }, signal).then((got) => [got.quotas, got.nextPage]),
+      ),
     10_000,
   );
   return (
@@ -42,7 +48,7 @@ export function Quotas() {
             label="Quotas"
             rows={rows}
             columns={COLUMNS}
-            name={(quota) => quota.user}
+            name={nameOf}
             filter={rows.length > 10}
             pageSize={10}
             empty={<Empty title="No quotas yet">A quota limits a user's traffic and connections.</Empty>}
@@ -55,15 +61,17 @@ export function Quotas() {
 
 function SetQuota({ quota }: { quota?: UserQuota }) {
   const apply = async (values: Values) => {
-    const user = quota?.user ?? values("user");
+    const user = quota ? userOf(quota) : values("user");
+    const clientId = quota ? (quota.client?.clientId ?? "") : values("clientId");
     const [produce, consume, connections] = ["produce", "consume", "connections"].map((name) => values(name).trim());
-    await call("ConsoleService/SetLimits", { user, produce, consume, connections });
-    return `Quota of ${user} ${produce || consume || connections ? "set" : "removed"}`;
+    await call("ConsoleService/SetLimits", { user, clientId, produce, consume, connections });
+    return `Quota of ${entity(user, clientId)} ${produce || consume || connections ? "set" : "removed"}`;
   };
   const typed = (bytes = "0") => (bytes === "0" ? "" : exactSize(bytes));
   return (
-    <Change label={quota ? "Change" : "Set quota"} title={quota && `Change quota of ${quota.user}`} apply={apply}>
-      {!quota && <Field label="User" name="user" required hint="* for each user without a quota" />}
+    <Change label={quota ? "Change" : "Set quota"} title={quota && `Change quota of ${nameOf(quota)}`} apply={apply}>
+      {!quota && <Field label="User" name="user" hint="* for each user without a quota" />}
+      {!quota && <Field label="Client id" name="clientId" placeholder="all clients" hint="* for each client id" />}
       <Field
         label="Connections"
         name="connections"

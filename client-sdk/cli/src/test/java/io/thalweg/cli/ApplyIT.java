@@ -215,4 +215,23 @@ final class ApplyIT {
             apply(exported, " --prune topics,settings" + connection).ended(0, "no changes");
         }
     }
+
+    @Test
+    void shouldManageAndRestoreQuotasWithoutALogin(@TempDir Path directory) {
+        try (var open = new EmbeddedBroker(directory, false)) {
+            String connection = " --profile none -b " + open.bootstrap();
+            apply(
+                            "quotas: [{clientId: web, produce: 1MB}, {user: '*', clientId: '*', consume: 9MB}]",
+                            " --yes" + connection)
+                    .ended(0, "2 changes applied");
+            shell.ok("quota set --client-id web --consume 2MB -o json" + connection, "1000000", "2000000");
+            String exported = shell.ok("export" + connection, "clientId: web").out();
+            shell.ok("backup create ~/quotas" + connection);
+
+            apply("quotas: []\n...\n", " --yes --prune quotas" + connection).ended(0, "2 changes applied");
+            shell.ok("backup restore ~/quotas" + connection);
+
+            apply(exported, " --prune quotas" + connection).ended(0, "no changes");
+        }
+    }
 }

@@ -142,6 +142,7 @@ final class RoundTripIT {
                         "topic delete all",
                         "topic delete all.dead",
                         "topic delete all.settings",
+                        "quota delete --client-id web",
                         "user delete ann")
                 .forEach(command -> target.run(command).ended(0));
         mirror("all* --with-access").ended(0, "\"notCopied\":[]");
@@ -183,6 +184,8 @@ final class RoundTripIT {
         source.run("token create ann --file", directory.resolve("token")).ended(0);
         source.run("acl allow ann --topic all --operation read").ended(0);
         source.run("quota set ann --connections 7").ended(0);
+        source.run("quota set ann --client-id web --produce 1MB").ended(0);
+        source.run("quota set --client-id web --consume 2MB").ended(0);
     }
 
     @Test

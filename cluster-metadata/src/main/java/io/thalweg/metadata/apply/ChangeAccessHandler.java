@@ -124,7 +124,11 @@ final class ChangeAccessHandler implements AccessChange.Handler<CommandReply> {
 
     @Override
     public CommandReply deleteUser(AccessChange.DeleteUser change) {
-        next.removeUser(change.name()).put(Quota.none(change.name()));
+        next.removeUser(change.name());
+        before.quotas().stream()
+                .filter(quota -> quota.user().equals(change.name()))
+                .map(Quota::withoutLimits)
+                .forEach(next::put);
         before.rulesOf(change.name()).stream()
                 .filter(rule -> rule.permission() == Permission.ALLOW)
                 .forEach(next::remove);
@@ -189,6 +193,9 @@ final class ChangeAccessHandler implements AccessChange.Handler<CommandReply> {
 
     @Override
     public CommandReply setQuota(AccessChange.SetQuota change) {
+        if (change.quota().hasClientId() && edit.counters().featureLevel() < FeatureLevel.CLIENT_QUOTAS) {
+            return FinaliseFeaturesHandler.notFinalised("a quota by client id", FeatureLevel.CLIENT_QUOTAS);
+        }
         next.put(change.quota());
         return CommandReply.done();
     }

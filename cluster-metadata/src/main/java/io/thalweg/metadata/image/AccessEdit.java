@@ -88,7 +88,7 @@ public final class AccessEdit {
 
     /** {@link Quota#none} removes the user's quota. */
     public AccessEdit put(Quota quota) {
-        quotas = replace(quotas, quota.user(), quota.equals(Quota.none(quota.user())) ? null : quota, EntityHash::of);
+        quotas = replace(quotas, quota.key(), quota.equals(quota.withoutLimits()) ? null : quota, EntityHash::of);
         return this;
     }
 

@@ -120,6 +120,16 @@ public final class AccessImage {
         return quotas.get(user);
     }
 
+    /** The quota written for exactly this user and client id, either of which may be empty. */
+    public @Nullable Quota quota(String user, String clientId) {
+        return quotas.get(Quota.key(user, clientId));
+    }
+
+    /** Whether the mode is open, and there are no users or ACLs. Anyone may then manage quotas, like topics. */
+    public boolean isUnsecured() {
+        return mode == AccessMode.OPEN && users.isEmpty() && ruleCount == 0;
+    }
+
     public Collection<Quota> quotas() {
         return quotas.values();
     }

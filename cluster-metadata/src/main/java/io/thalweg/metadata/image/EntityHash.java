@@ -177,7 +177,7 @@ final class EntityHash {
     }
 
     static long of(Quota quota) {
-        EntityHash hash = new EntityHash(11).add(quota.user()).add(quota.connections());
+        EntityHash hash = new EntityHash(11).add(quota.key()).add(quota.connections());
         hash.add(quota.produceBytesPerSecond()).add(quota.fetchBytesPerSecond());
         return hash.value();
     }

@@ -61,6 +61,12 @@ public final class FeatureLevel {
     /** New partitions have replicas on brokers that are down, and the replicas of a dead broker are rebuilt. */
     public static final int FULL_PLACEMENT = 4;
 
+    /** Quotas by client id. */
+    public static final int CLIENT_QUOTAS = 4;
+
+    /** Settings of consumer groups. */
+    public static final int GROUP_SETTINGS = 4;
+
     /** Limits on the state that clients can create. */
     public static final int CLIENT_LIMITS = 4;
 

@@ -262,4 +262,19 @@ final class ChangeAccessTest {
         assertThat(new AccessChange.AlterUser("alice", null, null, password(1)))
                 .hasToString(new AccessChange.AlterUser("alice", null, null, password(7)).toString());
     }
+
+    @Test
+    void shouldStoreQuotasByClientIdFromTheirFeatureLevelAndDeleteThemWithTheirUser() {
+        Quota shared = new Quota("", "web", 1, 2, 0);
+        ClusterFixture upgraded = AccessFixture.withBrokers(1, FeatureLevel.CLIENT_QUOTAS);
+
+        List.of(
+                        new AccessChange.SetQuota(shared),
+                        new AccessChange.SetQuota(new Quota("alice", "web", 3, 4, 0)),
+                        new AccessChange.DeleteUser("alice"))
+                .forEach(change -> upgraded.accept(command(upgraded.image(), change)));
+
+        assertThat(upgraded.image().access().quotas()).containsExactly(shared);
+        assertThat(reject(new AccessChange.SetQuota(shared))).isEqualTo(RejectionReason.FEATURE_LEVEL_UNSUPPORTED);
+    }
 }

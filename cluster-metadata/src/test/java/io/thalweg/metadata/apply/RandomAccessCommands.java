@@ -74,7 +74,10 @@ final class RandomAccessCommands {
                         List.of(rule(), image.access().rules().findFirst().orElseGet(this::rule)));
             case 10 ->
                 new AccessChange.SetQuota(
-                        new Quota(user(), random.nextInt(2), 2L * random.nextInt(2), 3 * random.nextInt(2)));
+                        now % 2 == 0
+                                ? new Quota(
+                                        user(), "client" + random.nextInt(2), random.nextInt(2), random.nextInt(2), 0)
+                                : new Quota(user(), random.nextInt(2), 2L * random.nextInt(2), 3 * random.nextInt(2)));
             default -> new AccessChange.SetMode(oneOf(List.of(AccessMode.values())));
         };
     }

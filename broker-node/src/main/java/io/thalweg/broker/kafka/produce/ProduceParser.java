@@ -53,6 +53,7 @@ final class ProduceParser {
 
     private Runnable then = () -> {};
     private Event event = Event.MORE;
+    private String clientId = "";
     private String topic = "";
     private int partition;
     private int batchBytes;
@@ -63,7 +64,7 @@ final class ProduceParser {
         this.flexible = version >= FIRST_FLEXIBLE_VERSION;
         this.unclaimed = bytes;
         // The client id has a fixed-size length in all versions.
-        skip(0, () -> read(Short.BYTES, length -> skip(Math.max(0, length.getShort()), () -> tags(this::body))));
+        skip(0, () -> read(Short.BYTES, length -> read(Math.max(0, length.getShort()), this::header)));
     }
 
     /**
@@ -93,6 +94,10 @@ final class ProduceParser {
         return request;
     }
 
+    String clientId() {
+        return clientId;
+    }
+
     String topic() {
         return topic;
     }
@@ -113,6 +118,11 @@ final class ProduceParser {
     /** Directly after {@link Event#BATCH_START}: the buffer receives the batch, including its header. */
     void copyBatchTo(ByteBuffer batch) {
         target = batch.put(batchHeader());
+    }
+
+    private void header(ByteBuffer id) {
+        clientId = StandardCharsets.UTF_8.decode(id).toString();
+        tags(this::body);
     }
 
     private void body() {

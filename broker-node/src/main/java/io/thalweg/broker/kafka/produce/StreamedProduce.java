@@ -8,7 +8,6 @@ import io.thalweg.broker.kafka.StreamedRequest;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.broker.security.quota.Direction;
-import io.thalweg.broker.security.quota.Throttle;
 import io.thalweg.proto.v1.ErrorReason;
 import java.nio.ByteBuffer;
 import java.util.Objects;
@@ -43,7 +42,6 @@ final class StreamedProduce implements StreamedRequest, BatchMemory.Owner {
     private final KafkaParts parts;
     private final KafkaCall call;
     private final KafkaConnection connection;
-    private final Throttle throttle;
     private final ProduceParser parser;
     private @Nullable ProduceAnswer answer;
     private @Nullable Batch batch;
@@ -69,7 +67,6 @@ final class StreamedProduce implements StreamedRequest, BatchMemory.Owner {
         this.parts = parts;
         this.call = call;
         this.connection = call.connection();
-        this.throttle = call.caller().throttle(Direction.PRODUCE);
         this.parser = new ProduceParser(call.version(), bytes);
     }
 
@@ -77,7 +74,10 @@ final class StreamedProduce implements StreamedRequest, BatchMemory.Owner {
     public @Nullable CompletableFuture<ProduceResponseData> read(ByteBuffer bytes) {
         while (resume == null && (batch == null || advance(batch))) {
             switch (parser.next(bytes)) {
-                case REQUEST -> answer = api.begin(parser.request(), call);
+                case REQUEST -> {
+                    call.caller().identify(parser.clientId());
+                    answer = api.begin(parser.request(), call);
+                }
                 case TOPIC -> answer().beginTopic(parser.topic());
                 case BATCH_START -> startBatch();
                 case BATCH_END -> endBatch();
@@ -114,7 +114,7 @@ final class StreamedProduce implements StreamedRequest, BatchMemory.Owner {
     }
 
     private void endBatch() {
-        throttle.charge(parser.batchBytes());
+        call.caller().throttle(Direction.PRODUCE).charge(parser.batchBytes());
         Batch ended = batch;
         if (ended == null) {
             return;

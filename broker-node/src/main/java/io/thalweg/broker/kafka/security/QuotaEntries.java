@@ -1,9 +1,13 @@
 package io.thalweg.broker.kafka.security;
 
-import io.thalweg.metadata.model.access.UserNames;
+import io.thalweg.metadata.codec.access.AccessWriter;
+import io.thalweg.metadata.model.access.Quota;
 import io.thalweg.proto.v1.UserQuota;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import thalweg.shaded.kafka.common.message.AlterClientQuotasRequestData;
 import thalweg.shaded.kafka.common.message.DescribeClientQuotasRequestData;
@@ -13,7 +17,7 @@ import thalweg.shaded.kafka.common.quota.ClientQuotaEntity;
 import thalweg.shaded.kafka.common.requests.DescribeClientQuotasRequest;
 
 /**
- * Our quotas as Kafka's, and back. Kafka's default user, which has no name, is {@code *}. What has no counterpart
+ * Our quotas as Kafka's, and back. A default entity, which has no name, is {@code *}. What has no counterpart
  * throws Kafka's {@code InvalidRequestException}. Pure.
  */
 final class QuotaEntries {
@@ -21,18 +25,31 @@ final class QuotaEntries {
     private static final String PRODUCE_RATE = "producer_byte_rate";
     private static final String FETCH_RATE = "consumer_byte_rate";
 
+    private static final String DEFAULT = "*";
+
     private QuotaEntries() {}
 
     /** Without the limit of connections, for which Kafka has no key. */
-    static DescribeClientQuotasResponseData.EntryData of(UserQuota quota) {
+    static DescribeClientQuotasResponseData.EntryData of(Quota quota) {
         List<DescribeClientQuotasResponseData.ValueData> values = new ArrayList<>();
-        addRate(values, PRODUCE_RATE, quota.getProduceBytesPerSecond());
-        addRate(values, FETCH_RATE, quota.getFetchBytesPerSecond());
-        return new DescribeClientQuotasResponseData.EntryData()
-                .setEntity(List.of(new DescribeClientQuotasResponseData.EntityData()
-                        .setEntityType(ClientQuotaEntity.USER)
-                        .setEntityName(quota.getUser().equals(UserNames.EVERYONE) ? null : quota.getUser())))
-                .setValues(values);
+        addRate(values, PRODUCE_RATE, quota.produceBytesPerSecond());
+        addRate(values, FETCH_RATE, quota.fetchBytesPerSecond());
+        var entry = new DescribeClientQuotasResponseData.EntryData().setValues(values);
+        names(quota)
+                .forEach((type, name) -> entry.entity()
+                        .add(new DescribeClientQuotasResponseData.EntityData()
+                                .setEntityType(type)
+                                .setEntityName(name.equals(DEFAULT) ? null : name)));
+        return entry;
+    }
+
+    /** The parts of a quota's entity, by type. */
+    private static Map<String, String> names(Quota quota) {
+        Map<String, String> names = new LinkedHashMap<>();
+        names.put(ClientQuotaEntity.USER, quota.user());
+        names.put(ClientQuotaEntity.CLIENT_ID, quota.clientId());
+        names.values().removeIf(String::isEmpty);
+        return names;
     }
 
     private static void addRate(List<DescribeClientQuotasResponseData.ValueData> values, String key, long rate) {
@@ -42,18 +59,25 @@ final class QuotaEntries {
         }
     }
 
-    /** Which users' quotas are asked for. One who asks for those of client ids or addresses finds none. */
-    static Predicate<String> filter(DescribeClientQuotasRequestData request) {
-        request.components().forEach(QuotaEntries::validate);
-        if (request.components().stream().anyMatch(part -> !part.entityType().equals(ClientQuotaEntity.USER))) {
-            return user -> false;
+    /** Which quotas are requested. A filter for addresses matches none. */
+    static Predicate<Quota> filter(DescribeClientQuotasRequestData request) {
+        Map<String, Predicate<String>> parts = new HashMap<>();
+        for (var part : request.components()) {
+            validate(part);
+            if (parts.put(part.entityType(), filter(part)) != null) {
+                throw invalid("A filter can specify the " + part.entityType() + " only once.");
+            }
         }
-        if (request.components().size() > 1) {
-            throw invalid("A filter can specify the user only once.");
+        if (parts.containsKey(ClientQuotaEntity.IP) && parts.size() > 1) {
+            throw invalid("A filter cannot combine an address with a user or a client id.");
         }
-        return request.components().isEmpty()
-                ? user -> !request.strict()
-                : filter(request.components().get(0));
+        return quota -> {
+            Map<String, String> names = names(quota);
+            return names.keySet().containsAll(parts.keySet())
+                    && names.entrySet().stream()
+                            .allMatch(name -> parts.getOrDefault(name.getKey(), other -> !request.strict())
+                                    .test(name.getValue()));
+        };
     }
 
     private static void validate(DescribeClientQuotasRequestData.ComponentData part) {
@@ -68,29 +92,44 @@ final class QuotaEntries {
     private static Predicate<String> filter(DescribeClientQuotasRequestData.ComponentData part) {
         return switch (part.matchType()) {
             case DescribeClientQuotasRequest.MATCH_TYPE_EXACT ->
-                user -> user.equals(part.match()) && !user.equals(UserNames.EVERYONE);
-            case DescribeClientQuotasRequest.MATCH_TYPE_DEFAULT -> UserNames.EVERYONE::equals;
-            case DescribeClientQuotasRequest.MATCH_TYPE_SPECIFIED -> user -> true;
+                name -> name.equals(part.match()) && !name.equals(DEFAULT);
+            case DescribeClientQuotasRequest.MATCH_TYPE_DEFAULT -> DEFAULT::equals;
+            case DescribeClientQuotasRequest.MATCH_TYPE_SPECIFIED -> name -> true;
             default -> throw invalid("Unknown match type " + part.matchType() + ".");
         };
     }
 
-    /** Whose quota the entry is about. */
-    static String user(AlterClientQuotasRequestData.EntryData entry) {
-        if (entry.entity().size() != 1 || !entry.entity().get(0).entityType().equals(ClientQuotaEntity.USER)) {
-            throw invalid("Thalweg has quotas for users only, not for client ids or addresses.");
+    /** A quota without limits for the entry's entity. */
+    static Quota entity(AlterClientQuotasRequestData.EntryData entry) {
+        Map<String, String> names = new HashMap<>();
+        for (var part : entry.entity()) {
+            String type = part.entityType();
+            String name = part.entityName();
+            if (!type.equals(ClientQuotaEntity.USER) && !type.equals(ClientQuotaEntity.CLIENT_ID)) {
+                throw invalid("Thalweg has quotas only for the entity types user and client-id.");
+            }
+            if (name != null && (name.isEmpty() || name.equals(DEFAULT))) {
+                throw invalid("A " + type + " cannot be empty or '*'. Specify a name, or the default entity.");
+            }
+            if (names.put(type, name == null ? DEFAULT : name) != null) {
+                throw invalid("An entity can specify the " + type + " only once.");
+            }
         }
-        String name = entry.entity().get(0).entityName();
-        String problem = name == null ? null : UserNames.problem(name);
-        if (problem != null) {
-            throw invalid(problem);
+        try {
+            return new Quota(
+                    names.getOrDefault(ClientQuotaEntity.USER, ""),
+                    names.getOrDefault(ClientQuotaEntity.CLIENT_ID, ""),
+                    0,
+                    0,
+                    0);
+        } catch (IllegalArgumentException e) {
+            throw invalid(String.valueOf(e.getMessage()));
         }
-        return name == null ? UserNames.EVERYONE : name;
     }
 
     /** The quota with the entry's operations applied. */
-    static UserQuota altered(UserQuota before, AlterClientQuotasRequestData.EntryData entry) {
-        UserQuota.Builder quota = before.toBuilder();
+    static UserQuota altered(Quota before, AlterClientQuotasRequestData.EntryData entry) {
+        UserQuota.Builder quota = AccessWriter.quota(before).toBuilder();
         if (entry.ops().stream()
                         .map(AlterClientQuotasRequestData.OpData::key)
                         .distinct()

@@ -3,6 +3,8 @@ package io.thalweg.broker.kafka.security;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.NativeCalls;
 import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.metadata.codec.access.AccessReader;
+import io.thalweg.metadata.model.access.Quota;
 import io.thalweg.proto.v1.AccessServiceGrpc;
 import io.thalweg.proto.v1.ListQuotasRequest;
 import io.thalweg.proto.v1.ListQuotasResponse;
@@ -19,12 +21,15 @@ import thalweg.shaded.kafka.common.message.DescribeClientQuotasRequestData;
 import thalweg.shaded.kafka.common.message.DescribeClientQuotasResponseData;
 import thalweg.shaded.kafka.common.requests.ApiError;
 
-/** DescribeClientQuotas and AlterClientQuotas. The access service lets only super users do either. Thread-safe. */
+/** DescribeClientQuotas and AlterClientQuotas. The access service checks the permissions. Thread-safe. */
 final class QuotaRequests {
 
     private static final AccessCalls.Pages<ListQuotasRequest, ListQuotasResponse> QUOTAS = new AccessCalls.Pages<>(
             AccessServiceGrpc.getListQuotasMethod(),
-            page -> ListQuotasRequest.newBuilder().setPage(page).build(),
+            page -> ListQuotasRequest.newBuilder()
+                    .setPage(page)
+                    .setWithClients(true)
+                    .build(),
             ListQuotasResponse::getNextPage);
 
     private final NativeCalls calls;
@@ -35,11 +40,11 @@ final class QuotaRequests {
 
     CompletableFuture<DescribeClientQuotasResponseData> describe(
             DescribeClientQuotasRequestData request, KafkaCall call) {
-        Predicate<String> asked = QuotaEntries.filter(request);
+        Predicate<Quota> asked = QuotaEntries.filter(request);
         return all(call)
                 .thenApply(quotas -> new DescribeClientQuotasResponseData()
                         .setEntries(quotas.values().stream()
-                                .filter(quota -> asked.test(quota.getUser()))
+                                .filter(asked)
                                 .map(QuotaEntries::of)
                                 .filter(entry -> !entry.values().isEmpty())
                                 .toList()));
@@ -58,23 +63,17 @@ final class QuotaRequests {
     }
 
     private CompletableFuture<?> set(
-            AlterClientQuotasRequestData.EntryData entry,
-            Map<String, UserQuota> quotas,
-            boolean dryRun,
-            KafkaCall call) {
+            AlterClientQuotasRequestData.EntryData entry, Map<String, Quota> quotas, boolean dryRun, KafkaCall call) {
         try {
-            String user = QuotaEntries.user(entry);
-            UserQuota quota = QuotaEntries.altered(
-                    quotas.getOrDefault(
-                            user, UserQuota.newBuilder().setUser(user).build()),
-                    entry);
+            Quota entity = QuotaEntries.entity(entry);
+            UserQuota quota = QuotaEntries.altered(quotas.getOrDefault(entity.key(), entity), entry);
             return dryRun
                     ? CompletableFuture.completedFuture(null)
                     : calls.call(
                                     call,
                                     AccessServiceGrpc.getSetQuotaMethod(),
                                     SetQuotaRequest.newBuilder().setQuota(quota).build())
-                            .thenRun(() -> quotas.put(user, quota));
+                            .thenRun(() -> quotas.put(entity.key(), AccessReader.quota(quota)));
         } catch (ApiException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -92,10 +91,12 @@ final class QuotaRequests {
                 .setErrorMessage(outcome.message());
     }
 
-    private CompletableFuture<Map<String, UserQuota>> all(KafkaCall call) {
+    private CompletableFuture<Map<String, Quota>> all(KafkaCall call) {
         return QUOTAS.all(calls, call).thenApply(pages -> {
-            Map<String, UserQuota> quotas = new LinkedHashMap<>();
-            pages.forEach(page -> page.getQuotasList().forEach(quota -> quotas.put(quota.getUser(), quota)));
+            Map<String, Quota> quotas = new LinkedHashMap<>();
+            pages.forEach(page -> page.getQuotasList().stream()
+                    .map(AccessReader::quota)
+                    .forEach(quota -> quotas.put(quota.key(), quota)));
             return quotas;
         });
     }

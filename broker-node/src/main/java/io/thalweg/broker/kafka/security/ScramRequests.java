@@ -16,6 +16,7 @@ import io.thalweg.proto.v1.AccessServiceGrpc;
 import io.thalweg.proto.v1.AlterUserRequest;
 import io.thalweg.proto.v1.CreateUserRequest;
 import io.thalweg.proto.v1.ErrorReason;
+import io.thalweg.proto.v1.ListQuotasRequest;
 import io.thalweg.proto.v1.ListUsersRequest;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -59,9 +60,18 @@ final class ScramRequests {
     /** The service's list lacks the iterations. Asking for it checks the right and brings the image up to date. */
     CompletableFuture<DescribeUserScramCredentialsResponseData> describe(
             DescribeUserScramCredentialsRequestData request, KafkaCall call) {
-        return calls.call(call, AccessServiceGrpc.getListUsersMethod(), ListUsersRequest.getDefaultInstance())
-                .thenApply(allowed -> {
-                    AccessImage now = access.get();
+        // kafka-configs sends this request whenever it describes the quotas of users.
+        CompletableFuture<?> check = access.get().isUnsecured()
+                ? calls.call(call, AccessServiceGrpc.getListQuotasMethod(), ListQuotasRequest.getDefaultInstance())
+                : CompletableFuture.completedFuture(null);
+        return check.thenCompose(fresh -> access.get().isUnsecured()
+                        ? CompletableFuture.completedFuture(AccessImage.EMPTY)
+                        : calls.call(
+                                        call,
+                                        AccessServiceGrpc.getListUsersMethod(),
+                                        ListUsersRequest.getDefaultInstance())
+                                .thenApply(allowed -> access.get()))
+                .thenApply(now -> {
                     Stream<String> names = request.users() == null
                                     || request.users().isEmpty()
                             ? now.users().stream()

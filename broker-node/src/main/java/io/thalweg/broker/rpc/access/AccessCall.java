@@ -6,6 +6,7 @@ import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.security.audit.Actor;
 import io.thalweg.broker.security.authentication.CredentialKind;
 import io.thalweg.broker.security.authentication.Principal;
+import io.thalweg.broker.security.quota.QuotaManagement;
 import io.thalweg.metadata.image.AccessImage;
 import io.thalweg.metadata.model.access.User;
 import io.thalweg.proto.v1.ErrorReason;
@@ -24,9 +25,14 @@ record AccessCall(String method, Principal principal, Actor actor, AccessImage s
         return principal.name().equals(user);
     }
 
+    /** Whether the call needs neither a credential nor a super user. */
+    boolean isOpenToAnyoneIn(AccessImage access) {
+        return QuotaManagement.isOpenToAnyone(method, access);
+    }
+
     /** Throws {@link RejectedException} if the caller is anonymous, or the image shows that its credential ended. */
     void requireCredentialIn(AccessImage access) throws RejectedException {
-        if (principal.isAnonymous()) {
+        if (principal.isAnonymous() && !isOpenToAnyoneIn(access)) {
             throw unauthenticated(
                     "missing",
                     "Managing access needs a valid credential in every access mode, such as the admin secret.");

@@ -177,7 +177,11 @@ public final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBas
 
     @Override
     public void listQuotas(ListQuotasRequest request, StreamObserver<ListQuotasResponse> client) {
-        read(call("ListQuotas"), false, access -> AccessLists.quotas(access, request.getPage()), client);
+        read(
+                call("ListQuotas"),
+                false,
+                access -> AccessLists.quotas(access, request.getPage(), request.getWithClients()),
+                client);
     }
 
     @Override

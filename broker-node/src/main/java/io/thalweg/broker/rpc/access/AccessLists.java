@@ -69,8 +69,11 @@ final class AccessLists {
                 .build();
     }
 
-    static ListQuotasResponse quotas(AccessImage access, String after) {
-        Page<Quota> page = Page.byKey(access.quotas(), Quota::user, after);
+    static ListQuotasResponse quotas(AccessImage access, String after, boolean withClients) {
+        List<Quota> listed = access.quotas().stream()
+                .filter(quota -> withClients || !quota.hasClientId())
+                .toList();
+        Page<Quota> page = Page.byKey(listed, Quota::key, after);
         return ListQuotasResponse.newBuilder()
                 .addAllQuotas(page.entries().stream().map(AccessWriter::quota).toList())
                 .setNextPage(page.next())

@@ -18,7 +18,7 @@ final class AccessRights {
     /** Throws {@link RejectedException} unless the caller may ask for the change. */
     static void check(AccessCall call, AccessChange change, AccessImage access) throws RejectedException {
         call.requireCredentialIn(access);
-        String objection = objection(call, change, call.isSuperUserIn(access));
+        String objection = objection(call, change, call.isSuperUserIn(access) || call.isOpenToAnyoneIn(access));
         if (objection != null) {
             throw call.forbidden("alter", AuditLines.summary(change).resource(), objection);
         }
@@ -27,7 +27,7 @@ final class AccessRights {
     /** Throws {@link RejectedException} unless the caller is a super user, or a user who asks for its own data. */
     static void checkRead(AccessCall call, boolean own, AccessImage access) throws RejectedException {
         call.requireCredentialIn(access);
-        if (!own && !call.isSuperUserIn(access)) {
+        if (!own && !call.isSuperUserIn(access) && !call.isOpenToAnyoneIn(access)) {
             throw call.forbidden("describe", AuditLines.CLUSTER, NEEDS_SUPER_USER);
         }
     }

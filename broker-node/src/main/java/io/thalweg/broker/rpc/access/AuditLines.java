@@ -92,10 +92,16 @@ final class AuditLines implements AccessChange.Handler<List<AuditLines.Line>> {
     @Override
     public List<Line> setQuota(AccessChange.SetQuota change) {
         Quota quota = change.quota();
+        String rates = "produce=" + quota.produceBytesPerSecond() + " fetch=" + quota.fetchBytesPerSecond();
+        if (quota.user().isEmpty()) {
+            return List.of(new Line("client-id:" + quota.clientId(), rates));
+        }
         return ofUser(
                 quota.user(),
-                "produce=" + quota.produceBytesPerSecond() + " fetch=" + quota.fetchBytesPerSecond() + " connections="
-                        + quota.connections());
+                rates
+                        + (quota.hasClientId()
+                                ? " client-id=" + quota.clientId()
+                                : " connections=" + quota.connections()));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.security.authentication.Credential;
 import io.thalweg.broker.security.authentication.Principal;
 import io.thalweg.broker.security.authentication.Verdict;
+import io.thalweg.broker.security.quota.QuotaManagement;
 import io.thalweg.metadata.model.access.AccessMode;
 import io.thalweg.proto.v1.AccessServiceGrpc;
 import io.thalweg.proto.v1.FetchServiceGrpc;
@@ -55,7 +56,10 @@ final class OpenCalls {
     boolean needsCredential(MethodDescriptor<?, ?> method) {
         return parts.mode() == AccessMode.ENFORCE
                 || (AccessServiceGrpc.SERVICE_NAME.equals(method.getServiceName())
-                        && !method.getFullMethodName().equals(WHO_AM_I));
+                        && !method.getFullMethodName().equals(WHO_AM_I)
+                        && !QuotaManagement.isOpenToAnyone(
+                                String.valueOf(method.getBareMethodName()),
+                                parts.access().get()));
     }
 
     void admit(AuthenticatedCall<?, ?> call, CallOrigin origin, Credential credential, Principal principal) {

@@ -12,6 +12,7 @@ import io.thalweg.broker.security.quota.ClientActivity;
 import io.thalweg.broker.security.quota.ClientEvent;
 import io.thalweg.broker.security.quota.ClientIdentity;
 import io.thalweg.broker.security.quota.Direction;
+import io.thalweg.broker.security.quota.QuotaManagement;
 import io.thalweg.broker.security.quota.Throttle;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.metadata.model.access.AccessMode;
@@ -154,7 +155,7 @@ public final class Caller {
 
     /** A new throttle, which the call keeps. */
     public Throttle throttle(Direction direction) {
-        return quota.throttle(direction);
+        return quota.throttle(direction, clientId);
     }
 
     /** Runs the task, which must not block, whenever the access index changes, until the call ends. One for a call. */
@@ -175,7 +176,8 @@ public final class Caller {
     /** Holds in every mode: an account that was planted while all was open would outlive that. */
     void requireSuperUser() throws RejectedException {
         checked = true;
-        if (!grants().isSuperUser()) {
+        if (!grants().isSuperUser()
+                && !QuotaManagement.isOpenToAnyone(method, authorizer.policy().access())) {
             authorizer.recordRefusal(AuditEvent.refused(actor, method, "cluster", "needs a super user"));
             throw new RejectedException(Refusals.reserved(actor.user(), method, "a super user"));
         }

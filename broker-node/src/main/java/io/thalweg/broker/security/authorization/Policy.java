@@ -25,6 +25,10 @@ public final class Policy {
         return access.index();
     }
 
+    public AccessImage access() {
+        return access;
+    }
+
     public AccessMode mode() {
         return access.mode();
     }

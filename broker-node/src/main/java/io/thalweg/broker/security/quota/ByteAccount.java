@@ -25,6 +25,9 @@ final class ByteAccount {
     @GuardedBy("lock")
     private long paidNanos;
 
+    @GuardedBy("lock")
+    private long lastBytesPerSecond;
+
     ByteAccount(long nowNanos) {
         this.paidNanos = nowNanos;
     }
@@ -55,8 +58,17 @@ final class ByteAccount {
         }
     }
 
+    /** Whether a debt remains at the rate that was last used. */
+    boolean owes(long nowNanos) {
+        synchronized (lock) {
+            pay(lastBytesPerSecond, nowNanos);
+            return debt >= 1;
+        }
+    }
+
     @GuardedBy("lock")
     private void pay(long bytesPerSecond, long nowNanos) {
+        lastBytesPerSecond = bytesPerSecond;
         long passed = Math.max(0, nowNanos - paidNanos);
         paidNanos += passed;
         double rate = (double) bytesPerSecond;

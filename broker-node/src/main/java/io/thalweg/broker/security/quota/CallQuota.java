@@ -1,22 +1,22 @@
 package io.thalweg.broker.security.quota;
 
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /** One call's share in the quota of its user, from {@link Quotas#begin} to {@link #end}. Thread-safe. */
 public final class CallQuota {
-    static final CallQuota NONE = new CallQuota(direction -> Unthrottled.INSTANCE, () -> {});
+    static final CallQuota NONE = new CallQuota((direction, clientId) -> Unthrottled.INSTANCE, () -> {});
 
-    private final Function<Direction, Throttle> throttles;
+    private final BiFunction<Direction, String, Throttle> throttles;
     private final Runnable onEnd;
 
-    CallQuota(Function<Direction, Throttle> throttles, Runnable onEnd) {
+    CallQuota(BiFunction<Direction, String, Throttle> throttles, Runnable onEnd) {
         this.throttles = throttles;
         this.onEnd = onEnd;
     }
 
     /** A new throttle, which the call keeps. */
-    public Throttle throttle(Direction direction) {
-        return throttles.apply(direction);
+    public Throttle throttle(Direction direction, String clientId) {
+        return throttles.apply(direction, clientId);
     }
 
     /** The call is over. To be called once. */

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The usage of all users of this broker. A user is remembered while it has a call or a debt, so that a new connection
- * gains it nothing. Anonymous callers and the admin secret have no quota. Thread-safe, never blocks.
+ * gains it nothing. The admin secret has no quota. A quota by client id has its own buckets, in
+ * {@link ClientAccounts}. Thread-safe, never blocks.
  *
  * <p>All calls of a user share one token bucket per direction, with a burst of 250 ms. Batches are never split, so the
  * bucket can go into debt, and each open call can be one batch ahead of the rate. Calls wait in the order in which they
@@ -61,6 +62,9 @@ public final class Quotas {
     private final Map<Direction, LongAdder> pausedNanos =
             Map.of(Direction.PRODUCE, new LongAdder(), Direction.FETCH, new LongAdder());
     private final LongAdder refusedCalls = new LongAdder();
+    private final ClientAccounts producers = new ClientAccounts();
+    private final ClientAccounts consumers = new ClientAccounts();
+    private final UserUsage anonymous;
     private final Object lock = new Object();
 
     @GuardedBy("lock")
@@ -72,6 +76,7 @@ public final class Quotas {
         this.nanos = nanos;
         this.scheduler = scheduler;
         this.activity = new ClientActivity(nanos);
+        this.anonymous = new UserUsage("", access, nanos.getAsLong());
     }
 
     /** The usage that is attributed to clients, but has no quota. */
@@ -87,7 +92,10 @@ public final class Quotas {
      * @return null if the mode is {@code enforce} and the user may not have one more connection
      */
     public @Nullable CallQuota begin(String user, Object connection) {
-        if (user.isEmpty() || user.equals(UserNames.ADMIN)) {
+        if (user.isEmpty()) {
+            return callOf(anonymous, () -> {});
+        }
+        if (user.equals(UserNames.ADMIN)) {
             return CallQuota.NONE;
         }
         synchronized (lock) {
@@ -97,9 +105,12 @@ public final class Quotas {
                 return null;
             }
             usage.callBegan(connection);
-            return new CallQuota(
-                    direction -> new UserThrottle(this, usage, direction), () -> end(user, usage, connection));
+            return callOf(usage, () -> end(user, usage, connection));
         }
+    }
+
+    private CallQuota callOf(UserUsage usage, Runnable onEnd) {
+        return new CallQuota((direction, clientId) -> new UserThrottle(this, usage, clientId, direction), onEnd);
     }
 
     private void end(String user, UserUsage usage, Object connection) {
@@ -114,6 +125,8 @@ public final class Quotas {
     /** Forgets users without calls and debts. To be called now and then. */
     public void forgetIdleUsers() {
         long now = nowNanos();
+        producers.forgetIdle(now);
+        consumers.forgetIdle(now);
         synchronized (lock) {
             users.values().removeIf(usage -> !usage.hasCalls() && !usage.owes(now));
         }
@@ -132,6 +145,14 @@ public final class Quotas {
     /** Memory that throttled producers hold now. */
     public long heldBytes() {
         return waitingBytes.get();
+    }
+
+    AccessImage access() {
+        return access.get();
+    }
+
+    ClientAccounts clients(Direction direction) {
+        return direction == Direction.PRODUCE ? producers : consumers;
     }
 
     long nowNanos() {

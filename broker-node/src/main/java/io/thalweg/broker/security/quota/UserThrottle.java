@@ -1,11 +1,14 @@
 package io.thalweg.broker.security.quota;
 
+import io.thalweg.metadata.image.AccessImage;
+import io.thalweg.metadata.model.access.AccessLimits;
 import io.thalweg.metadata.model.access.Quota;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A call's place in the line of its user's {@link ByteAccount}. Thread-safe. */
+/** A call's place in the line of the {@link ByteAccount} of its user or client id. Thread-safe. */
 final class UserThrottle implements Throttle {
     private static final Logger LOG = LoggerFactory.getLogger(UserThrottle.class);
     private static final int PORTIONS_PER_SECOND = 50;
@@ -18,20 +21,51 @@ final class UserThrottle implements Throttle {
     private final Quotas quotas;
     private final UserUsage usage;
     private final Direction direction;
-    private final ByteAccount account;
+    private final String clientId;
     private final AtomicBoolean scheduled = new AtomicBoolean();
-    private volatile long position;
+    private volatile @Nullable Limit limit;
+    private volatile @Nullable Place place;
 
-    UserThrottle(Quotas quotas, UserUsage usage, Direction direction) {
+    /** The rate at one access index. {@code clientQuota} is null if the user's own account is charged. */
+    private record Limit(
+            long accessIndex, long rate, @Nullable Quota clientQuota, String accountKey) {}
+
+    private record Place(ByteAccount account, long position) {}
+
+    UserThrottle(Quotas quotas, UserUsage usage, String clientId, Direction direction) {
         this.quotas = quotas;
         this.usage = usage;
         this.direction = direction;
-        this.account = usage.account(direction);
-        this.position = account.end();
+        // The extra character keeps a longer id from matching the quota of its prefix.
+        this.clientId = clientId.substring(0, Math.min(clientId.length(), AccessLimits.MOST_CHARS + 1));
+        ByteAccount account = isLimited() ? account(limit()) : null;
+        this.place = account == null ? null : new Place(account, account.end());
+    }
+
+    private Limit limit() {
+        AccessImage image = quotas.access();
+        Limit known = limit;
+        if (known == null || known.accessIndex() != image.index()) {
+            Quota quota = usage.quotaFor(image, clientId, direction);
+            long rate = quota == null ? Quota.UNLIMITED : direction.bytesPerSecond(quota);
+            known = quota != null && quota.hasClientId()
+                    ? new Limit(
+                            image.index(), rate, quota, Quota.key(quota.user().isEmpty() ? "" : usage.user(), clientId))
+                    : new Limit(image.index(), rate, null, "");
+            limit = known;
+        }
+        return known;
     }
 
     private long rate() {
-        return direction.bytesPerSecond(usage.quota());
+        return limit().rate();
+    }
+
+    private ByteAccount account(Limit current) {
+        Quota quota = current.clientQuota();
+        return quota == null
+                ? usage.account(direction)
+                : quotas.clients(direction).get(current.accountKey(), quota, quotas.nowNanos());
     }
 
     @Override
@@ -41,29 +75,37 @@ final class UserThrottle implements Throttle {
 
     @Override
     public long waitNanos() {
-        long rate = rate();
-        return rate == Quota.UNLIMITED ? 0 : account.waitNanos(position, rate, quotas.nowNanos());
+        Limit current = limit();
+        Place last = place;
+        // A debt does not move to the account of another quota.
+        return current.rate() == Quota.UNLIMITED
+                        || last == null
+                        || !last.account().equals(account(current))
+                ? 0
+                : last.account().waitNanos(last.position(), current.rate(), quotas.nowNanos());
     }
 
     @Override
     public void charge(long bytes) {
-        long rate = rate();
-        if (rate != Quota.UNLIMITED && bytes > 0) {
-            position = account.charge(bytes, rate, quotas.nowNanos());
+        Limit current = limit();
+        if (current.rate() != Quota.UNLIMITED && bytes > 0) {
+            ByteAccount account = account(current);
+            place = new Place(account, account.charge(bytes, current.rate(), quotas.nowNanos()));
         }
     }
 
     @Override
     public boolean reserve(long bytes, long mostWaitNanos) {
-        long rate = rate();
-        if (rate == Quota.UNLIMITED) {
+        Limit current = limit();
+        if (current.rate() == Quota.UNLIMITED) {
             return true;
         }
+        ByteAccount account = account(current);
         long now = quotas.nowNanos();
-        if (account.waitNanos(account.end(), rate, now) > mostWaitNanos) {
+        if (account.waitNanos(account.end(), current.rate(), now) > mostWaitNanos) {
             return false;
         }
-        position = account.charge(bytes, rate, now) - bytes;
+        place = new Place(account, account.charge(bytes, current.rate(), now) - bytes);
         return true;
     }
 

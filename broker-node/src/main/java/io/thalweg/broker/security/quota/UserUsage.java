@@ -3,6 +3,7 @@ package io.thalweg.broker.security.quota;
 import io.thalweg.metadata.image.AccessImage;
 import io.thalweg.metadata.model.access.Quota;
 import io.thalweg.metadata.model.access.UserNames;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -12,9 +13,13 @@ import org.jspecify.annotations.Nullable;
 
 /** What one user uses of this broker, over all its calls. Thread-safe. */
 final class UserUsage {
+    /** As in Kafka, the user name by which a quota refers to clients without a login. */
+    private static final String ANONYMOUS = "ANONYMOUS";
+
     private record KnownQuota(long accessIndex, Quota quota) {}
 
     private final String user;
+    private final boolean anonymous;
     private final Supplier<AccessImage> access;
     private final ByteAccount produced;
     private final ByteAccount fetched;
@@ -23,7 +28,8 @@ final class UserUsage {
     private volatile @Nullable KnownQuota known;
 
     UserUsage(String user, Supplier<AccessImage> access, long nowNanos) {
-        this.user = user;
+        this.anonymous = user.isEmpty();
+        this.user = anonymous ? ANONYMOUS : user;
         this.access = access;
         this.produced = new ByteAccount(nowNanos);
         this.fetched = new ByteAccount(nowNanos);
@@ -35,11 +41,35 @@ final class UserUsage {
         KnownQuota last = known;
         if (last == null || last.accessIndex() != now.index()) {
             Quota own = now.quota(user);
-            Quota applying = own != null ? own : now.quota(UserNames.EVERYONE);
+            Quota applying = own != null || anonymous ? own : now.quota(UserNames.EVERYONE);
             last = new KnownQuota(now.index(), applying != null ? applying : Quota.none(UserNames.EVERYONE));
             known = last;
         }
         return last.quota();
+    }
+
+    String user() {
+        return user;
+    }
+
+    /** The first quota in Kafka's order of precedence that limits this direction, or null. */
+    @Nullable
+    Quota quotaFor(AccessImage image, String clientId, Direction direction) {
+        if (image.quotas().isEmpty()) {
+            return null;
+        }
+        // A user's own quota replaces the entire quota of the default user.
+        boolean skipsDefault = anonymous || image.quota(user) != null;
+        for (String name : List.of(user, UserNames.EVERYONE, "")) {
+            for (String id : List.of(clientId.isEmpty() ? Quota.EACH_CLIENT : clientId, Quota.EACH_CLIENT, "")) {
+                boolean skipped = skipsDefault && id.isEmpty() && name.equals(UserNames.EVERYONE);
+                Quota quota = skipped ? null : image.quota(name, id);
+                if (quota != null && direction.bytesPerSecond(quota) != Quota.UNLIMITED) {
+                    return quota;
+                }
+            }
+        }
+        return null;
     }
 
     ByteAccount account(Direction direction) {

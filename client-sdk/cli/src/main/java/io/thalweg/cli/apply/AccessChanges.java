@@ -4,6 +4,7 @@ import io.thalweg.cli.acl.RuleView;
 import io.thalweg.cli.apply.file.Declaration;
 import io.thalweg.cli.apply.file.DeclarationWriter;
 import io.thalweg.cli.apply.file.Problems;
+import io.thalweg.cli.quota.QuotaEntity;
 import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.api.access.AccessAdmin;
 import io.thalweg.client.api.access.AccessMode;
@@ -150,9 +151,11 @@ final class AccessChanges {
         long acls = existing.rules().stream()
                 .filter(rule -> rule.user().equals(user.name()) && rule.permission() == Permission.ALLOW)
                 .count();
-        boolean quota = existing.quotas().stream().anyMatch(each -> each.user().equals(user.name()));
+        long quotas = existing.quotas().stream()
+                .filter(each -> each.user().equals(user.name()))
+                .count();
         return (user.superUser() ? "super user, " : "") + "with its tokens (" + user.tokens() + "), allow ACLs (" + acls
-                + ") and quota (" + (quota ? 1 : 0) + ")";
+                + ") and quota (" + quotas + ")";
     }
 
     private void acls(Declaration file) {
@@ -201,28 +204,32 @@ final class AccessChanges {
     }
 
     private void quotas(Declaration file) {
-        Map<String, Quota> unlisted = new LinkedHashMap<>();
-        existing.quotas().forEach(quota -> unlisted.put(quota.user(), quota));
+        Map<Quota, Quota> unlisted = new LinkedHashMap<>();
+        existing.quotas().forEach(quota -> unlisted.put(quota.withoutLimits(), quota));
         for (Declaration.UserQuota entry : file.quotas()) {
             Quota quota = entry.quota();
             requireKept(quota.user(), entry.line(), "quota");
-            Quota before = unlisted.remove(quota.user());
-            if (before == null && !quota.equals(Quota.of(quota.user()))) {
-                add(Step.CREATE_QUOTA, quota.user(), limits(quota), access -> access.setQuota(quota));
+            Quota before = unlisted.remove(quota.withoutLimits());
+            if (before == null && !quota.equals(quota.withoutLimits())) {
+                add(Step.CREATE_QUOTA, QuotaEntity.name(quota), limits(quota), access -> access.setQuota(quota));
             } else if (before != null && !before.equals(quota)) {
                 add(
                         Step.UPDATE_QUOTA,
-                        quota.user(),
+                        QuotaEntity.name(quota),
                         limits(before) + " -> " + limits(quota),
                         access -> access.setQuota(quota));
             }
         }
-        unlisted.keySet().removeAll(deletedUsers);
+        unlisted.keySet().removeIf(quota -> deletedUsers.contains(quota.user()));
         for (Quota quota : unlisted.values()) {
             if (prune.contains(Prune.QUOTAS)) {
-                add(Step.DELETE_QUOTA, quota.user(), limits(quota), access -> access.setQuota(Quota.of(quota.user())));
+                add(
+                        Step.DELETE_QUOTA,
+                        QuotaEntity.name(quota),
+                        limits(quota),
+                        access -> access.setQuota(quota.withoutLimits()));
             } else if (file.sections().contains(Declaration.QUOTAS)) {
-                plan.unlisted(quota.user(), Prune.QUOTAS);
+                plan.unlisted(QuotaEntity.name(quota), Prune.QUOTAS);
             }
         }
     }

@@ -133,7 +133,14 @@ public final class ApplyCommand implements Callable<Integer> {
         }
         Identity caller = ExistingAccess.identify(client);
         if (caller == null || !caller.superUser()) {
-            problems.rejected(lines.isEmpty() ? Problems.NO_LINE : lines.get(0), ExistingAccess.obstacle(caller));
+            ExistingAccess.readUnsecured(client, caller)
+                    .filter(existing -> file.users().isEmpty() && file.acls().isEmpty())
+                    .ifPresentOrElse(
+                            existing -> new AccessChanges(existing, (user, password) -> false, prune, plan, problems)
+                                    .plan(file),
+                            () -> problems.rejected(
+                                    lines.isEmpty() ? Problems.NO_LINE : lines.get(0),
+                                    ExistingAccess.obstacle(caller)));
             return;
         }
         boolean comparesPasswords = caller.credential() != Identity.CredentialKind.API_TOKEN

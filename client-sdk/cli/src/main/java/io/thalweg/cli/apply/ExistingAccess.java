@@ -1,13 +1,16 @@
 package io.thalweg.cli.apply;
 
+import io.thalweg.cli.copy.TargetAccess;
 import io.thalweg.cli.copy.Workers;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.access.AccessAdmin;
+import io.thalweg.client.api.access.AccessMode;
 import io.thalweg.client.api.access.Identity;
 import io.thalweg.client.api.access.Quota;
 import io.thalweg.client.api.access.UserDescription;
 import io.thalweg.client.api.access.rule.AccessRule;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The users, ACLs and quotas of a cluster, and the super user who read them. */
@@ -40,5 +43,14 @@ record ExistingAccess(Identity caller, List<UserDescription> users, List<AccessR
                 Workers.await(access.listUsers()),
                 Workers.await(access.listRules()),
                 Workers.await(access.listQuotas()));
+    }
+
+    /** For a caller who is not a super user. Empty unless the cluster is open, and has no users or ACLs. */
+    static Optional<ExistingAccess> readUnsecured(ThalwegClient client, @Nullable Identity caller) {
+        if (caller == null || caller.mode() != AccessMode.OPEN) {
+            return Optional.empty();
+        }
+        return TargetAccess.quotasIfPermitted(client)
+                .map(quotas -> new ExistingAccess(caller, List.of(), List.of(), quotas));
     }
 }

@@ -71,6 +71,10 @@ public final class ExportCommand implements Callable<Integer> {
         if (caller != null && caller.superUser()) {
             return withAccess(topics, queues, ExistingAccess.read(client.access(), caller));
         }
+        ExistingAccess unsecured = ExistingAccess.readUnsecured(client, caller).orElse(null);
+        if (unsecured != null && !unsecured.quotas().isEmpty()) {
+            return withAccess(topics, queues, unsecured);
+        }
         terminal.note("only topics" + (queues.isEmpty() ? "" : " and queues") + " are exported: "
                 + ExistingAccess.obstacle(caller));
         boolean complete = caller == null || caller.mode() != AccessMode.ENFORCE;

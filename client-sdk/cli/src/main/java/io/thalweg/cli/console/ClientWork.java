@@ -236,6 +236,7 @@ final class ClientWork {
     static CompletableFuture<Boolean> setLimits(ThalwegClient client, QuotaText given) {
         return client.access()
                 .setQuota(Quota.of(given.getUser())
+                        .clientId(given.getClientId())
                         .produceBytesPerSecond(given.getProduce().isEmpty() ? 0 : Limits.rate(given.getProduce()))
                         .fetchBytesPerSecond(given.getConsume().isEmpty() ? 0 : Limits.rate(given.getConsume()))
                         .connections(

@@ -1,13 +1,21 @@
 package io.thalweg.cli.copy;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.thalweg.cli.acl.RuleView;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.access.AccessMode;
 import io.thalweg.client.api.access.Identity;
+import io.thalweg.client.api.access.Quota;
 import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.copy.ExportedAccess;
+import io.thalweg.proto.v1.ExportAccessResponse;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Brings users, tokens, rules and quotas into the target. */
@@ -21,7 +29,10 @@ public final class TargetAccess {
      * @param otherwise how to do without
      */
     public static void check(ThalwegClient target, ExportedAccess access, String otherwise) {
-        if (!access.equals(ExportedAccess.NONE)) {
+        if (access.equals(ExportedAccess.NONE)) {
+            return;
+        }
+        if (!hasOnlyQuotas(access) || quotasIfPermitted(target).isEmpty()) {
             check(target, access.mode(), otherwise);
         }
     }
@@ -43,6 +54,27 @@ public final class TargetAccess {
                     "copying users and ACLs to the target requires a super"
                             + " user who is not authenticated with an API token",
                     "authenticate with the admin secret of the target, or " + otherwise);
+        }
+    }
+
+    private static boolean hasOnlyQuotas(ExportedAccess access) {
+        try {
+            var entries = ExportAccessResponse.parseFrom(Base64.getDecoder().decode(access.encoded()));
+            return access.mode() == AccessMode.OPEN && entries.getUsersCount() == 0 && entries.getRulesCount() == 0;
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("the data is not a valid export of users and ACLs", e);
+        }
+    }
+
+    /** Returns the quotas if the caller may manage them. In an open cluster without users and ACLs, anyone may. */
+    public static Optional<List<Quota>> quotasIfPermitted(ThalwegClient client) {
+        try {
+            return Optional.of(Workers.await(client.access().listQuotas()));
+        } catch (ThalwegException e) {
+            if (e.reason() != ErrorReason.FORBIDDEN && e.reason() != ErrorReason.UNAUTHENTICATED) {
+                throw e;
+            }
+            return Optional.empty();
         }
     }
 

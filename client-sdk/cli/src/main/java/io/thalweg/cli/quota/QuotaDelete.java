@@ -2,7 +2,6 @@ package io.thalweg.cli.quota;
 
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
-import io.thalweg.cli.option.UserConverter;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Json;
@@ -11,10 +10,9 @@ import io.thalweg.client.api.access.Quota;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
 
 /** {@code thalweg quota delete}. */
-@Command(name = "delete", description = "Remove the quota of a user.")
+@Command(name = "delete", description = "Remove the quota of a user or client id.")
 final class QuotaDelete implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -24,11 +22,8 @@ final class QuotaDelete implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Parameters(
-            paramLabel = "USER",
-            converter = UserConverter.class,
-            description = "a user name, or '*' for the default quota")
-    private String user = "";
+    @Mixin
+    private final QuotaEntity entity = new QuotaEntity();
 
     QuotaDelete(Terminal terminal) {
         this.terminal = terminal;
@@ -36,17 +31,21 @@ final class QuotaDelete implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        Quota quota = entity.withoutLimits();
+        String name = QuotaEntity.name(quota);
         try (var client = cluster.connect("quota-delete")) {
-            if (!cluster.await(client.access().setQuota(Quota.of(user)))) {
+            if (!cluster.await(client.access().setQuota(quota))) {
                 throw new CommandFailure(
                         ExitCode.NOT_FOUND,
                         "QUOTA_NOT_FOUND",
-                        user + " has no quota",
+                        name + " has no quota",
                         "run `thalweg quota list` to see the quotas");
             }
         }
         output.print(
-                terminal, () -> Json.object("user", user, "deleted", true), () -> "quota of " + user + " deleted\n");
+                terminal,
+                () -> Json.object("user", quota.user(), "clientId", quota.clientId(), "deleted", true),
+                () -> "quota of " + name + " deleted\n");
         return 0;
     }
 }

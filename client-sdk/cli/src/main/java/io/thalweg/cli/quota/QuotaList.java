@@ -41,6 +41,8 @@ final class QuotaList implements Callable<Integer> {
         return Json.object(
                 "user",
                 quota.user(),
+                "clientId",
+                quota.clientId(),
                 "produceBytesPerSecond",
                 limit(quota.produceBytesPerSecond()),
                 "consumeBytesPerSecond",
@@ -53,7 +55,7 @@ final class QuotaList implements Callable<Integer> {
         Table table = Table.of("USER", "PRODUCE", "CONSUME", "CONNECTIONS");
         for (Quota quota : quotas) {
             table.row(
-                    quota.user(),
+                    QuotaEntity.name(quota),
                     rate(quota.produceBytesPerSecond()),
                     rate(quota.fetchBytesPerSecond()),
                     limit(quota.connections()));

@@ -2,7 +2,6 @@ package io.thalweg.cli.quota;
 
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
-import io.thalweg.cli.option.UserConverter;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.access.Quota;
 import java.util.List;
@@ -11,12 +10,11 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code thalweg quota set}. */
 @Command(
         name = "set",
-        description = "Set quota limits for a user; other limits are"
+        description = "Set quota limits for a user or client id; other limits are"
                 + " unchanged. Limits apply per broker, not per cluster.")
 final class QuotaSet implements Callable<Integer> {
     private final Terminal terminal;
@@ -27,11 +25,8 @@ final class QuotaSet implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Parameters(
-            paramLabel = "USER",
-            converter = UserConverter.class,
-            description = "a user name, or '*' for the default quota")
-    private String user = "";
+    @Mixin
+    private final QuotaEntity entity = new QuotaEntity();
 
     @Option(
             names = "--produce",
@@ -57,10 +52,10 @@ final class QuotaSet implements Callable<Integer> {
         if (produce == null && consume == null && connections == null) {
             throw new IllegalArgumentException("specify a limit: --produce, --consume or --connections");
         }
-        Quota alone = over(Quota.of(user));
+        Quota alone = over(entity.withoutLimits());
         try (var client = cluster.connect("quota-set")) {
             Quota quota = cluster.await(client.access().listQuotas()).stream()
-                    .filter(each -> each.user().equals(user))
+                    .filter(each -> each.withoutLimits().equals(alone.withoutLimits()))
                     .findAny()
                     .map(this::over)
                     .orElse(alone);
@@ -71,8 +66,7 @@ final class QuotaSet implements Callable<Integer> {
     }
 
     private Quota over(Quota old) {
-        return Quota.of(user)
-                .produceBytesPerSecond(produce == null ? old.produceBytesPerSecond() : Limits.rate(produce))
+        return old.produceBytesPerSecond(produce == null ? old.produceBytesPerSecond() : Limits.rate(produce))
                 .fetchBytesPerSecond(consume == null ? old.fetchBytesPerSecond() : Limits.rate(consume))
                 .connections(connections == null ? old.connections() : Limits.connections(connections));
     }

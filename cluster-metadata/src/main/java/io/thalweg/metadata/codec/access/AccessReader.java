@@ -116,8 +116,15 @@ public final class AccessReader {
     }
 
     public static Quota quota(UserQuota message) {
+        if (message.hasClient()
+                && (!message.getUser().isEmpty()
+                        || message.getClient().getClientId().isEmpty())) {
+            throw new IllegalArgumentException(
+                    "a quota by client id needs client.client_id, and has its user in client.user");
+        }
         return new Quota(
-                message.getUser(),
+                message.hasClient() ? message.getClient().getUser() : message.getUser(),
+                message.getClient().getClientId(),
                 message.getProduceBytesPerSecond(),
                 message.getFetchBytesPerSecond(),
                 message.getConnections());

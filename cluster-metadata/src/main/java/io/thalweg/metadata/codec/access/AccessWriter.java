@@ -73,9 +73,13 @@ public final class AccessWriter {
     }
 
     public static UserQuota quota(Quota quota) {
-        return UserQuota.newBuilder()
-                .setUser(quota.user())
-                .setProduceBytesPerSecond(quota.produceBytesPerSecond())
+        UserQuota.Builder message = UserQuota.newBuilder();
+        if (quota.clientId().isEmpty()) {
+            message.setUser(quota.user());
+        } else {
+            message.getClientBuilder().setUser(quota.user()).setClientId(quota.clientId());
+        }
+        return message.setProduceBytesPerSecond(quota.produceBytesPerSecond())
                 .setFetchBytesPerSecond(quota.fetchBytesPerSecond())
                 .setConnections(quota.connections())
                 .build();

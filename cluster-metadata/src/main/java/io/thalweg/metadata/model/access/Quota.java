@@ -1,19 +1,51 @@
 package io.thalweg.metadata.model.access;
 
 /**
- * Limits of a user on each broker; each may be {@link #UNLIMITED}.
+ * Limits of a user, a client id or both, on each broker; each may be {@link #UNLIMITED}.
  *
- * @param user a name, or {@link UserNames#EVERYONE} for each user without a quota of its own
+ * @param user a name; {@link UserNames#EVERYONE} for each user separately; with a client id, empty for all together
+ * @param clientId an id; {@link #EACH_CLIENT} for each id separately; empty for all clients of the user together
  */
-public record Quota(String user, long produceBytesPerSecond, long fetchBytesPerSecond, int connections) {
+public record Quota(
+        String user, String clientId, long produceBytesPerSecond, long fetchBytesPerSecond, int connections) {
 
     public static final int UNLIMITED = 0;
+    public static final String EACH_CLIENT = "*";
 
     public Quota {
-        UserNames.checkOrEveryone(user);
+        if (clientId.isEmpty() || !user.isEmpty()) {
+            UserNames.checkOrEveryone(user);
+        }
+        AccessChecks.printable(clientId, "a client id");
+        AccessChecks.that(
+                clientId.isEmpty() || connections == UNLIMITED,
+                "a quota by client id cannot limit connections; set that limit for the user");
         AccessChecks.that(
                 produceBytesPerSecond >= 0 && fetchBytesPerSecond >= 0 && connections >= 0,
                 "a quota's limits must be positive, or 0 for no limit");
+    }
+
+    /** The quota of a user. */
+    public Quota(String user, long produceBytesPerSecond, long fetchBytesPerSecond, int connections) {
+        this(user, "", produceBytesPerSecond, fetchBytesPerSecond, connections);
+    }
+
+    /** Identifies a quota, and sorts by user. A user name cannot contain the separator. */
+    public static String key(String user, String clientId) {
+        return clientId.isEmpty() ? user : user + '\n' + clientId;
+    }
+
+    public String key() {
+        return key(user, clientId);
+    }
+
+    public boolean hasClientId() {
+        return !clientId.isEmpty();
+    }
+
+    /** Setting the result removes this quota. */
+    public Quota withoutLimits() {
+        return new Quota(user, clientId, UNLIMITED, UNLIMITED, UNLIMITED);
     }
 
     /** No limit at all; to set it removes the user's quota. */

@@ -479,8 +479,8 @@ final class KafkaSecurityIT {
                 .contains(ours.setProduceBytesPerSecond(1_000).build());
         assertThatThrownBy(() -> setQuota(user, "request_percentage", 50))
                 .hasCauseInstanceOf(InvalidRequestException.class);
-        assertThatThrownBy(() -> setQuota(new ClientQuotaEntity(Map.of("client-id", "c")), "producer_byte_rate", 50))
-                .hasMessageContaining("for users only");
+        assertThatThrownBy(() -> setQuota(new ClientQuotaEntity(Map.of("ip", "::1")), "producer_byte_rate", 50))
+                .hasMessageContaining("user and client-id");
     }
 
     private void setQuota(ClientQuotaEntity entity, String key, double value) throws Exception {

@@ -4,6 +4,7 @@ import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareSettingCatalogue;
 import io.thalweg.cli.acl.RuleView;
 import io.thalweg.cli.quota.Limits;
+import io.thalweg.cli.quota.QuotaEntity;
 import io.thalweg.client.api.access.Quota;
 import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.admin.NewTopic;
@@ -38,7 +39,7 @@ public final class DeclarationReader {
     private static final int MAX_GROUP_BYTES = 249;
     private static final List<String> USER_KEYS =
             List.of("name", "super", "disabled", PasswordReader.FILE, PasswordReader.VARIABLE);
-    private static final List<String> QUOTA_KEYS = List.of("user", "produce", "consume", "connections");
+    private static final List<String> QUOTA_KEYS = List.of("user", "clientId", "produce", "consume", "connections");
 
     private final Problems problems;
     private final PasswordReader passwords;
@@ -184,21 +185,34 @@ public final class DeclarationReader {
     }
 
     private void quota(Fields entry) {
-        String user = userName(entry, "user", true);
+        String clientId = Objects.requireNonNullElse(entry.parsed("clientId", DeclarationReader::clientId), "");
+        boolean allUsers = entry.keys().contains("clientId") && !entry.keys().contains("user");
+        String user = allUsers ? "" : userName(entry, "user", true);
         long produce = Objects.requireNonNullElse(entry.parsed("produce", DeclarationReader::rate), 0L);
         long consume = Objects.requireNonNullElse(entry.parsed("consume", DeclarationReader::rate), 0L);
         int connections = Objects.requireNonNullElse(entry.parsed("connections", Limits::connections), 0);
-        if (entry.keys().equals(Set.of("user"))) {
+        if (connections != 0 && !clientId.isEmpty()) {
+            entry.invalid("connections", "a quota by client id cannot limit connections; set that limit for the user");
+        }
+        if (!entry.keys().isEmpty() && Set.of("user", "clientId").containsAll(entry.keys())) {
             entry.missing("one of produce, consume, connections");
         }
         if (user != null) {
-            requireUnique("quota for '" + user + "'", entry);
             Quota quota = Quota.of(user)
+                    .clientId(clientId)
                     .produceBytesPerSecond(produce)
                     .fetchBytesPerSecond(consume)
                     .connections(connections);
+            requireUnique("quota for '" + QuotaEntity.name(quota) + "'", entry);
             quotas.add(new Declaration.UserQuota(entry.line(), quota));
         }
+    }
+
+    private static String clientId(String text) {
+        if (!text.matches("\\P{Cc}{1,255}")) {
+            throw new IllegalArgumentException("a client id has 1 to 255 characters and no control characters");
+        }
+        return text;
     }
 
     /** Other interfaces can store a rate with more digits than the command line reads, and export writes it. */

@@ -161,6 +161,8 @@ public final class DeclarationWriter {
     private static Map<String, Object> quota(Quota quota) {
         Map<String, Object> entry = new LinkedHashMap<>();
         entry.put("user", quota.user());
+        entry.put("clientId", quota.clientId());
+        entry.values().removeIf(""::equals);
         entry.putAll(limits(quota));
         return entry;
     }

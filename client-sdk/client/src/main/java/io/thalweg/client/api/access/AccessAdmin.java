@@ -81,7 +81,10 @@ public interface AccessAdmin {
      */
     CompletableFuture<AccessDecision> test(String user, Operation operation, Resource resource);
 
-    /** Replaces a user's quota. A quota without limits removes the existing quota. */
+    /**
+     * Replaces the quota of a user, a client id or both. A quota without limits removes the existing quota. In an open
+     * cluster without users and ACLs, anyone may set and list quotas.
+     */
     CompletableFuture<Boolean> setQuota(Quota quota);
 
     CompletableFuture<List<Quota>> listQuotas();

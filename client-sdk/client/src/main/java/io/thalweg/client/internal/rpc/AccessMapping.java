@@ -81,9 +81,13 @@ final class AccessMapping {
     }
 
     static UserQuota toWire(Quota quota) {
-        return UserQuota.newBuilder()
-                .setUser(quota.user())
-                .setProduceBytesPerSecond(quota.produceBytesPerSecond())
+        UserQuota.Builder message = UserQuota.newBuilder();
+        if (quota.clientId().isEmpty()) {
+            message.setUser(quota.user());
+        } else {
+            message.getClientBuilder().setUser(quota.user()).setClientId(quota.clientId());
+        }
+        return message.setProduceBytesPerSecond(quota.produceBytesPerSecond())
                 .setFetchBytesPerSecond(quota.fetchBytesPerSecond())
                 .setConnections(quota.connections())
                 .build();
@@ -148,7 +152,8 @@ final class AccessMapping {
     }
 
     static Quota toQuota(UserQuota quota) {
-        return Quota.of(quota.getUser())
+        return Quota.of(quota.hasClient() ? quota.getClient().getUser() : quota.getUser())
+                .clientId(quota.getClient().getClientId())
                 .produceBytesPerSecond(quota.getProduceBytesPerSecond())
                 .fetchBytesPerSecond(quota.getFetchBytesPerSecond())
                 .connections(quota.getConnections());

@@ -213,7 +213,10 @@ final class GrpcAccessCalls implements AccessCalls {
 
     @Override
     public CompletableFuture<Page<Quota>> listQuotas(BrokerAddress broker, String page) {
-        var request = ListQuotasRequest.newBuilder().setPage(page).build();
+        var request = ListQuotasRequest.newBuilder()
+                .setWithClients(true)
+                .setPage(page)
+                .build();
         return call(
                 broker,
                 AccessServiceGrpc.getListQuotasMethod(),
