@@ -20,6 +20,11 @@ public interface Driver extends AutoCloseable {
 
     LoadProducer producer(ProducerSpec spec);
 
+    /** Returns a producer that shares no connection with others, as if it ran in its own process. */
+    default LoadProducer separateProducer(ProducerSpec spec) {
+        return producer(spec);
+    }
+
     /** Reads these partitions without a group, starting at their current ends. */
     LoadConsumer consumer(String topic, List<Integer> partitions);
 

@@ -46,7 +46,7 @@ record JobRun(Driver driver, Workload workload, ProcessSet processes, Faults fau
 
     private Map<Metric, Double> measure() throws InterruptedException {
         return switch (workload.kind()) {
-            case PRODUCE, MIXED_RETENTION -> new ProduceRun(driver, workload, processes).run();
+            case PRODUCE, SINGLE, MIXED_RETENTION -> new ProduceRun(driver, workload, processes).run();
             case LATENCY -> new LatencyRun(driver, workload, processes).run();
             case CONSUME_HOT -> new ConsumeRun(driver, workload, processes).hot();
             case CONSUME_COLD -> new ConsumeRun(driver, workload, processes).cold();

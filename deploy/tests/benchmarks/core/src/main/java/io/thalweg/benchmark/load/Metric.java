@@ -12,6 +12,7 @@ public enum Metric {
     /** Of all brokers and the load generator. */
     CPU_SECONDS_PER_GIGABYTE("CPU-s/GB", false),
     RECORDS_PER_CPU_SECOND("records per CPU-s", true),
+    BROKER_CPU_MICROS("broker CPU microseconds per record", false),
     /** Written to the disk for each byte of a value and each of its replicas. */
     DISK_BYTES("bytes on disk per byte", false),
     ACK_P50("ack p50 ms", false),

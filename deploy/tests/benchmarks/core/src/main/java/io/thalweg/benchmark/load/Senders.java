@@ -5,11 +5,12 @@ import io.thalweg.benchmark.driver.LoadProducer;
 import io.thalweg.benchmark.load.Workload.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Producers that send as fast as their buffers allow, each on its own thread. The latency of a record counts from the
+ * Producers that send as fast as their buffers allow, or one record at a time, each on its own thread. The latency of a record counts from the
  * call of send, which waits for space in the buffer.
  */
 final class Senders {
@@ -31,7 +32,11 @@ final class Senders {
         this.payloads =
                 new Payloads(workload.records().bytes(), workload.records().keys());
         for (int number = 0; number < workload.records().producers(); number++) {
-            senders.add(new Sender(driver.producer(workload.producer())));
+            senders.add(new Sender(
+                    number,
+                    workload.kind() == Kind.SINGLE
+                            ? driver.separateProducer(workload.producer())
+                            : driver.producer(workload.producer())));
         }
         senders.forEach(Thread::start);
     }
@@ -71,14 +76,17 @@ final class Senders {
 
     /** One producer and its thread. */
     private final class Sender extends Thread {
+        private final int number;
         private final LoadProducer producer;
+        private final Semaphore completed = new Semaphore(0);
         private final Meter meter = new Meter();
 
         /** To be read after the thread has ended. */
         private long records;
 
-        Sender(LoadProducer producer) {
+        Sender(int number, LoadProducer producer) {
             super("load-producer");
+            this.number = number;
             this.producer = producer;
         }
 
@@ -90,7 +98,11 @@ final class Senders {
                     : topic;
             try (producer) {
                 for (; !over; records++) {
-                    send(records / RUN_RECORDS % RUNS_PER_KEPT_RUN == 0 ? kept : topic, records);
+                    if (workload.kind() == Kind.SINGLE) {
+                        sendAndWait(topic, records + number);
+                    } else {
+                        send(records / RUN_RECORDS % RUNS_PER_KEPT_RUN == 0 ? kept : topic, records);
+                    }
                 }
                 producer.flush();
             } catch (RuntimeException e) {
@@ -106,6 +118,17 @@ final class Senders {
                     payloads.key(record),
                     payloads.value(record),
                     failure -> done(began, failure));
+        }
+
+        /** Writes to the partitions in turn, so that the partitioners of the clients make no difference. */
+        private void sendAndWait(String topic, long record) {
+            long began = System.nanoTime();
+            int partition = (int) (record % workload.topic().partitions());
+            producer.send(topic, partition, null, payloads.value(record), failure -> {
+                done(began, failure);
+                completed.release();
+            });
+            completed.acquireUninterruptibly();
         }
 
         private void done(long began, @Nullable Throwable failure) {

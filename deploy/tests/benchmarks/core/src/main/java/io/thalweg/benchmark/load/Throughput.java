@@ -17,6 +17,7 @@ final class Throughput {
         results.put(Metric.MEGABYTES_PER_SECOND, bytes / 1e6 / used.seconds());
         results.put(Metric.CPU_SECONDS_PER_GIGABYTE, used.cpuSeconds() / (bytes / 1e9));
         results.put(Metric.RECORDS_PER_CPU_SECOND, records / used.cpuSeconds());
+        results.put(Metric.BROKER_CPU_MICROS, used.brokers() / ProcFormat.TICKS_PER_SECOND * 1e6 / records);
         return results;
     }
 }

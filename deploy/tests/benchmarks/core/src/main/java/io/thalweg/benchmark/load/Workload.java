@@ -27,6 +27,8 @@ public record Workload(Kind kind, TopicSpec topic, ProducerSpec producer, Record
         PRODUCE,
         /** The same, with a tenth of the records in a second topic that is kept forever. */
         MIXED_RETENTION,
+        /** Each producer has its own connections, and waits for each record before it sends the next. */
+        SINGLE,
         /** At a rate, and read at the same time. */
         LATENCY,
         /** Read again and again what was just written. */

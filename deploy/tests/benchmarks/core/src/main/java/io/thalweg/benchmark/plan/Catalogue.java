@@ -42,6 +42,13 @@ public final class Catalogue {
     public Catalogue(boolean quick) {
         consumedBytes = quick ? GB / 10 : GB;
         dayBytes = quick ? GB / 5 : 20 * GB;
+        other(
+                "single-100b",
+                "100 B, 200 producers",
+                Section.SINGLE,
+                Kind.SINGLE,
+                new Records(SMALL, 0, 200, 0, 0, 0),
+                3);
         produce(Section.PRODUCE, "produce", DEFAULT);
         produce(Section.PRODUCE_LARGE, "large", BIG);
         partitions();
@@ -265,7 +272,7 @@ public final class Catalogue {
             case CONSUME -> afterWrites("consume-hot-1kb");
             case TRANSACTIONS ->
                 afterWrites(measured.kind().needsListener() ? "listener-exactly-once" : "transactions-32");
-            case QUEUES -> List.of(measured.name());
+            case SINGLE, QUEUES -> List.of(measured.name());
             default -> WARM_UPS;
         };
         return names.stream()

@@ -5,6 +5,7 @@ import java.util.List;
 
 /** Scenarios that have the same figures and the same warm-up, and share a table. */
 public enum Section {
+    SINGLE("Produce one record at a time, linger 0"),
     PRODUCE("Produce with Kafka's default batching (16 KB, linger 5 ms)"),
     PRODUCE_LARGE("Produce with 256 KB batches, linger 10 ms"),
     PARTITIONS("Produce with keys, to many partitions and beside them (16 KB, linger 5 ms)"),
@@ -43,6 +44,15 @@ public enum Section {
     public List<Metric> metrics() {
         return switch (this) {
             case PRODUCE, PRODUCE_LARGE, RETENTION -> PRODUCE_METRICS;
+            case SINGLE ->
+                List.of(
+                        Metric.RECORDS_PER_SECOND,
+                        Metric.RECORDS_PER_CPU_SECOND,
+                        Metric.BROKER_CPU_MICROS,
+                        Metric.ACK_P50,
+                        Metric.ACK_P99,
+                        Metric.DISK_BYTES,
+                        Metric.BROKER_MEGABYTES);
             case PARTITIONS ->
                 List.of(
                         Metric.RECORDS_PER_SECOND,

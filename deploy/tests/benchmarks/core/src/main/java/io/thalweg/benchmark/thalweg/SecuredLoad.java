@@ -36,7 +36,7 @@ public final class SecuredLoad {
                     .join();
         }
         Credentials own = Credentials.certificate(keys.resolve(USER + ".crt"), keys.resolve(USER + ".key"));
-        return new ThalwegDriver(connect(bootstrap, keys, own));
+        return new ThalwegDriver(() -> connect(bootstrap, keys, own));
     }
 
     private static ThalwegClient connect(String bootstrap, Path keys, Credentials credentials) {

@@ -19,19 +19,23 @@ import io.thalweg.client.api.admin.PartitionDescription;
 import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.producer.BufferFull;
 import io.thalweg.client.api.producer.Compression;
+import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.serde.Serdes;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 
 /** Thalweg's client library. */
 final class ThalwegDriver implements Driver {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
+    private final Supplier<ThalwegClient> connect;
     private final ThalwegClient client;
 
-    ThalwegDriver(ThalwegClient client) {
-        this.client = client;
+    ThalwegDriver(Supplier<ThalwegClient> connect) {
+        this.connect = connect;
+        this.client = connect.get();
     }
 
     /** For a client that waits for brokers which have just been started. */
@@ -89,8 +93,18 @@ final class ThalwegDriver implements Driver {
 
     @Override
     public LoadProducer producer(ProducerSpec spec) {
+        return new ThalwegLoadProducer(open(client, spec), () -> {});
+    }
+
+    @Override
+    public LoadProducer separateProducer(ProducerSpec spec) {
+        ThalwegClient own = connect.get();
+        return new ThalwegLoadProducer(open(own, spec), own::close);
+    }
+
+    private static Producer<byte[], byte[]> open(ThalwegClient client, ProducerSpec spec) {
         Duration delivery = Duration.ofMillis(ProducerSpec.DELIVERY_MILLIS);
-        return new ThalwegLoadProducer(client.<byte[], byte[]>producer(Serdes.bytes(), Serdes.bytes())
+        return client.<byte[], byte[]>producer(Serdes.bytes(), Serdes.bytes())
                 .batchSize(spec.batchBytes())
                 .linger(Duration.ofMillis(spec.lingerMillis()))
                 .compression(
@@ -102,7 +116,7 @@ final class ThalwegDriver implements Driver {
                 .bufferMemory(ProducerSpec.BUFFER_BYTES)
                 .bufferFull(BufferFull.block(delivery))
                 .deliveryTimeout(delivery)
-                .build());
+                .build();
     }
 
     @Override

@@ -9,7 +9,7 @@ public final class ThalwegLoad {
 
     /** See {@link LoadProcess}. */
     public static void main(String[] args) throws IOException, InterruptedException {
-        LoadProcess.run(
-                bootstrap -> new ThalwegDriver(ThalwegDriver.builder(bootstrap).connect()));
+        LoadProcess.run(bootstrap ->
+                new ThalwegDriver(() -> ThalwegDriver.builder(bootstrap).connect()));
     }
 }

@@ -8,8 +8,10 @@ import org.jspecify.annotations.Nullable;
 /** Thalweg's producer. */
 final class ThalwegLoadProducer implements LoadProducer {
     private final Producer<byte[], byte[]> producer;
+    private final Runnable afterClose;
 
-    ThalwegLoadProducer(Producer<byte[], byte[]> producer) {
+    ThalwegLoadProducer(Producer<byte[], byte[]> producer, Runnable afterClose) {
+        this.afterClose = afterClose;
         this.producer = producer;
     }
 
@@ -28,5 +30,6 @@ final class ThalwegLoadProducer implements LoadProducer {
     @Override
     public void close() {
         producer.close();
+        afterClose.run();
     }
 }
