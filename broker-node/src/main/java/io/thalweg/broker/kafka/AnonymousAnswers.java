@@ -30,21 +30,21 @@ public final class AnonymousAnswers {
 
     /** Null if the request has no answer, or one that cannot carry an error. */
     @Nullable
-    ApiMessage to(ApiMessage request, short version, Failure why) {
+    ApiMessage to(ApiMessage request, short version, Failure why, String listener) {
         Errors error = namesTransactionalId(request)
                 ? Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED
                 : errorOf(ApiKeys.forId(request.apiKey()));
         try {
             ApiMessage answer = ErrorAnswers.of(request, version, error.exception(why.message()));
-            return answer instanceof MetadataResponseData metadata ? withThisBroker(metadata) : answer;
+            return answer instanceof MetadataResponseData metadata ? withThisBroker(metadata, listener) : answer;
         } catch (RuntimeException e) {
             return null;
         }
     }
 
     /** Clients ignore metadata without a broker, and so its errors. They learn of the one that they have reached. */
-    private MetadataResponseData withThisBroker(MetadataResponseData answer) {
-        Endpoint endpoint = KafkaIds.endpoint(image.get().broker(self));
+    private MetadataResponseData withThisBroker(MetadataResponseData answer, String listener) {
+        Endpoint endpoint = KafkaIds.endpoint(image.get().broker(self), listener);
         if (endpoint != null) {
             answer.setControllerId(self.value())
                     .brokers()

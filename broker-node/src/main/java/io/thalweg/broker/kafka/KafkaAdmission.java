@@ -19,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import thalweg.shaded.kafka.common.protocol.ApiKeys;
+import thalweg.shaded.kafka.common.protocol.ApiMessage;
 
 /**
  * Decides for one connection whether it may ask a request, and as whom. Its user is that of its SASL log-in or else,
@@ -30,7 +31,7 @@ import thalweg.shaded.kafka.common.protocol.ApiKeys;
  * <p><b>Anonymous connections in {@code enforce}</b> may use {@code ApiVersions} and SASL. Every other request receives
  * Kafka's authorization error without reaching a handler; if the connection were closed instead, clients would retry
  * forever. The {@code Metadata} response names the contacted broker, because clients ignore errors in metadata without
- * brokers.
+ * brokers. A listener that requires SASL treats connections without it in the same way, in every mode.
  *
  * <p><b>A connection ends with its credential</b> in every mode, and an anonymous connection ends when the mode becomes
  * {@code enforce}. The credential is checked before each request and by the timer. Pending requests still get
@@ -93,6 +94,11 @@ public final class KafkaAdmission {
         this.transport = transport;
     }
 
+    /** The listener that accepted the connection; any thread. */
+    public KafkaListener listener() {
+        return transport.listener();
+    }
+
     /** Who is at the other end now, so that a request of many steps does not outlive its credential; any thread. */
     public Principal principal() {
         OpenSessions.Session now = session;
@@ -115,7 +121,11 @@ public final class KafkaAdmission {
         if (exchange != null || (session != null && !usesSasl)) {
             return false;
         }
-        exchange = parts.logins().begin(mechanism, origin(KafkaConnection.methodName(ApiKeys.SASL_AUTHENTICATE)));
+        exchange = parts.logins()
+                .begin(
+                        mechanism,
+                        origin(KafkaConnection.methodName(ApiKeys.SASL_AUTHENTICATE)),
+                        listener().requiresSasl());
         usesSasl = true;
         bareTokens = bare;
         return true;
@@ -157,7 +167,8 @@ public final class KafkaAdmission {
     }
 
     private CallOrigin origin(String method) {
-        return CallOrigin.of(connection.remoteAddress(), transport.tlsSession() != null, method);
+        boolean isPrivate = transport.tlsSession() != null || listener().allowsPlaintextLogin();
+        return CallOrigin.of(connection.remoteAddress(), isPrivate, method);
     }
 
     /** Whether the next frame is a message of SASL, and no request. */
@@ -174,6 +185,9 @@ public final class KafkaAdmission {
     }
 
     boolean mayBeServed() {
+        if (listener().requiresSasl()) {
+            return session != null;
+        }
         return session != null
                 || !parts.logins().needsCredential()
                 || (!usesSasl && parts.logins().namesUser(transport.tlsSession()));
@@ -202,7 +216,9 @@ public final class KafkaAdmission {
                 throw new RejectedException(
                         Failure.invalid("The client sent " + api.name + " before authentication completed."));
             }
-            LoginStep step = parts.logins().withoutSasl(transport.tlsSession(), origin(method));
+            LoginStep step = listener().requiresSasl()
+                    ? parts.logins().rejectMissingSasl(origin(method))
+                    : parts.logins().withoutSasl(transport.tlsSession(), origin(method));
             if (step instanceof LoginStep.Refused refused) {
                 throw new RejectedException(refused.failure());
             }
@@ -211,8 +227,9 @@ public final class KafkaAdmission {
         return parts.gate().admit(Objects.requireNonNull(session).principal(), method, connection.remoteAddress());
     }
 
-    AnonymousAnswers anonymous() {
-        return parts.anonymous();
+    @Nullable
+    ApiMessage anonymousResponse(ApiMessage request, short version, Failure why) {
+        return parts.anonymous().to(request, version, why, listener().name());
     }
 
     /** The time for the log-in begins. */

@@ -30,6 +30,11 @@ public final class KafkaCall {
         return connection;
     }
 
+    /** The name of the connection's listener. Every address in the response must belong to that listener. */
+    public String listenerName() {
+        return connection.admission().listener().name();
+    }
+
     /** Of the request, and so of the answer. */
     public short version() {
         return version;

@@ -371,7 +371,7 @@ public final class KafkaConnection {
     private void turnAway(RequestHeaderData header, ApiMessage request, Failure why) {
         short version = header.requestApiVersion();
         ApiMessage answer = why.reason() == ErrorReason.ERROR_REASON_UNAUTHENTICATED
-                ? admission.anonymous().to(request, version, why)
+                ? admission.anonymousResponse(request, version, why)
                 : null;
         if (answer == null) {
             refuse(why);

@@ -45,21 +45,21 @@ public final class KafkaIds {
     }
 
     /** Every broker accepts administrative requests, so a broker names itself unless it is degraded. */
-    public static int controller(ClusterImage image, BrokerId self) {
+    public static int controller(ClusterImage image, BrokerId self, String listener) {
         Broker own = image.broker(self);
-        int ownId = endpoint(own) == null ? UNKNOWN : self.value();
+        int ownId = endpoint(own, listener) == null ? UNKNOWN : self.value();
         if (own == null || !own.degraded()) {
             return ownId;
         }
         return image.brokers().stream()
-                .filter(other -> !other.degraded() && endpoint(other) != null)
+                .filter(other -> !other.degraded() && endpoint(other, listener) != null)
                 .mapToInt(other -> other.id().value())
                 .min()
                 .orElse(ownId);
     }
 
-    /** Where Kafka's clients reach a broker; null if it is fenced or has no Kafka port. */
-    public static @Nullable Endpoint endpoint(@Nullable Broker broker) {
-        return broker == null || !broker.active() ? null : broker.listener(KafkaParts.LISTENER);
+    /** Where the clients of a listener reach a broker; null if the broker is fenced or lacks that listener. */
+    public static @Nullable Endpoint endpoint(@Nullable Broker broker, String listener) {
+        return broker == null || !broker.active() ? null : broker.listener(listener);
     }
 }

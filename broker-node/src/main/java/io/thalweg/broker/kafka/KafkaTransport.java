@@ -11,6 +11,9 @@ public interface KafkaTransport {
 
     SocketAddress remoteAddress();
 
+    /** The listener that accepted the connection; from any thread. */
+    KafkaListener listener();
+
     /** Null without TLS. */
     @Nullable
     SSLSession tlsSession();

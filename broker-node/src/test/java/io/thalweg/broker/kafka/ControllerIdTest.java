@@ -34,7 +34,8 @@ final class ControllerIdTest {
                 "",
                 metadata.image().index()));
 
-        assertThat(IntStream.rangeClosed(1, 3).map(id -> KafkaIds.controller(metadata.image(), new BrokerId(id))))
+        assertThat(IntStream.rangeClosed(1, 3)
+                        .map(id -> KafkaIds.controller(metadata.image(), new BrokerId(id), KafkaParts.LISTENER)))
                 .containsExactly(2, 2, 3);
     }
 

@@ -64,9 +64,9 @@ final class BrokersApi {
         ClusterImage image = parts.view().image();
         DescribeClusterResponseData response = new DescribeClusterResponseData()
                 .setClusterId(KafkaIds.clusterId(image))
-                .setControllerId(KafkaIds.controller(image, parts.self()));
+                .setControllerId(KafkaIds.controller(image, parts.self(), call.listenerName()));
         for (Broker broker : image.brokers()) {
-            Endpoint endpoint = broker.listener(KafkaParts.LISTENER);
+            Endpoint endpoint = broker.listener(call.listenerName());
             if (endpoint != null && (broker.active() || request.includeFencedBrokers())) {
                 response.brokers()
                         .mustAdd(new DescribeClusterBroker()

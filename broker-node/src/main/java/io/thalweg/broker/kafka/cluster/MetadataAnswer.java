@@ -38,6 +38,7 @@ final class MetadataAnswer {
     private final MetadataRequestData request;
     private final Caller caller;
     private final short version;
+    private final String listener;
     private final Map<String, Errors> whyMissing;
 
     /** @param whyMissing for topics whose creation was tried */
@@ -46,15 +47,16 @@ final class MetadataAnswer {
         this.request = request;
         this.caller = call.caller();
         this.version = call.version();
+        this.listener = call.listenerName();
         this.whyMissing = whyMissing;
     }
 
     MetadataResponseData build(BrokerId self) {
         MetadataResponseData answer = new MetadataResponseData()
                 .setClusterId(KafkaIds.clusterId(image))
-                .setControllerId(KafkaIds.controller(image, self));
+                .setControllerId(KafkaIds.controller(image, self, listener));
         for (Broker broker : image.brokers()) {
-            Endpoint endpoint = KafkaIds.endpoint(broker);
+            Endpoint endpoint = KafkaIds.endpoint(broker, listener);
             if (endpoint != null) {
                 answer.brokers()
                         .add(new MetadataResponseBroker()
@@ -144,13 +146,13 @@ final class MetadataAnswer {
                 .setReplicaNodes(ids(partition.replicas()))
                 .setIsrNodes(ids(image.inSync(partition)))
                 .setOfflineReplicas(ids(partition.replicas().stream()
-                        .filter(replica -> !isActive(replica))
+                        .filter(replica -> KafkaIds.endpoint(image.broker(replica), listener) == null)
                         .toList()));
         BrokerId leader = partition.leader();
         if (leader == null || !isActive(leader)) {
             return described.setErrorCode(Errors.LEADER_NOT_AVAILABLE.code());
         }
-        if (KafkaIds.endpoint(image.broker(leader)) == null) {
+        if (KafkaIds.endpoint(image.broker(leader), listener) == null) {
             boolean knowsError = version >= FIRST_VERSION_WITH_LISTENER_ERROR;
             return described.setErrorCode(
                     (knowsError ? Errors.LISTENER_NOT_FOUND : Errors.LEADER_NOT_AVAILABLE).code());

@@ -17,13 +17,15 @@ final class ConsumerRack {
     private static final long NO_REVIEW = Long.MIN_VALUE;
 
     private final KafkaParts parts;
+    private final String listener;
     private final String rack;
     private final RecentRedirects redirects;
     private final boolean local;
 
     /** @param rack empty if the consumer has none */
-    ConsumerRack(KafkaParts parts, String rack, RecentRedirects redirects) {
+    ConsumerRack(KafkaParts parts, String listener, String rack, RecentRedirects redirects) {
         this.parts = parts;
+        this.listener = listener;
         this.rack = rack;
         this.redirects = redirects;
         Broker self = rack.isEmpty() ? null : parts.view().image().broker(parts.self());
@@ -45,7 +47,7 @@ final class ConsumerRack {
     BrokerId redirect(PartitionId partition, long offset) {
         BrokerId follower = rack.isEmpty() || local ? null : parts.partitions().readReplica(partition, rack, offset);
         boolean reachable =
-                follower != null && KafkaIds.endpoint(parts.view().image().broker(follower)) != null;
+                follower != null && KafkaIds.endpoint(parts.view().image().broker(follower), listener) != null;
         return reachable && redirects.tryAdd(partition) ? follower : null;
     }
 }

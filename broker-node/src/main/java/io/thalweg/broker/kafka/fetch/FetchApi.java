@@ -53,7 +53,7 @@ final class FetchApi implements ApiTable.Handler<FetchRequestData> {
             return CompletableFuture.completedFuture(
                     new FetchResponseData().setErrorCode(e.error().code()));
         }
-        ConsumerRack rack = new ConsumerRack(parts, request.rackId(), state.redirects());
+        ConsumerRack rack = new ConsumerRack(parts, call.listenerName(), request.rackId(), state.redirects());
         use.session()
                 .require(new FetchSession.Conditions(
                         call.caller().accessIndex(), request.isolationLevel(), rack.reviewPeriod()));

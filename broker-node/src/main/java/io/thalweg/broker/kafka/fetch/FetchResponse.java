@@ -1,6 +1,7 @@
 package io.thalweg.broker.kafka.fetch;
 
 import io.thalweg.broker.kafka.KafkaIds;
+import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.kafka.fetch.SessionPartition.TopicKey;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
@@ -22,12 +23,18 @@ final class FetchResponse {
 
     private final FetchResponseData data;
     private final short version;
+    private final String listener;
     private @Nullable TopicKey lastTopic;
     private List<PartitionData> lastPartitions = new ArrayList<>();
 
     FetchResponse(int sessionId, short version) {
+        this(sessionId, version, KafkaParts.LISTENER);
+    }
+
+    FetchResponse(int sessionId, short version, String listener) {
         this.data = new FetchResponseData().setSessionId(sessionId);
         this.version = version;
+        this.listener = listener;
     }
 
     void add(TopicKey topic, PartitionData partition) {
@@ -56,7 +63,7 @@ final class FetchResponse {
         Partition partition = image.partition(fetch.id());
         BrokerId leader = partition == null ? null : partition.leader();
         Broker broker = leader == null ? null : image.broker(leader);
-        Endpoint endpoint = KafkaIds.endpoint(broker);
+        Endpoint endpoint = KafkaIds.endpoint(broker, listener);
         if (partition == null || broker == null || endpoint == null) {
             return;
         }

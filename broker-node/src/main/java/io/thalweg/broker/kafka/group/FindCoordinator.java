@@ -75,7 +75,7 @@ final class FindCoordinator {
                 .thenCompose(group -> withTopic(
                                 creation,
                                 () -> nativeCalls.call(call, GroupServiceGrpc.getFindCoordinatorMethod(), request))
-                        .thenApply(image -> find(key, group::coordinatorPartition, image)))
+                        .thenApply(image -> find(key, group::coordinatorPartition, image, call.listenerName())))
                 .exceptionally(problem -> refused(key, error(problem), KafkaErrors.message(problem)));
     }
 
@@ -94,7 +94,7 @@ final class FindCoordinator {
                         creation,
                         () -> nativeCalls.call(
                                 call, TransactionServiceGrpc.getFindTransactionCoordinatorMethod(), request))
-                .thenApply(image -> find(key, id::coordinatorPartition, image))
+                .thenApply(image -> find(key, id::coordinatorPartition, image, call.listenerName()))
                 .exceptionally(problem -> refused(key, error(problem), KafkaErrors.message(problem)));
     }
 
@@ -112,7 +112,7 @@ final class FindCoordinator {
     }
 
     /** @param index gives the key's coordinator partition for a number of partitions */
-    private static Coordinator find(String key, IntUnaryOperator index, ClusterImage image) {
+    private static Coordinator find(String key, IntUnaryOperator index, ClusterImage image, String listener) {
         Topic topic = Objects.requireNonNull(image.topic(GroupCoordinators.TOPIC));
         Partition partition = image.partition(
                 new PartitionId(topic.id(), index.applyAsInt(topic.partitions().size())));
@@ -120,12 +120,13 @@ final class FindCoordinator {
         if (leader == null) {
             return refused(key, Errors.COORDINATOR_NOT_AVAILABLE, "There is currently no coordinator.");
         }
-        Endpoint endpoint = KafkaIds.endpoint(image.broker(leader));
+        Endpoint endpoint = KafkaIds.endpoint(image.broker(leader), listener);
         if (endpoint == null) {
             return refused(
                     key,
                     Errors.COORDINATOR_NOT_AVAILABLE,
-                    "Broker " + leader.value() + " is the coordinator, but is down or has no listener.kafka.bind.");
+                    "Broker " + leader.value() + " is the coordinator, but is down or has no listener." + listener
+                            + ".bind.");
         }
         return new Coordinator()
                 .setKey(key)

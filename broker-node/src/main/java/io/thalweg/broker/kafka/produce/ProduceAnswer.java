@@ -127,7 +127,7 @@ final class ProduceAnswer {
         if (partition == null || leader == null || leader.equals(parts.self())) {
             return;
         }
-        Endpoint endpoint = KafkaIds.endpoint(image.broker(leader));
+        Endpoint endpoint = KafkaIds.endpoint(image.broker(leader), call.listenerName());
         if (endpoint == null) {
             return;
         }

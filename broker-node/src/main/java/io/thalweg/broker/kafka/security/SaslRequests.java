@@ -9,6 +9,7 @@ import io.thalweg.broker.security.authentication.Principal;
 import io.thalweg.broker.security.authentication.sasl.SaslMechanism;
 import io.thalweg.proto.v1.ErrorReason;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import thalweg.shaded.kafka.common.message.SaslAuthenticateRequestData;
@@ -33,11 +34,15 @@ final class SaslRequests {
 
     private static CompletableFuture<SaslHandshakeResponseData> handshake(
             SaslHandshakeRequestData request, KafkaCall call) {
-        SaslMechanism mechanism = SaslMechanism.named(request.mechanism());
-        var answer = new SaslHandshakeResponseData().setMechanisms(SaslMechanism.LABELS);
+        List<String> offered = call.connection().admission().listener().mechanisms().stream()
+                .map(SaslMechanism::label)
+                .toList();
+        SaslMechanism mechanism =
+                offered.contains(request.mechanism()) ? SaslMechanism.named(request.mechanism()) : null;
+        var answer = new SaslHandshakeResponseData().setMechanisms(offered);
         if (mechanism == null || !call.connection().admission().beginLogin(mechanism, call.version() == 0)) {
-            answer.setErrorCode(
-                    (mechanism == null ? Errors.UNSUPPORTED_SASL_MECHANISM : Errors.ILLEGAL_SASL_STATE).code());
+            boolean unsupported = mechanism == null && !offered.isEmpty();
+            answer.setErrorCode((unsupported ? Errors.UNSUPPORTED_SASL_MECHANISM : Errors.ILLEGAL_SASL_STATE).code());
             call.closeAfterAnswer();
         }
         return CompletableFuture.completedFuture(answer);

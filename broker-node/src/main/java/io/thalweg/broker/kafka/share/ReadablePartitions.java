@@ -28,15 +28,17 @@ final class ReadablePartitions {
 
     private final Supplier<ClusterImage> image;
     private final BrokerId self;
+    private final String listener;
     private final Caller caller;
     private final GroupId group;
 
     /** Remembered, so that the audit log has one refusal for each topic. */
     private final Set<TopicId> denied = new HashSet<>();
 
-    ReadablePartitions(Supplier<ClusterImage> image, BrokerId self, Caller caller, GroupId group) {
+    ReadablePartitions(Supplier<ClusterImage> image, BrokerId self, String listener, Caller caller, GroupId group) {
         this.image = image;
         this.self = self;
+        this.listener = listener;
         this.caller = caller;
         this.group = group;
     }
@@ -70,14 +72,14 @@ final class ReadablePartitions {
         return topic != null && topic.config().timestampType() == TimestampType.LOG_APPEND_TIME;
     }
 
-    /** Returns null unless another broker with a Kafka port leads the partition. */
+    /** Returns null unless another broker with the request's listener leads the partition. */
     @Nullable
     Leader otherLeader(NamedPartition named) {
         ClusterImage current = image.get();
         Partition partition = partition(current, named);
         BrokerId id = partition == null ? null : partition.leader();
         Broker broker = id == null || id.equals(self) ? null : current.broker(id);
-        Endpoint endpoint = KafkaIds.endpoint(broker);
+        Endpoint endpoint = KafkaIds.endpoint(broker, listener);
         if (partition == null || broker == null || endpoint == null) {
             return null;
         }

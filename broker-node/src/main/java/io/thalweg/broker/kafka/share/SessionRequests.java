@@ -41,7 +41,8 @@ final class SessionRequests {
 
     CompletableFuture<ShareFetchResponseData> fetch(ShareFetchRequestData request, KafkaCall call) {
         ShareSession.Member member = member(request.groupId(), request.memberId(), call);
-        var readable = new ReadablePartitions(parts.view()::image, parts.self(), call.caller(), member.group());
+        var readable = new ReadablePartitions(
+                parts.view()::image, parts.self(), call.listenerName(), call.caller(), member.group());
         Map<NamedPartition, PartitionAcknowledgements> acknowledgements = acknowledgements(request, member);
         int epoch = request.shareSessionEpoch();
         boolean opens = epoch == ShareSession.INITIAL_EPOCH;
@@ -70,7 +71,8 @@ final class SessionRequests {
 
     CompletableFuture<ShareAcknowledgeResponseData> acknowledge(ShareAcknowledgeRequestData request, KafkaCall call) {
         ShareSession.Member member = member(request.groupId(), request.memberId(), call);
-        var readable = new ReadablePartitions(parts.view()::image, parts.self(), call.caller(), member.group());
+        var readable = new ReadablePartitions(
+                parts.view()::image, parts.self(), call.listenerName(), call.caller(), member.group());
         int epoch = request.shareSessionEpoch();
         if (epoch == ShareSession.INITIAL_EPOCH) {
             throw Errors.INVALID_SHARE_SESSION_EPOCH.exception("Only ShareFetch can open a share session.");

@@ -9,6 +9,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.thalweg.broker.kafka.KafkaConnection;
+import io.thalweg.broker.kafka.KafkaListener;
 import io.thalweg.broker.kafka.KafkaService;
 import io.thalweg.broker.kafka.KafkaTransport;
 import io.thalweg.broker.rpc.Failure;
@@ -49,6 +50,7 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
     private static final int MIN_LENT_BYTES = 16 << 10;
 
     private final Channel channel;
+    private final KafkaListener listener;
     private final HeldBytes requests;
     private final HeldBytes answers;
     /** Counts {@link #unread} in place of {@link #requests} while a request is streamed, which may take long. */
@@ -69,8 +71,15 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
     private boolean delivering;
     private boolean ended;
 
-    KafkaChannel(Channel channel, KafkaService service, HeldBytes requests, HeldBytes answers, HeldBytes streams) {
+    KafkaChannel(
+            Channel channel,
+            KafkaListener listener,
+            KafkaService service,
+            HeldBytes requests,
+            HeldBytes answers,
+            HeldBytes streams) {
         this.channel = channel;
+        this.listener = listener;
         this.requests = requests;
         this.answers = answers;
         this.streams = streams;
@@ -334,6 +343,11 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
     @Override
     public long roomForAnswers() {
         return answers.room();
+    }
+
+    @Override
+    public KafkaListener listener() {
+        return listener;
     }
 
     @Override

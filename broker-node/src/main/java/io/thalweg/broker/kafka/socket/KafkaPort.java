@@ -9,12 +9,16 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.thalweg.broker.kafka.BatchMemory;
+import io.thalweg.broker.kafka.KafkaListener;
+import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.kafka.KafkaService;
 import io.thalweg.broker.net.ConnectionBound;
 import io.thalweg.broker.net.EventLoops;
 import io.thalweg.broker.net.tls.TlsAcceptor;
+import io.thalweg.broker.security.authentication.sasl.SaslMechanism;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -90,7 +94,13 @@ public final class KafkaPort {
             accepted.close();
             return;
         }
-        KafkaChannel frames = new KafkaChannel(accepted, service, requests, answers, streams);
+        KafkaChannel frames = new KafkaChannel(
+                accepted,
+                new KafkaListener(KafkaParts.LISTENER, List.of(SaslMechanism.values()), false, false),
+                service,
+                requests,
+                answers,
+                streams);
         if (tls != null) {
             tls.negotiate(accepted);
         } else {

@@ -1,5 +1,6 @@
 package io.thalweg.broker.rpc.authentication;
 
+import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.security.authentication.BearerTokens;
 import io.thalweg.broker.security.authentication.CertificateUsers;
 import io.thalweg.broker.security.authentication.Credential;
@@ -9,6 +10,7 @@ import io.thalweg.broker.security.authentication.sasl.SaslMechanism;
 import io.thalweg.broker.security.authentication.scram.Passwords;
 import io.thalweg.broker.security.authentication.scram.ScramServer;
 import io.thalweg.metadata.model.access.AccessMode;
+import io.thalweg.proto.v1.ErrorReason;
 import java.util.concurrent.Executor;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -54,9 +56,17 @@ public final class ConnectionLogins {
         return parts.judge(checks.certificates().read(tls)).isAccepted();
     }
 
-    /** Begins an exchange. */
-    public SaslLogin begin(SaslMechanism mechanism, CallOrigin origin) {
-        return new SaslLogin(this, mechanism, origin);
+    /** Begins an exchange. If it {@code isRequired}, an invalid token is rejected in every access mode. */
+    public SaslLogin begin(SaslMechanism mechanism, CallOrigin origin, boolean isRequired) {
+        return new SaslLogin(this, mechanism, origin, isRequired);
+    }
+
+    /** Rejects and audits a connection without SASL on a listener that requires it. */
+    public LoginStep rejectMissingSasl(CallOrigin origin) {
+        parts.report(parts.judge(Credential.NONE), origin, true);
+        return new LoginStep.Refused(Failure.of(
+                ErrorReason.ERROR_REASON_UNAUTHENTICATED,
+                "This listener requires SASL. Set security.protocol, sasl.mechanism and a credential in the client."));
     }
 
     /** Judges a connection that does without SASL: it has a client certificate, or nothing. */

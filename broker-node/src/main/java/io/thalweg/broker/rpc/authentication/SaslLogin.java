@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One SASL exchange. As on the client port, a wrong password fails in every access mode, and a bad token makes its
- * caller anonymous unless the mode is {@code enforce}. Takes one message at a time, and none after its end; never
- * blocks.
+ * caller anonymous unless the mode is {@code enforce} or the listener requires SASL. Takes one message at a time, and
+ * none after its end; never blocks.
  */
 public final class SaslLogin {
 
@@ -29,15 +29,17 @@ public final class SaslLogin {
     private final AuthenticationParts parts;
     private final SaslMechanism mechanism;
     private final CallOrigin origin;
+    private final boolean isRequired;
     private final CompletableFuture<LoginStep> end = new CompletableFuture<>();
     private @Nullable ScramExchange scram;
     private String claimedUser = "";
 
-    SaslLogin(ConnectionLogins logins, SaslMechanism mechanism, CallOrigin origin) {
+    SaslLogin(ConnectionLogins logins, SaslMechanism mechanism, CallOrigin origin, boolean isRequired) {
         this.logins = logins;
         this.parts = logins.parts;
         this.mechanism = mechanism;
         this.origin = origin;
+        this.isRequired = isRequired;
     }
 
     /** Takes the client's next message. The step completes on any thread. */
@@ -157,7 +159,7 @@ public final class SaslLogin {
     private void judgeToken(SaslSecret shown, Credential token, boolean isLast) {
         Credential credential = shown.user().isEmpty() ? token : onlyOf(shown.user(), token);
         Verdict verdict = parts.judge(credential);
-        boolean isNeeded = logins.needsCredential();
+        boolean isNeeded = isRequired || logins.needsCredential();
         boolean delayed = isNeeded
                 && !isLast
                 && verdict.outcome() == Verdict.Outcome.INVALID

@@ -6,6 +6,7 @@ import io.thalweg.broker.kafka.ApiTable;
 import io.thalweg.broker.kafka.KafkaAdmission;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaConnection;
+import io.thalweg.broker.kafka.KafkaListener;
 import io.thalweg.broker.kafka.KafkaService;
 import io.thalweg.broker.kafka.KafkaTransport;
 import io.thalweg.broker.rpc.RequestListener;
@@ -25,6 +26,7 @@ import io.thalweg.broker.security.authentication.FailedLogins;
 import io.thalweg.broker.security.authentication.SessionTokens;
 import io.thalweg.broker.security.authentication.Verdict;
 import io.thalweg.broker.security.authentication.jwt.TestIssuer;
+import io.thalweg.broker.security.authentication.sasl.SaslMechanism;
 import io.thalweg.broker.security.authentication.scram.Passwords;
 import io.thalweg.broker.security.authentication.scram.ScramServer;
 import io.thalweg.broker.security.quota.ClientActivity;
@@ -67,7 +69,9 @@ final class ScriptedPort implements KafkaTransport, AuthenticationListener, Requ
     /** Without their lengths. */
     final Deque<ByteBuffer> answers = new ArrayDeque<>();
 
+    KafkaListener listener = new KafkaListener("kafka", List.of(SaslMechanism.values()), false, false);
     boolean closed;
+    SocketAddress remote = new InetSocketAddress("127.0.0.1", 1);
     long nowMillis;
 
     private final Deque<Runnable> loop = new ArrayDeque<>();
@@ -174,8 +178,13 @@ final class ScriptedPort implements KafkaTransport, AuthenticationListener, Requ
     }
 
     @Override
+    public KafkaListener listener() {
+        return listener;
+    }
+
+    @Override
     public SocketAddress remoteAddress() {
-        return new InetSocketAddress("127.0.0.1", 1);
+        return remote;
     }
 
     @Override

@@ -161,7 +161,7 @@ final class PendingShareFetchTest {
     }
 
     private PendingShareFetch fetch(int maxRecords) {
-        var readable = new ReadablePartitions(access.view::image, SELF, access.caller("alice"), GROUP);
+        var readable = new ReadablePartitions(access.view::image, SELF, "kafka", access.caller("alice"), GROUP);
         return new PendingShareFetch(
                 leader, session, readable, new PendingShareFetch.Limits(maxRecords, 1 << 20, 500, false), port);
     }

@@ -37,7 +37,7 @@ final class SaslLoginTest {
     }
 
     private SaslLogin begin(SaslMechanism mechanism) {
-        return port.connections.begin(mechanism, CallOrigin.of(port.from, tls, "SaslAuthenticate"));
+        return port.connections.begin(mechanism, CallOrigin.of(port.from, tls, "SaslAuthenticate"), false);
     }
 
     private CompletableFuture<LoginStep> plain(String user, String secret) {
