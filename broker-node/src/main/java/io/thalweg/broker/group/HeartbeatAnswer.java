@@ -25,4 +25,11 @@ public record HeartbeatAnswer(
     static HeartbeatAnswer left(long epoch) {
         return new HeartbeatAnswer(HeartbeatError.NONE, "", epoch, 0, null);
     }
+
+    /** The interval in a group that has configured one. Heartbeats stay frequent while partitions move. */
+    public int intervalMillis(int configuredMillis) {
+        return intervalMillis == HeartbeatProtocol.INTERVAL_MILLIS
+                ? configuredMillis
+                : Math.min(intervalMillis, configuredMillis);
+    }
 }

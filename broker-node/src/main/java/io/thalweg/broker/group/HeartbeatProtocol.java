@@ -17,7 +17,7 @@ final class HeartbeatProtocol {
     /** A member with a stream costs its client a stream; nothing but this bounds those without. */
     static final int MAX_MEMBERS = 2_000;
 
-    private static final int INTERVAL_MILLIS = 1_000;
+    static final int INTERVAL_MILLIS = 1_000;
     /** While partitions move, each step waits for a heartbeat. */
     private static final int MOVING_INTERVAL_MILLIS = 250;
 

@@ -67,18 +67,25 @@ final class RoundTripIT {
     /** Kinds of state, and a view of them that must be equal in the copy. */
     private static final Map<String, Function<CopiedCluster, Object>> COPIED = Map.of(
             "ClusterImage.topics ClusterImage.topicNames Topic.name Topic.config",
-                    cluster -> declared(cluster, "topics"),
-            "ClusterImage.partitions Topic.partitions", cluster -> cluster.records("all", 0),
+            cluster -> declared(cluster, "topics"),
+            "ClusterImage.partitions Topic.partitions",
+            cluster -> cluster.records("all", 0),
             "ClusterImage.access AccessImage.users",
-                    cluster -> cluster.run("export").json().get("users"),
+            cluster -> cluster.run("export").json().get("users"),
             "AccessImage.tokens AccessImage.tokenIds",
-                    cluster -> cluster.run("token list").ended(0).json().findValues("id"),
+            cluster -> cluster.run("token list").ended(0).json().findValues("id"),
             "AccessImage.rules AccessImage.ruleCount",
-                    cluster -> cluster.run("export").json().get("acls"),
-            "AccessImage.quotas", cluster -> cluster.run("export").json().get("quotas"),
-            "OFFSET", RoundTripIT::unfinishedByListener,
-            "SHARE_GROUP", cluster -> declared(cluster, "queues"),
-            "SHARE_HEAD SHARE_PAGE", RoundTripIT::queueProgress);
+            cluster -> cluster.run("export").json().get("acls"),
+            "AccessImage.quotas",
+            cluster -> cluster.run("export").json().get("quotas"),
+            "ClusterImage.groupSettings",
+            cluster -> cluster.run("export").json().get("groups"),
+            "OFFSET",
+            RoundTripIT::unfinishedByListener,
+            "SHARE_GROUP",
+            cluster -> declared(cluster, "queues"),
+            "SHARE_HEAD SHARE_PAGE",
+            RoundTripIT::queueProgress);
 
     /** Kinds of state, and why a copy does not need them. */
     private static final Map<String, String> LEFT_BEHIND = Map.of(
@@ -145,6 +152,10 @@ final class RoundTripIT {
                         "quota delete --client-id web",
                         "user delete ann")
                 .forEach(command -> target.run(command).ended(0));
+        CommandRun.withInput(
+                        "topics: []\ngroups: [{name: listener}]\n...\n",
+                        target.command("apply --yes --prune settings -f -"))
+                .ended(0, "50000 -> default");
         mirror("all* --with-access").ended(0, "\"notCopied\":[]");
         assertEqualState();
 
@@ -180,6 +191,10 @@ final class RoundTripIT {
         FinishedOffsets finished = FinishedOffsets.none();
         finished.add(2, 4, epoch(source));
         source.commit("listener", "all", finished.commitAt(1, -1));
+        CommandRun.withInput(
+                        "groups: [{name: listener, config: {consumer.session.timeout.ms: 50s}}]",
+                        source.command("apply --yes -f -"))
+                .ended(0);
         source.run("user create ann").ended(0);
         source.run("token create ann --file", directory.resolve("token")).ended(0);
         source.run("acl allow ann --topic all --operation read").ended(0);

@@ -163,6 +163,11 @@ public final class CommandApply {
         }
 
         @Override
+        public CommandReply configureGroup(Command.ConfigureGroup command) {
+            return ConfigureGroupHandler.handle(edit, command);
+        }
+
+        @Override
         public CommandReply changeAccess(Command.ChangeAccess command) {
             return ChangeAccessHandler.handle(edit, command);
         }

@@ -13,6 +13,7 @@ import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.LeaderEpoch;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.StorageSequences;
+import io.thalweg.proto.v1.ConfigureGroup;
 import io.thalweg.proto.v1.PartitionAssignment;
 import java.util.List;
 import java.util.Set;
@@ -48,6 +49,7 @@ final class CommandReader {
                 new Command.FinaliseFeatures(message.getFinaliseFeatures().getLevel());
             case REPORT_SECURITY -> reportSecurity(message.getReportSecurity());
             case CHANGE_ACCESS -> AccessReader.command(message.getChangeAccess());
+            case CONFIGURE_GROUP -> configureGroup(message.getConfigureGroup());
             case CREATE_TOPIC -> createTopic(message.getCreateTopic());
             case ALTER_TOPIC -> alterTopic(message.getAlterTopic());
             case DELETE_TOPIC ->
@@ -200,5 +202,9 @@ final class CommandReader {
                 message.getForced(),
                 message.getReason(),
                 message.getChosen() == 0 ? null : new BrokerId(message.getChosen()));
+    }
+
+    private static Command configureGroup(ConfigureGroup message) {
+        return new Command.ConfigureGroup(message.getGroup(), message.getSetMap(), message.getUnsetList());
     }
 }

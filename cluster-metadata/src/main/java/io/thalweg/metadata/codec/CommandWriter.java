@@ -9,6 +9,7 @@ import io.thalweg.metadata.command.ReplicaMove;
 import io.thalweg.metadata.command.StoragePosition;
 import io.thalweg.metadata.command.TrimProposal;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.proto.v1.ConfigureGroup;
 import io.thalweg.proto.v1.PartitionAssignment;
 import java.util.List;
 
@@ -282,6 +283,16 @@ final class CommandWriter implements Command.Handler<io.thalweg.proto.v1.Command
     @Override
     public io.thalweg.proto.v1.Command changeAccess(Command.ChangeAccess command) {
         return message().setChangeAccess(AccessWriter.command(command)).build();
+    }
+
+    @Override
+    public io.thalweg.proto.v1.Command configureGroup(Command.ConfigureGroup command) {
+        return message()
+                .setConfigureGroup(ConfigureGroup.newBuilder()
+                        .setGroup(command.group())
+                        .putAllSet(command.set())
+                        .addAllUnset(command.unset()))
+                .build();
     }
 
     /** Reads back as undecodable: a message without a command. */

@@ -10,6 +10,7 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerState;
 import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Drain;
+import io.thalweg.metadata.model.GroupSetting;
 import io.thalweg.metadata.model.LeaderEpoch;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.ProducerBlock;
@@ -29,6 +30,7 @@ import io.thalweg.proto.v1.StoredReassignment;
 import io.thalweg.proto.v1.StoredTombstone;
 import io.thalweg.proto.v1.StoredTopic;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +49,9 @@ final class ImageReader {
         message.getBrokersList().forEach(broker -> edit.put(broker(broker)));
         message.getTopicsList().forEach(topic -> readTopic(edit, topic));
         message.getTombstonesList().forEach(tombstone -> edit.put(tombstone(tombstone)));
+        message.getGroupSettingsList()
+                .forEach(group -> edit.putGroupSettings(
+                        group.getGroup(), GroupSetting.changed(Map.of(), group.getSetMap(), List.of())));
         if (message.hasAccess()) {
             edit.access(AccessReader.image(message.getAccess()));
         }

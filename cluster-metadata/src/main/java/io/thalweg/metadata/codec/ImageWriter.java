@@ -42,6 +42,9 @@ final class ImageWriter {
         image.brokers().forEach(broker -> message.addBrokers(write(broker)));
         image.topics().forEach(topic -> message.addTopics(write(image, topic)));
         image.tombstones().forEach(tombstone -> message.addTombstones(write(tombstone)));
+        image.groupSettings()
+                .forEach((group, settings) ->
+                        message.addGroupSettingsBuilder().setGroup(group).putAllSet(settings));
         if (image.access().index() != 0) {
             message.setAccess(AccessWriter.image(image.access()));
         }

@@ -82,6 +82,8 @@ public sealed interface Command {
 
         R changeAccess(ChangeAccess command);
 
+        R configureGroup(ConfigureGroup command);
+
         R undecodable(Undecodable command);
     }
 
@@ -434,6 +436,20 @@ public sealed interface Command {
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.changeAccess(this);
+        }
+    }
+
+    /** Removes and then sets settings of a group, which need not exist. */
+    record ConfigureGroup(String group, Map<String, String> set, List<String> unset) implements Command {
+
+        public ConfigureGroup {
+            set = Collections.unmodifiableMap(new TreeMap<>(set));
+            unset = List.copyOf(unset);
+        }
+
+        @Override
+        public <R> R dispatch(Handler<R> handler) {
+            return handler.configureGroup(this);
         }
     }
 

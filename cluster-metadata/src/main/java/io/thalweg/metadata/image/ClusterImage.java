@@ -13,6 +13,8 @@ import io.thalweg.metadata.model.TopicId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -33,6 +35,7 @@ public final class ClusterImage {
     final TreePMap<String, TopicId> topicNames;
     final PartitionTable partitions;
     final TreePMap<TopicId, Tombstone> tombstones;
+    final TreePMap<String, Map<String, String>> groupSettings;
     final DigestHistory digests;
 
     ClusterImage(long index, UUID clusterId, ImageEdit edit, DigestHistory digests) {
@@ -45,6 +48,7 @@ public final class ClusterImage {
         this.topicNames = edit.topicNames;
         this.partitions = edit.partitions();
         this.tombstones = edit.tombstones;
+        this.groupSettings = edit.groupSettings;
         this.digests = digests;
     }
 
@@ -58,6 +62,7 @@ public final class ClusterImage {
         this.topicNames = TreePMap.empty();
         this.partitions = PartitionTable.EMPTY;
         this.tombstones = TreePMap.empty();
+        this.groupSettings = TreePMap.empty();
         this.digests = DigestHistory.startingAt(0, EntityHash.of(counters));
     }
 
@@ -204,6 +209,15 @@ public final class ClusterImage {
         return tombstones.values();
     }
 
+    /** The settings of the groups that have any, by group name. */
+    public NavigableMap<String, Map<String, String>> groupSettings() {
+        return groupSettings;
+    }
+
+    public Map<String, String> groupSettings(String group) {
+        return groupSettings.getOrDefault(group, Map.of());
+    }
+
     /** Hash of everything but the index, equal on every replica at equal index. Kept up to date, costs nothing. */
     public long digest() {
         return digests.latest();
@@ -226,6 +240,7 @@ public final class ClusterImage {
                 && brokers.equals(that.brokers)
                 && topics.equals(that.topics)
                 && tombstones.equals(that.tombstones)
+                && groupSettings.equals(that.groupSettings)
                 && partitions.equals(that.partitions);
     }
 

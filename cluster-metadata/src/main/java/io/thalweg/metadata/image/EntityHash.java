@@ -22,6 +22,7 @@ import io.thalweg.metadata.model.access.ScramVerifier;
 import io.thalweg.metadata.model.access.SecretBytes;
 import io.thalweg.metadata.model.access.User;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -174,6 +175,16 @@ final class EntityHash {
                 new EntityHash(10).add(rule.user()).add(rule.resourceType().name());
         hash.add(rule.patternType().name()).add(rule.resourceName());
         return hash.add(rule.operation().name()).add(rule.permission().name()).value();
+    }
+
+    static long ofGroup(String group, Map<String, String> settings) {
+        return settings.entrySet().stream()
+                .mapToLong(setting -> new EntityHash(13)
+                        .add(group)
+                        .add(setting.getKey())
+                        .add(setting.getValue())
+                        .value())
+                .sum();
     }
 
     static long of(Quota quota) {

@@ -37,6 +37,7 @@ public final class ImageEdit {
     TreePMap<String, TopicId> topicNames;
     private final PartitionTableEdit partitions;
     TreePMap<TopicId, Tombstone> tombstones;
+    TreePMap<String, Map<String, String>> groupSettings;
     private long digest;
     /** Brokers that were looked up, since rules ask for the same few over and over. */
     private final Map<BrokerId, Broker> known = new HashMap<>();
@@ -66,6 +67,7 @@ public final class ImageEdit {
         this.topicNames = base.topicNames;
         this.partitions = new PartitionTableEdit(base.partitions);
         this.tombstones = base.tombstones;
+        this.groupSettings = base.groupSettings;
         this.digest = base.digest();
     }
 
@@ -236,6 +238,14 @@ public final class ImageEdit {
             digest += EntityHash.change(partitions.remove(uid), null);
         }
         put(tombstone);
+    }
+
+    /** Replaces the settings of a group. They are read on each use, so {@link #changes} omits them. */
+    public void putGroupSettings(String group, Map<String, String> settings) {
+        digest += EntityHash.ofGroup(group, settings)
+                - EntityHash.ofGroup(group, groupSettings.getOrDefault(group, Map.of()));
+        groupSettings =
+                settings.isEmpty() ? groupSettings.minus(group) : groupSettings.plus(group, TreePMap.from(settings));
     }
 
     /** Adds a tombstone. */

@@ -13,6 +13,7 @@ import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.Degradation;
+import io.thalweg.metadata.model.GroupSetting;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.RecoveryEvidence;
@@ -105,6 +106,13 @@ public final class RandomCommands {
             return fault(image, partition);
         } else if (dice < 98) {
             return recover(image, partition);
+        }
+        if (image.index() % 3 != 0) {
+            String key = GroupSetting.SESSION_TIMEOUT.key();
+            return new Command.ConfigureGroup(
+                    "group" + image.index() % 2,
+                    random.nextBoolean() ? Map.of(key, image.index() % 9 + "s") : Map.of(),
+                    List.of(key));
         }
         return random.nextBoolean()
                 ? new Command.FinaliseFeatures(random.nextInt(3))

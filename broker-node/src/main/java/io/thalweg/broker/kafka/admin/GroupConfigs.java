@@ -14,30 +14,70 @@ import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareSetting;
 import io.thalweg.broker.share.ShareSettingCatalogue;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.GroupSetting;
 import io.thalweg.metadata.model.access.Operation;
+import io.thalweg.proto.v1.AdminServiceGrpc;
+import io.thalweg.proto.v1.AlterGroupSettingsRequest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import thalweg.shaded.kafka.common.protocol.ApiKeys;
 import thalweg.shaded.kafka.common.protocol.Errors;
 
-/** Describes and changes the settings of share groups. Consumer groups have none. Thread-safe. */
+/**
+ * Describes and changes the settings of groups. Kafka has one set of them per name. Here, the cluster metadata stores
+ * each {@link GroupSetting}, and a share group stores the others. Thread-safe.
+ */
 final class GroupConfigs {
+
+    private static final String CONSUMER_PREFIX = "consumer.";
 
     private final KafkaParts parts;
     private final ShareGroups groups;
     private final ShareAudit audit;
+    private final Duration sessionTimeout;
 
     GroupConfigs(KafkaParts parts, ShareGroups groups, ShareAudit audit) {
         this.parts = parts;
         this.groups = groups;
         this.audit = audit;
+        this.sessionTimeout = Duration.ofSeconds(45);
     }
 
     /** As in Kafka, a group that does not exist has the defaults. Fails with one of Kafka's exceptions. */
     CompletableFuture<List<ShownConfig>> describe(String name, KafkaCall call) {
+        return describeShare(name, call)
+                .thenCompose(share ->
+                        parts.freshImages().next().thenApply(image -> merged(share, image.groupSettings(name))));
+    }
+
+    private List<ShownConfig> merged(List<ShownConfig> share, Map<String, String> stored) {
+        Map<String, ShownConfig> all = new TreeMap<>();
+        share.forEach(config -> all.put(config.key().name(), config));
+        for (GroupSetting setting : GroupSetting.values()) {
+            String name = setting.key();
+            var type = setting.isFlag() ? ConfigKey.ValueType.BOOLEAN : ConfigKey.ValueType.INT;
+            var key = new ConfigKey(name, "group." + name, type, setting.description());
+            String fallback = setting == GroupSetting.SESSION_TIMEOUT
+                    ? Long.toString(sessionTimeout.toMillis())
+                    : setting.defaultValue();
+            if (stored.containsKey(name)) {
+                all.put(name, new ShownConfig(key, stored.get(name), fallback, ShownConfig.Source.GROUP, false));
+            } else {
+                all.putIfAbsent(name, new ShownConfig(key, fallback, fallback, ShownConfig.Source.DEFAULT, false));
+            }
+        }
+        return List.copyOf(all.values());
+    }
+
+    private CompletableFuture<List<ShownConfig>> describeShare(String name, KafkaCall call) {
         return ShareCalls.group(
                         call.caller(),
                         Operation.DESCRIBE_CONFIGS,
@@ -74,12 +114,58 @@ final class GroupConfigs {
     }
 
     /**
-     * Creates the group, with Kafka's defaults, if a setting is set. The caller has checked the permission on
-     * the group. Fails with one of Kafka's exceptions.
+     * Changes nothing if a setting is invalid. The caller has checked the permission on the group.
+     * Fails with one of Kafka's exceptions.
      *
      * @param api the name of the request in the audit log
      */
     CompletableFuture<Void> alter(
+            GroupId group,
+            Map<String, String> set,
+            Set<String> unset,
+            boolean validateOnly,
+            ApiKeys api,
+            KafkaCall call) {
+        boolean supported = parts.view().image().counters().featureLevel() >= FeatureLevel.GROUP_SETTINGS;
+        var request =
+                AlterGroupSettingsRequest.newBuilder().setGroup(group.value()).setValidateOnly(validateOnly);
+        Map<String, String> shareSet = new TreeMap<>();
+        set.forEach((name, value) -> {
+            if (name.startsWith("streams.")) {
+                throw Errors.INVALID_CONFIG.exception(
+                        "Streams groups are not supported. Use group.protocol=classic, and configure the application.");
+            } else if (name.startsWith(CONSUMER_PREFIX) || (supported && GroupSetting.find(name) != null)) {
+                request.putSet(name, value);
+            } else {
+                shareSet.put(name, value);
+            }
+        });
+        Stream.of(GroupSetting.values())
+                .map(GroupSetting::key)
+                .filter(name ->
+                        supported && !set.containsKey(name) && (api == ApiKeys.ALTER_CONFIGS || unset.contains(name)))
+                .forEach(request::addUnset);
+        Set<String> shareUnset = new TreeSet<>(unset);
+        shareUnset.removeIf(name -> name.startsWith(CONSUMER_PREFIX) && GroupSetting.find(name) != null);
+        AlterGroupSettingsRequest change = request.build();
+        if (shareSet.isEmpty() && shareUnset.isEmpty()) {
+            return alterMetadata(change, call);
+        }
+        return alterMetadata(request.setValidateOnly(true).build(), call)
+                .thenCompose(valid -> alterShare(group, shareSet, shareUnset, validateOnly, api, call))
+                .thenCompose(done -> alterMetadata(change, call));
+    }
+
+    private CompletableFuture<Void> alterMetadata(AlterGroupSettingsRequest request, KafkaCall call) {
+        return request.getSetCount() + request.getUnsetCount() == 0
+                ? CompletableFuture.completedFuture(null)
+                : parts.nativeCalls()
+                        .call(call, AdminServiceGrpc.getAlterGroupSettingsMethod(), request)
+                        .thenAccept(done -> {});
+    }
+
+    /** Creates the share group, with Kafka's defaults, if a setting is set. */
+    private CompletableFuture<Void> alterShare(
             GroupId group,
             Map<String, String> set,
             Set<String> unset,
@@ -102,8 +188,10 @@ final class GroupConfigs {
                             : audit.record(change, call, api, group, "set=" + set + " unset=" + unset);
                 })
                 .thenAccept(stored -> {})
-                .exceptionallyCompose(problem ->
-                        CompletableFuture.failedFuture(error(problem).exception(ShareCalls.message(problem))));
+                .exceptionallyCompose(problem -> set.isEmpty()
+                                && ShareCalls.reason(problem) == ShareError.WRONG_GROUP_TYPE
+                        ? CompletableFuture.completedFuture(null)
+                        : CompletableFuture.failedFuture(error(problem).exception(ShareCalls.message(problem))));
     }
 
     /** A dead-letter topic is often created just before, through another broker. */

@@ -19,7 +19,7 @@ import thalweg.shaded.kafka.common.message.ListConfigResourcesRequestData;
 import thalweg.shaded.kafka.common.message.ListConfigResourcesResponseData;
 import thalweg.shaded.kafka.common.protocol.Errors;
 
-/** Lists the topics, brokers and share groups that have settings. Version 0 lists only client metrics: none. */
+/** Lists the topics, brokers and groups that have settings. Version 0 lists only client metrics: none. */
 final class ListConfigResourcesApi implements ApiTable.Handler<ListConfigResourcesRequestData> {
 
     private static final byte BROKER_LOGGER = 8;
@@ -60,8 +60,12 @@ final class ListConfigResourcesApi implements ApiTable.Handler<ListConfigResourc
             return CompletableFuture.completedFuture(response);
         }
         return groups.configured()
-                .thenApply(names ->
-                        add(response, ConfigResource.GROUP, names.stream().filter(caller.visible(ResourceType.GROUP))));
+                .thenApply(names -> add(
+                        response,
+                        ConfigResource.GROUP,
+                        Stream.concat(names.stream(), image.groupSettings().keySet().stream())
+                                .distinct()
+                                .filter(caller.visible(ResourceType.GROUP))));
     }
 
     private static Set<Byte> wanted(ListConfigResourcesRequestData request, short version) {

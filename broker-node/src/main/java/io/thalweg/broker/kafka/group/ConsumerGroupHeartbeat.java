@@ -12,16 +12,19 @@ import io.thalweg.broker.group.TopicSubscription;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaErrors;
 import io.thalweg.broker.kafka.KafkaIds;
+import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.security.audit.Actor;
 import io.thalweg.broker.security.authorization.Right;
+import io.thalweg.metadata.model.GroupSetting;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.metadata.model.access.Operation;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -40,11 +43,13 @@ final class ConsumerGroupHeartbeat {
 
     private static final int UNCHANGED = -1;
 
+    private final ImageView view;
     private final Supplier<UUID> ids;
     private final GroupCalls calls;
     private final int sessionTimeoutMillis;
 
-    ConsumerGroupHeartbeat(Supplier<UUID> ids, GroupCalls calls, int sessionTimeoutMillis) {
+    ConsumerGroupHeartbeat(ImageView view, Supplier<UUID> ids, GroupCalls calls, int sessionTimeoutMillis) {
+        this.view = view;
         this.ids = ids;
         this.calls = calls;
         this.sessionTimeoutMillis = sessionTimeoutMillis;
@@ -58,7 +63,7 @@ final class ConsumerGroupHeartbeat {
                                 .heartbeat(
                                         heartbeat,
                                         answer.attributed(call.caller()::record, call.caller()::recordRejected)))
-                        .thenApply(answer -> response(heartbeat.member(), answer)))
+                        .thenApply(answer -> response(heartbeat, answer)))
                 .exceptionally(problem -> refused(GroupErrors.of(problem), KafkaErrors.message(problem)));
     }
 
@@ -76,7 +81,7 @@ final class ConsumerGroupHeartbeat {
                     new MemberOrigin(
                             GroupText.shortened(call.clientId(), CLIENT_ID_BYTES),
                             from.address(),
-                            sessionTimeoutMillis,
+                            GroupSetting.SESSION_TIMEOUT.millis(settings(group), sessionTimeoutMillis),
                             from.user()),
                     new HeartbeatRequest.Changes(
                             request.rebalanceTimeoutMs() == UNCHANGED ? null : request.rebalanceTimeoutMs(),
@@ -146,14 +151,25 @@ final class ConsumerGroupHeartbeat {
         return owned;
     }
 
-    private static ConsumerGroupHeartbeatResponseData response(MemberId member, HeartbeatAnswer answer) {
+    private Map<String, String> settings(GroupId group) {
+        return view.image().groupSettings(group.value());
+    }
+
+    /** The interval was not validated against this broker's default session timeout. */
+    private int intervalMillis(HeartbeatRequest request) {
+        int configured = GroupSetting.HEARTBEAT_INTERVAL.millis(settings(request.group()));
+        int timeout = request.origin().sessionTimeoutMillis();
+        return configured < timeout ? configured : timeout / 3;
+    }
+
+    private ConsumerGroupHeartbeatResponseData response(HeartbeatRequest request, HeartbeatAnswer answer) {
         if (answer.error() != HeartbeatError.NONE) {
             return refused(Errors.valueOf(answer.error().name()), answer.message());
         }
         var response = new ConsumerGroupHeartbeatResponseData()
-                .setMemberId(member.value())
+                .setMemberId(request.member().value())
                 .setMemberEpoch(Math.toIntExact(answer.epoch()))
-                .setHeartbeatIntervalMs(answer.intervalMillis());
+                .setHeartbeatIntervalMs(answer.intervalMillis(intervalMillis(request)));
         List<PartitionId> assigned = answer.assigned();
         if (assigned != null) {
             var assignment = new ConsumerGroupHeartbeatResponseData.Assignment();

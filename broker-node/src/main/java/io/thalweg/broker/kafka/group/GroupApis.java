@@ -64,7 +64,8 @@ public final class GroupApis {
                 0,
                 1,
                 ConsumerGroupHeartbeatRequestData.class,
-                new ConsumerGroupHeartbeat(parts.ids(), calls, Math.toIntExact(sessionTimeout.toMillis()))::answer);
+                new ConsumerGroupHeartbeat(parts.view(), parts.ids(), calls, Math.toIntExact(sessionTimeout.toMillis()))
+                        ::answer);
         table.add(
                 ApiKeys.CONSUMER_GROUP_DESCRIBE,
                 0,

@@ -9,13 +9,17 @@ import io.thalweg.broker.rpc.LeaderHints;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.Replies;
 import io.thalweg.broker.rpc.StatusMapper;
+import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.cluster.ImageAnswers;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.link.MetadataLink;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.access.ResourceType;
 import io.thalweg.proto.v1.AdminServiceGrpc;
+import io.thalweg.proto.v1.AlterGroupSettingsRequest;
+import io.thalweg.proto.v1.AlterGroupSettingsResponse;
 import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.AlterTopicResponse;
 import io.thalweg.proto.v1.BrokerSecurityInfo;
@@ -46,6 +50,8 @@ import io.thalweg.proto.v1.DescribeVotersResponse;
 import io.thalweg.proto.v1.DrainBrokerRequest;
 import io.thalweg.proto.v1.DrainBrokerResponse;
 import io.thalweg.proto.v1.FinaliseFeatureLevelRequest;
+import io.thalweg.proto.v1.ListGroupSettingsRequest;
+import io.thalweg.proto.v1.ListGroupSettingsResponse;
 import io.thalweg.proto.v1.ListReassignmentsRequest;
 import io.thalweg.proto.v1.ListReassignmentsResponse;
 import io.thalweg.proto.v1.PlanRebalanceRequest;
@@ -89,6 +95,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     private final LocalPositions positions;
     private final DrainWait drains;
     private final Demotions demotions;
+    private final GroupSettingCalls groupSettings;
     private final PartitionRecovery recovery;
     private final LocalReplicas localReplicas;
     private final LocalCondition condition;
@@ -141,6 +148,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         this.cluster = new ClusterDescriber(answers);
         this.positions = new LocalPositions(view, partitions, hints, self);
         this.drains = new DrainWait(view);
+        this.groupSettings = new GroupSettingCalls(images, proposals);
         this.demotions = new Demotions(images, proposals, drains, log);
         this.recovery = new PartitionRecovery(images, proposals, new ReplicaCensus(replicas));
         this.localReplicas = new LocalReplicas(partitions);
@@ -243,6 +251,17 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     @Override
     public void demoteBroker(DemoteBrokerRequest request, StreamObserver<DemoteBrokerResponse> client) {
         Replies.send(demotions.change(request, waitMillis()), client);
+    }
+
+    @Override
+    public void alterGroupSettings(
+            AlterGroupSettingsRequest request, StreamObserver<AlterGroupSettingsResponse> client) {
+        Replies.send(groupSettings.alter(request), client);
+    }
+
+    @Override
+    public void listGroupSettings(ListGroupSettingsRequest request, StreamObserver<ListGroupSettingsResponse> client) {
+        Replies.send(groupSettings.list(request.getPage(), Caller.current().visible(ResourceType.GROUP)), client);
     }
 
     @Override

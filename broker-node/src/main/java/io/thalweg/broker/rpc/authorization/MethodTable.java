@@ -161,6 +161,15 @@ final class MethodTable {
     private void admin(String service) {
         add(Need.USER, service, "DescribeFeatures");
         add(Need.BROKER, service, "ReportReplicas");
+        handled(service, "ListGroupSettings");
+        change(
+                AdminServiceGrpc.getAlterGroupSettingsMethod(),
+                (caller, request) -> caller.require(Right.group(Operation.ALTER_CONFIGS, request.getGroup())),
+                request -> group(request.getGroup())
+                        .with("config", request.getSetMap())
+                        .with("reset", request.getUnsetList())
+                        .unless(request.getValidateOnly()),
+                response -> response.getMetadataIndex());
         topics();
         replicas();
         brokers();

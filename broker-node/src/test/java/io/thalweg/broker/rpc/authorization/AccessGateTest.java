@@ -120,6 +120,7 @@ final class AccessGateTest {
         "TOPIC, READ, DescribeTopic",
         "TOPIC, DELETE, DeleteTopic TrimPartition DescribeTopic",
         "TOPIC, ALTER_CONFIGS, AlterTopic",
+        "GROUP, ALTER_CONFIGS, AlterGroupSettings",
         "CLUSTER, CREATE, CreateTopic",
         "CLUSTER, DESCRIBE, DescribeCluster DescribeVoters ListReassignments",
         "CLUSTER, ALTER, DescribeCluster DescribeVoters ListReassignments DescribeReplicas DrainBroker ChangeVoters"

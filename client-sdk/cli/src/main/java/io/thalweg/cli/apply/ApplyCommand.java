@@ -3,6 +3,7 @@ package io.thalweg.cli.apply;
 import io.thalweg.cli.apply.file.Declaration;
 import io.thalweg.cli.apply.file.DeclarationReader;
 import io.thalweg.cli.apply.file.Problems;
+import io.thalweg.cli.copy.GroupSettings;
 import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
@@ -83,6 +84,10 @@ public final class ApplyCommand implements Callable<Integer> {
             if (!file.queues().isEmpty()) {
                 var queues = new QueueChanges(client.admin(), file, prune.contains(Prune.SETTINGS), plan, problems);
                 Workers.each(file.queues(), queues::planQueue);
+            }
+            if (file.sections().contains(Declaration.GROUPS)) {
+                new GroupChanges(GroupSettings.read(client.admin()), prune.contains(Prune.SETTINGS), plan, problems)
+                        .planGroups(file.groups());
             }
             planAccess(client, file, plan, problems);
             problems.check();

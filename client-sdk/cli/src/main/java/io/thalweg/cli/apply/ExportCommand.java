@@ -3,6 +3,7 @@ package io.thalweg.cli.apply;
 import io.thalweg.cli.acl.RuleView;
 import io.thalweg.cli.apply.file.Declaration;
 import io.thalweg.cli.apply.file.DeclarationWriter;
+import io.thalweg.cli.copy.GroupSettings;
 import io.thalweg.cli.copy.StoredQueues;
 import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.option.ClusterOptions;
@@ -67,26 +68,41 @@ public final class ExportCommand implements Callable<Integer> {
         StoredQueues.read(client.admin().queues())
                 .forEach((name, queue) ->
                         queues.add(new Declaration.Queue(0, name, QueueChanges.withoutDefaults(queue.settings()))));
+        List<Declaration.Group> groups = new ArrayList<>();
+        GroupSettings.read(client.admin())
+                .byGroup()
+                .forEach((name, config) -> groups.add(new Declaration.Group(0, name, config)));
         Identity caller = ExistingAccess.identify(client);
         if (caller != null && caller.superUser()) {
-            return withAccess(topics, queues, ExistingAccess.read(client.access(), caller));
+            return withAccess(topics, queues, groups, ExistingAccess.read(client.access(), caller));
         }
         ExistingAccess unsecured = ExistingAccess.readUnsecured(client, caller).orElse(null);
         if (unsecured != null && !unsecured.quotas().isEmpty()) {
-            return withAccess(topics, queues, unsecured);
+            return withAccess(topics, queues, groups, unsecured);
         }
-        terminal.note("only topics" + (queues.isEmpty() ? "" : " and queues") + " are exported: "
+        terminal.note("only topics" + (queues.isEmpty() ? "" : " and queues")
+                + (groups.isEmpty() ? "" : " and group settings") + " are exported: "
                 + ExistingAccess.obstacle(caller));
         boolean complete = caller == null || caller.mode() != AccessMode.ENFORCE;
         if (!complete) {
             terminal.note("topics that you may not describe are missing, so the file has no end marker for --prune");
         }
         return new Declaration(
-                topics, queues, List.of(), List.of(), List.of(), sections(queues, Declaration.TOPICS), complete);
+                topics,
+                queues,
+                List.of(),
+                List.of(),
+                List.of(),
+                sections(queues, groups, Declaration.TOPICS),
+                complete,
+                groups);
     }
 
     private Declaration withAccess(
-            List<Declaration.Topic> topics, List<Declaration.Queue> queues, ExistingAccess access) {
+            List<Declaration.Topic> topics,
+            List<Declaration.Queue> queues,
+            List<Declaration.Group> groups,
+            ExistingAccess access) {
         if (access.users().stream().anyMatch(UserDescription::hasPassword)) {
             terminal.note("passwords are not exported; for another cluster, add passwordFile or passwordEnv");
         }
@@ -108,15 +124,20 @@ public final class ExportCommand implements Callable<Integer> {
                 access.quotas().stream()
                         .map(quota -> new Declaration.UserQuota(0, quota))
                         .toList(),
-                sections(queues, Declaration.TOPICS, Declaration.USERS, Declaration.ACLS, Declaration.QUOTAS),
-                true);
+                sections(queues, groups, Declaration.TOPICS, Declaration.USERS, Declaration.ACLS, Declaration.QUOTAS),
+                true,
+                groups);
     }
 
-    /** Omits an empty list of queues, which earlier releases could not read. */
-    private static Set<String> sections(List<Declaration.Queue> queues, String... others) {
+    /** Omits an empty list of queues or groups, which earlier releases could not read. */
+    private static Set<String> sections(
+            List<Declaration.Queue> queues, List<Declaration.Group> groups, String... others) {
         Set<String> sections = new HashSet<>(List.of(others));
         if (!queues.isEmpty()) {
             sections.add(Declaration.QUEUES);
+        }
+        if (!groups.isEmpty()) {
+            sections.add(Declaration.GROUPS);
         }
         return sections;
     }

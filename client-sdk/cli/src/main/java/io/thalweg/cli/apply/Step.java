@@ -21,6 +21,7 @@ enum Step {
     /** A queue changes after its new dead-letter topic is ready, and before its old one is deleted. */
     CREATE_QUEUE("create", "queue"),
     ALTER_QUEUE("update", "queue"),
+    ALTER_GROUP("update", "group"),
     /** Precedes the ACL changes that could expose the topic's records. */
     DELETE_TOPIC("delete", "topic"),
     ADD_ALLOW_ACL("create", "acl"),

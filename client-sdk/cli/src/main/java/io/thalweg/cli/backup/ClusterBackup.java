@@ -61,6 +61,7 @@ public final class ClusterBackup {
             noteOmissions(previous, shapes, withAccess);
         }
         var groups = source.groups(shapes);
+        var settings = source.groupSettings(groups.keySet(), choice);
         var queues = source.withStates(source.queues(shapes, choice), shapes, terminal::note);
         Map<LogName, Manifest.Log> logs = copy(shapes, id, full ? Map.of() : earlier);
         List<Manifest.Topic> topics = new ArrayList<>();
@@ -75,7 +76,7 @@ public final class ClusterBackup {
                 terminal.note("topic " + shape.name() + " was deleted during the backup and is skipped");
             }
         }
-        var manifest = new Manifest(id, clusterId, began, topics, groups, queues, access);
+        var manifest = new Manifest(id, clusterId, began, topics, groups, queues, access, settings);
         backups.finish(manifest, before);
         return manifest;
     }

@@ -1,5 +1,6 @@
 package io.thalweg.cli.backup;
 
+import io.thalweg.cli.copy.GroupSettings;
 import io.thalweg.cli.copy.QueueCopy;
 import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.client.api.TopicPartition;
@@ -28,7 +29,8 @@ public record Manifest(
         List<Topic> topics,
         Map<String, Map<TopicPartition, CommittedOffset>> groups,
         Map<String, QueueCopy> queues,
-        @Nullable ExportedAccess access) {
+        @Nullable ExportedAccess access,
+        GroupSettings groupSettings) {
 
     /** A topic with its logs, in the order of the partitions. */
     public record Topic(TopicShape shape, List<Log> logs) {}
@@ -94,6 +96,14 @@ public record Manifest(
                 .filter(topic -> chosen.test(topic.shape().name()))
                 .toList();
         Map<String, QueueCopy> keptQueues = QueueCopy.select(queues, chosen, kept.size() == topics.size());
-        return new Manifest(id, clusterId, began, kept, readers, keptQueues, access);
+        return new Manifest(
+                id,
+                clusterId,
+                began,
+                kept,
+                readers,
+                keptQueues,
+                access,
+                kept.size() == topics.size() ? groupSettings : groupSettings.only(readers.keySet()));
     }
 }

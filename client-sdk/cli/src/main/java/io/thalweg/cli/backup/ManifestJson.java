@@ -3,6 +3,7 @@ package io.thalweg.cli.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.thalweg.cli.copy.GroupSettings;
 import io.thalweg.cli.copy.QueueCopy;
 import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.cli.terminal.Json;
@@ -45,6 +46,10 @@ final class ManifestJson {
                                 .toList()));
         Map<String, Object> queues = new TreeMap<>();
         manifest.queues().forEach((name, queue) -> queues.put(name, queueJson(queue)));
+        Map<String, Object> settings = new TreeMap<>();
+        manifest.groupSettings()
+                .byGroup()
+                .forEach((group, config) -> settings.put(group, Json.object("config", new TreeMap<>(config))));
         ExportedAccess access = manifest.access();
         byte[] content = Json.text(Json.object(
                         "format",
@@ -61,6 +66,8 @@ final class ManifestJson {
                         groups,
                         "queues",
                         queues,
+                        "groupSettings",
+                        settings,
                         "access",
                         access == null
                                 ? null
@@ -186,6 +193,11 @@ final class ManifestJson {
         if (json.at("queues").value() != null) {
             json.at("queues").members().forEach((name, queue) -> queues.put(name, queue(queue)));
         }
+        Map<String, Map<String, String>> settings = new TreeMap<>();
+        // The backups of 0.3.0 have no such field.
+        if (json.at("groupSettings").value() != null) {
+            json.at("groupSettings").members().forEach((name, group) -> settings.put(name, config(group)));
+        }
         Node access = json.at("access");
         return new Manifest(
                 json.text("id"),
@@ -196,7 +208,8 @@ final class ManifestJson {
                 queues,
                 access.value() == null
                         ? null
-                        : new ExportedAccess(AccessMode.valueOf(access.text("mode")), access.text("entries")));
+                        : new ExportedAccess(AccessMode.valueOf(access.text("mode")), access.text("entries")),
+                new GroupSettings(settings));
     }
 
     private static Map<TopicPartition, CommittedOffset> positions(Node json) {

@@ -108,6 +108,7 @@ public final class Restore {
         TargetGroups.History history =
                 (partition, offset, epoch) -> isNoNewer(requireNonNull(logs.get(partition)), offset, epoch);
         new TargetGroups(copying, target.logs(), history, report).place(manifest.groups());
+        manifest.groupSettings().copyTo(client.admin(), report);
         queues.place(manifest.queues());
         target.checkRetention(manifest.queues(), report);
         manifest.queues()

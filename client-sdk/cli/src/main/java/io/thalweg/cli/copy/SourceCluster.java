@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -226,5 +227,11 @@ public final class SourceCluster {
                     "authenticate as a super user with a password or" + " certificate, or with the admin secret; or "
                             + otherwise);
         }
+    }
+
+    /** Like queues, groups that have read no copied topic are included unless the topics were named. */
+    public GroupSettings groupSettings(Set<String> readers, TopicChoice choice) {
+        GroupSettings all = GroupSettings.read(client.admin());
+        return choice.named().isEmpty() ? all : all.only(readers);
     }
 }

@@ -17,6 +17,7 @@ import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.LogName;
@@ -91,7 +92,7 @@ final class Mirror {
     }
 
     /** The groups and queues of the target. */
-    record Readers(TargetGroups groups, TargetQueues queues) {}
+    record Readers(TargetGroups groups, TargetQueues queues, Admin admin) {}
 
     /** The groups and queues of the source at one time. */
     private record Positions(Map<String, Map<TopicPartition, CommittedOffset>> groups, Map<String, QueueCopy> queues) {
@@ -123,7 +124,7 @@ final class Mirror {
         }
         target.saveCheckpoints();
         failed.forEach(id -> target.forget(requireNonNull(topics.get(id))));
-        place(positions);
+        place(positions, true);
         target.retrySettings(report);
         report.requireComplete();
         return new Outcome(topics.size(), records.get(), positions.size());
@@ -143,7 +144,8 @@ final class Mirror {
                     patiently(target::saveCheckpoints);
                 }
                 patiently(() -> adopt(changedTopics(thorough)).forEach(log -> schedule(pool, log, 0)));
-                patiently(() -> place(positions(thorough || statesAreCheap)));
+                boolean withSettings = thorough || round == 1;
+                patiently(() -> place(positions(thorough || statesAreCheap), withSettings));
                 if (thorough) {
                     patiently(() -> target.retrySettings(report));
                 }
@@ -229,11 +231,14 @@ final class Mirror {
         return new Positions(source.groups(topics.values()), queues);
     }
 
-    private void place(Positions positions) {
+    private void place(Positions positions, boolean withSettings) {
         if (readers != null) {
             readers.groups().place(positions.groups());
             readers.queues().place(positions.queues());
             target.checkRetention(positions.queues(), report);
+            if (withSettings) {
+                source.groupSettings(positions.groups().keySet(), choice).copyTo(readers.admin(), report);
+            }
         }
     }
 

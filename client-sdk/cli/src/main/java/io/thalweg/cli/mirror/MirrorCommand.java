@@ -157,7 +157,8 @@ public final class MirrorCommand implements Callable<Integer> {
             Mirror.Readers readers = options.withGroups()
                     ? new Mirror.Readers(
                             new TargetGroups(writer.copying(), target.logs(), history, report),
-                            new TargetQueues(writer, target.logs(), true, report))
+                            new TargetQueues(writer, target.logs(), true, report),
+                            writer.admin())
                     : null;
             var rules = new MirroredLog.Rules(losses(report), !noCompaction, System::currentTimeMillis, terminal::note);
             var mirror = new Mirror(source, target, readers, topics, rules, report, terminal);

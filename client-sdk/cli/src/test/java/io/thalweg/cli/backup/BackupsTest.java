@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.cli.backup.store.ObjectStore;
+import io.thalweg.cli.copy.GroupSettings;
 import io.thalweg.cli.copy.MemoryLog;
 import io.thalweg.cli.copy.TopicShape;
 import java.time.Instant;
@@ -204,7 +205,14 @@ final class BackupsTest {
                 .run(earlier, backups.inventory());
         var shape = new TopicShape("orders", MemoryLog.NAME.topicId(), 1, 1, Map.of());
         return new Manifest(
-                id, "c", Instant.EPOCH, List.of(new Manifest.Topic(shape, List.of(log))), Map.of(), Map.of(), null);
+                id,
+                "c",
+                Instant.EPOCH,
+                List.of(new Manifest.Topic(shape, List.of(log))),
+                Map.of(),
+                Map.of(),
+                null,
+                GroupSettings.NONE);
     }
 
     private String text(Manifest manifest) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.thalweg.cli.copy.GroupSettings;
 import io.thalweg.cli.copy.QueueCopy;
 import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.client.api.consumer.CommittedOffset;
@@ -36,7 +37,8 @@ final class ManifestFuzzTest implements FuzzRules {
                                 Map.of("order", "key"),
                                 Map.of(log.name().partition(), 4L),
                                 Map.of(log.name().partition(), new QueueState(4, 5, 0, "AQAFBQA=")))),
-                ExportedAccess.NONE));
+                ExportedAccess.NONE,
+                new GroupSettings(Map.of("g", Map.of("consumer.session.timeout.ms", "9000")))));
     }
 
     @Test

@@ -61,7 +61,7 @@ final class AuditIT {
             GetMetadata WatchMetadata Produce ProduceStream InitProducer Fetch FetchStream ListOffsets
             FindCoordinator Membership FetchOffsets ListGroups DescribeGroup DescribeStatistics DescribeLag
             DescribeTopic DescribeCluster DescribePartitions DescribeVoters DescribeReplicas ReportReplicas
-            PlanRebalance ListReassignments DescribeFeatures DescribeTopicUsage
+            PlanRebalance ListReassignments ListGroupSettings DescribeFeatures DescribeTopicUsage
             FindTransactionCoordinator InitTransactions EndTransaction ListTransactions DescribeTransaction
             Receive Acknowledge ListQueues DescribeQueue ListScheduledJobs ExportQueueState
             Login WhoAmI ListUsers ListTokens ListRules TestAccess ListQuotas DescribeAccess""";
@@ -89,6 +89,7 @@ final class AuditIT {
             CommitOffsets        | group: "grpc" offsets { $ID offset: 2 }   | done group:grpc partitions=1
             AddOffsets           | $TRANSACTION offsets { group: "grpc" }    | failed group:grpc
             AbortTransaction     | transactional_id: "absent"                | failed transactional-id:absent
+            AlterGroupSettings   | group: "grpc"                             | done group:grpc config=[]
             DeleteGroup          | group: "grpc"                             | done group:grpc
             CreateQueue          | group: "jobs"                             | done group:jobs config=[]
             AlterQueue           | group: "jobs" unset: "order"              | done group:jobs config=[] reset=[order]

@@ -21,9 +21,11 @@ public record Declaration(
         List<Acl> acls,
         List<UserQuota> quotas,
         Set<String> sections,
-        boolean terminated) {
+        boolean terminated,
+        List<Group> groups) {
     public static final String TOPICS = "topics";
     public static final String QUEUES = "queues";
+    public static final String GROUPS = "groups";
     public static final String USERS = "users";
     public static final String ACLS = "acls";
     public static final String QUOTAS = "quotas";
@@ -65,6 +67,9 @@ public record Declaration(
 
     /** A queue, with the canonical values of its settings. */
     public record Queue(int line, String name, Map<String, String> config) {}
+
+    /** A consumer group, with the canonical values of its settings. */
+    public record Group(int line, String name, Map<String, String> config) {}
 
     /** One ACL. An entry of the file has one for each operation. */
     public record Acl(int line, AccessRule rule) {}

@@ -8,6 +8,7 @@ import io.thalweg.cli.quota.QuotaEntity;
 import io.thalweg.client.api.access.Quota;
 import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.admin.NewTopic;
+import io.thalweg.metadata.model.GroupSetting;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicConfigParse;
 import io.thalweg.metadata.model.TopicLimits;
@@ -25,6 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -32,8 +34,13 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /** Reads a file, and reports every error that can be found without a cluster. */
 public final class DeclarationReader {
-    private static final List<String> SECTIONS =
-            List.of(Declaration.TOPICS, Declaration.QUEUES, Declaration.USERS, Declaration.ACLS, Declaration.QUOTAS);
+    private static final List<String> SECTIONS = List.of(
+            Declaration.TOPICS,
+            Declaration.QUEUES,
+            Declaration.USERS,
+            Declaration.ACLS,
+            Declaration.QUOTAS,
+            Declaration.GROUPS);
     private static final List<String> TOPIC_KEYS = List.of("name", "partitions", "replicas", "config");
     private static final List<String> QUEUE_KEYS = List.of("name", "config");
     private static final int MAX_GROUP_BYTES = 249;
@@ -45,6 +52,7 @@ public final class DeclarationReader {
     private final PasswordReader passwords;
     private final List<Declaration.Topic> topics = new ArrayList<>();
     private final List<Declaration.Queue> queues = new ArrayList<>();
+    private final List<Declaration.Group> groups = new ArrayList<>();
     private final List<Declaration.User> users = new ArrayList<>();
     private final List<Declaration.Acl> acls = new ArrayList<>();
     private final List<Declaration.UserQuota> quotas = new ArrayList<>();
@@ -72,6 +80,7 @@ public final class DeclarationReader {
         Fields root = Fields.of(text.document(), SECTIONS, problems);
         section(root, Declaration.TOPICS, TOPIC_KEYS, this::topic);
         section(root, Declaration.QUEUES, QUEUE_KEYS, this::queue);
+        section(root, Declaration.GROUPS, QUEUE_KEYS, this::group);
         section(root, Declaration.USERS, USER_KEYS, this::user);
         section(root, Declaration.ACLS, AclReader.KEYS, this::acl);
         section(root, Declaration.QUOTAS, QUOTA_KEYS, this::quota);
@@ -80,7 +89,7 @@ public final class DeclarationReader {
             // invalid file, so this check completes the report.
             topics.forEach(this::checkSettings);
         }
-        return new Declaration(topics, queues, users, acls, quotas, sections, text.isTerminated());
+        return new Declaration(topics, queues, users, acls, quotas, sections, text.isTerminated(), groups);
     }
 
     private void section(Fields root, String key, List<String> entryKeys, Consumer<Fields> reader) {
@@ -135,6 +144,24 @@ public final class DeclarationReader {
     }
 
     private void queue(Fields entry) {
+        Map<String, String> config = groupConfig(
+                entry, (key, value) -> ShareSettingCatalogue.require(key).normalize(value));
+        String name = groupName(entry, "queue");
+        if (name != null) {
+            queues.add(new Declaration.Queue(entry.line(), name, config));
+        }
+    }
+
+    private void group(Fields entry) {
+        Map<String, String> config =
+                groupConfig(entry, (key, value) -> GroupSetting.require(key).normalize(value));
+        String name = groupName(entry, "group");
+        if (name != null) {
+            groups.add(new Declaration.Group(entry.line(), name, config));
+        }
+    }
+
+    private Map<String, String> groupConfig(Fields entry, BinaryOperator<String> normalizer) {
         Map<String, String> config = new HashMap<>();
         Node node = entry.node("config");
         if (node != null) {
@@ -142,20 +169,27 @@ public final class DeclarationReader {
             for (String key : settings.keys()) {
                 String value = settings.text(key);
                 try {
-                    config.putAll(ShareSettingCatalogue.normalize(value == null ? Map.of() : Map.of(key, value)));
-                } catch (ShareException e) {
+                    if (value != null) {
+                        config.put(key, normalizer.apply(key, value));
+                    }
+                } catch (ShareException | IllegalArgumentException e) {
                     settings.invalid(key, String.valueOf(e.getMessage()));
                 }
             }
         }
+        return config;
+    }
+
+    private @Nullable String groupName(Fields entry, String kind) {
         String name = entry.required("name");
         if (name != null) {
             if (!name.matches("\\P{Cc}+") || name.getBytes(StandardCharsets.UTF_8).length > MAX_GROUP_BYTES) {
-                entry.invalid("name", "a queue name has 1 to " + MAX_GROUP_BYTES + " bytes and no control characters");
+                entry.invalid(
+                        "name", "a " + kind + " name has 1 to " + MAX_GROUP_BYTES + " bytes and no control characters");
             }
-            requireUnique("queue '" + name + "'", entry);
-            queues.add(new Declaration.Queue(entry.line(), name, config));
+            requireUnique(kind + " '" + name + "'", entry);
         }
+        return name;
     }
 
     private void checkSettings(Declaration.Topic topic) {

@@ -49,7 +49,14 @@ public final class DeclarationWriter {
                 declaration.topics().stream().map(DeclarationWriter::topic).toList());
         tree.put(
                 Declaration.QUEUES,
-                declaration.queues().stream().map(DeclarationWriter::queue).toList());
+                declaration.queues().stream()
+                        .map(queue -> group(queue.name(), queue.config()))
+                        .toList());
+        tree.put(
+                Declaration.GROUPS,
+                declaration.groups().stream()
+                        .map(group -> group(group.name(), group.config()))
+                        .toList());
         tree.put(
                 Declaration.USERS,
                 declaration.users().stream().map(DeclarationWriter::user).toList());
@@ -85,10 +92,10 @@ public final class DeclarationWriter {
         return entry;
     }
 
-    private static Map<String, Object> queue(Declaration.Queue queue) {
+    private static Map<String, Object> group(String name, Map<String, String> config) {
         Map<String, Object> entry = new LinkedHashMap<>();
-        entry.put("name", queue.name());
-        putConfig(entry, queue.config());
+        entry.put("name", name);
+        putConfig(entry, config);
         return entry;
     }
 

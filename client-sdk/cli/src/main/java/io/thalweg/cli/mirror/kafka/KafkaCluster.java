@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import io.thalweg.cli.copy.CopyReport;
+import io.thalweg.cli.copy.GroupSettings;
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.cli.copy.Workers;
@@ -358,5 +360,25 @@ public final class KafkaCluster implements AutoCloseable {
     @Override
     public void close() {
         admin.close(Duration.ZERO);
+    }
+
+    /** The settings of those of the groups that use the consumer protocol, which Kafka has had since 4.0. */
+    GroupSettings consumerSettings(Set<String> groups, CopyReport report) {
+        Map<String, Map<String, String>> settings = new TreeMap<>();
+        try {
+            for (GroupListing group :
+                    await("list the groups", admin.listGroups().valid())) {
+                if (group.type().equals(Optional.of(GroupType.CONSUMER)) && groups.contains(group.groupId())) {
+                    groupSettings(group.groupId()).stream()
+                            .filter(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG
+                                    && entry.name().startsWith("consumer."))
+                            .forEach(entry -> settings.computeIfAbsent(group.groupId(), name -> new TreeMap<>())
+                                    .put(entry.name(), entry.value()));
+                }
+            }
+        } catch (CommandFailure e) {
+            report.note("the settings of some consumer groups are not copied: " + e.getMessage());
+        }
+        return new GroupSettings(settings);
     }
 }

@@ -23,6 +23,7 @@ import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.producer.Compression;
 import java.time.Duration;
@@ -59,6 +60,7 @@ public final class KafkaMirror implements AutoCloseable {
     private final Terminal terminal;
     private final TargetCluster target;
     private final MirroredTopics topics;
+    private final Admin targetAdmin;
     private final KafkaPump pump;
     private final TrimFollower trims;
     private final KafkaGroups kafkaGroups;
@@ -79,6 +81,7 @@ public final class KafkaMirror implements AutoCloseable {
                 rules.losses(), Words.of(rules.compression()), source::countRecords, System::currentTimeMillis);
         var settings = new TargetSettings(writer.admin(), rules.target(), report::note);
         topics = new MirroredTopics(source, target, settings, rules.topics(), logRules, terminal::note);
+        targetAdmin = writer.admin();
         trims = new TrimFollower(writer.admin(), rules.target());
         kafkaGroups = new KafkaGroups(report::note);
         kafkaQueues = new KafkaQueues(source, rules.topics().named().isEmpty(), report);
@@ -98,6 +101,7 @@ public final class KafkaMirror implements AutoCloseable {
         Map<String, Map<TopicPartition, CommittedOffset>> positions = readers.groups();
         if (!positions.isEmpty()) {
             kafkaGroups.reportPending(positions, source.groups(true));
+            source.consumerSettings(positions.keySet(), report).copyTo(targetAdmin, report);
         }
         Map<TopicPartition, Bounds> kafka = copyToCurrentEnds();
         // Fails if a topic was recreated meanwhile.

@@ -231,7 +231,8 @@ final class DeclarationReaderTest {
                 List.of(),
                 List.of(new Declaration.UserQuota(0, quota)),
                 Set.of(Declaration.TOPICS, Declaration.QUOTAS),
-                true);
+                true,
+                List.of());
 
         Declaration file = read(DeclarationWriter.yaml(written));
 

@@ -27,6 +27,7 @@ import io.thalweg.client.api.admin.trim.TrimPlan;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
@@ -125,6 +126,19 @@ public interface Admin {
     /** Ends a manual or automatic demotion. If the fault persists, the cluster demotes the broker again. */
     default CompletableFuture<Void> restoreBroker(int brokerId) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("restoreBroker"));
+    }
+
+    /**
+     * Changes Kafka's settings of a consumer group, such as {@code consumer.session.timeout.ms}. They apply to Kafka's
+     * consumers with {@code group.protocol=consumer}. The group need not exist. Requires feature level 4.
+     */
+    default CompletableFuture<Void> alterGroupSettings(String group, Map<String, String> set, Set<String> unset) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("alterGroupSettings"));
+    }
+
+    /** Returns the settings that {@link #alterGroupSettings} has stored, for the groups that the user may describe. */
+    default CompletableFuture<Map<String, Map<String, String>>> listGroupSettings() {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("listGroupSettings"));
     }
 
     /** Lists the degraded brokers. A demotion does not change the {@link BrokerState}. */

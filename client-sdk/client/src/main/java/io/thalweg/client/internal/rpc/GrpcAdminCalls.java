@@ -32,6 +32,8 @@ import io.thalweg.client.internal.runtime.port.QueueAdminCalls;
 import io.thalweg.client.internal.runtime.port.TransactionAdminCalls;
 import io.thalweg.proto.v1.AdminServiceGrpc;
 import io.thalweg.proto.v1.AdminServiceGrpc.AdminServiceStub;
+import io.thalweg.proto.v1.AlterGroupSettingsRequest;
+import io.thalweg.proto.v1.AlterGroupSettingsResponse;
 import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.AlterTopicResponse;
 import io.thalweg.proto.v1.CancelReassignmentRequest;
@@ -60,6 +62,8 @@ import io.thalweg.proto.v1.DescribeVotersResponse;
 import io.thalweg.proto.v1.DrainBrokerRequest;
 import io.thalweg.proto.v1.DrainBrokerResponse;
 import io.thalweg.proto.v1.FinaliseFeatureLevelRequest;
+import io.thalweg.proto.v1.ListGroupSettingsRequest;
+import io.thalweg.proto.v1.ListGroupSettingsResponse;
 import io.thalweg.proto.v1.ListReassignmentsRequest;
 import io.thalweg.proto.v1.ListReassignmentsResponse;
 import io.thalweg.proto.v1.MetadataRequest;
@@ -75,6 +79,8 @@ import io.thalweg.proto.v1.TrimPartitionRequest;
 import io.thalweg.proto.v1.TrimPartitionResponse;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -236,6 +242,41 @@ final class GrpcAdminCalls implements AdminCalls {
         return UnaryCall.<DemoteBrokerResponse, Integer>start(
                 answer -> stub(broker).demoteBroker(request, new UnlessUnsupported<>(broker, "demotion", 4, answer)),
                 DemoteBrokerResponse::getLeadersLeft);
+    }
+
+    @Override
+    public CompletableFuture<Long> alterGroupSettings(
+            BrokerAddress broker, String group, Map<String, String> set, Set<String> unset) {
+        var request = AlterGroupSettingsRequest.newBuilder()
+                .setGroup(group)
+                .putAllSet(set)
+                .addAllUnset(unset)
+                .build();
+        return UnaryCall.<AlterGroupSettingsResponse, Long>start(
+                answer -> stub(broker)
+                        .alterGroupSettings(request, new UnlessUnsupported<>(broker, "group settings", 4, answer)),
+                AlterGroupSettingsResponse::getMetadataIndex);
+    }
+
+    @Override
+    public CompletableFuture<Map<String, Map<String, String>>> listGroupSettings(BrokerAddress broker) {
+        return groupSettingsFrom(broker, "", new TreeMap<>());
+    }
+
+    private CompletableFuture<Map<String, Map<String, String>>> groupSettingsFrom(
+            BrokerAddress broker, String page, Map<String, Map<String, String>> all) {
+        var request = ListGroupSettingsRequest.newBuilder().setPage(page).build();
+        return UnaryCall.<ListGroupSettingsResponse, String>start(
+                        answer -> stub(broker)
+                                .listGroupSettings(
+                                        request, new UnlessUnsupported<>(broker, "group settings", 4, answer)),
+                        listed -> {
+                            listed.getGroupsList()
+                                    .forEach(group -> all.put(group.getGroup(), Map.copyOf(group.getSettingsMap())));
+                            return listed.getNextPage();
+                        })
+                .thenCompose(next ->
+                        next.isEmpty() ? CompletableFuture.completedFuture(all) : groupSettingsFrom(broker, next, all));
     }
 
     @Override

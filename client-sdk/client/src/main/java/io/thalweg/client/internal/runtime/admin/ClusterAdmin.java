@@ -46,6 +46,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -174,6 +175,22 @@ public final class ClusterAdmin implements Admin {
         return core.callbacks()
                 .handOver(core.changeOnAny(broker -> core.network().admin().demote(broker, brokerId, false))
                         .thenAccept(left -> {}));
+    }
+
+    @Override
+    public CompletableFuture<Void> alterGroupSettings(String group, Map<String, String> set, Set<String> unset) {
+        Objects.requireNonNull(group, "the group must not be null");
+        Map<String, String> values = Map.copyOf(set);
+        Set<String> names = Set.copyOf(unset);
+        return core.callbacks()
+                .handOver(core.changeOnAny(
+                                broker -> core.network().admin().alterGroupSettings(broker, group, values, names))
+                        .thenAccept(index -> {}));
+    }
+
+    @Override
+    public CompletableFuture<Map<String, Map<String, String>>> listGroupSettings() {
+        return core.callbacks().handOver(core.onAny(core.network().admin()::listGroupSettings));
     }
 
     @Override

@@ -28,6 +28,7 @@ import io.thalweg.client.api.admin.statistics.LagReport;
 import io.thalweg.client.api.admin.trim.PartitionTrim;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
@@ -62,6 +63,11 @@ public interface AdminCalls {
     CompletableFuture<Integer> drain(BrokerAddress broker, int brokerId, boolean drain);
 
     CompletableFuture<Integer> demote(BrokerAddress broker, int brokerId, boolean demote);
+
+    CompletableFuture<Long> alterGroupSettings(
+            BrokerAddress broker, String group, Map<String, String> set, Set<String> unset);
+
+    CompletableFuture<Map<String, Map<String, String>>> listGroupSettings(BrokerAddress broker);
 
     CompletableFuture<List<DegradedBroker>> listDegraded(BrokerAddress broker);
 
