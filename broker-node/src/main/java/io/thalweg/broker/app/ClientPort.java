@@ -24,11 +24,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 
 /**
- * The client port, and the external one if there is one: services behind one gate, health, reflection. The Kafka port
- * opens and closes with them. Bound while the broker starts, open when it serves.
+ * The client port, and the external one if there is one: services behind one gate, health, reflection. The Kafka ports
+ * open and close with them. Bound while the broker starts, open when it serves.
  */
 final class ClientPort {
 
@@ -41,7 +41,7 @@ final class ClientPort {
     private final ClientServices services;
     private final NodeSecurity security;
     private final LongSupplier nanos;
-    private volatile @Nullable KafkaPort kafka;
+    private final Map<String, KafkaPort> kafka = new ConcurrentHashMap<>();
 
     ClientPort(EventLoops loops, ClientServices services, NodeSecurity security, LongSupplier nanos) {
         this.loops = loops;
@@ -77,15 +77,18 @@ final class ClientPort {
         return ProtoReflectionService.newInstance();
     }
 
-    void add(KafkaPort port) {
-        kafka = port;
+    void add(String listener, KafkaPort port) {
+        kafka.put(listener, port);
+    }
+
+    Map<String, Integer> kafkaPorts() {
+        return kafka.entrySet().stream()
+                .collect(Collectors.toUnmodifiableMap(
+                        Map.Entry::getKey, entry -> entry.getValue().port()));
     }
 
     /** The port that is bound for that listener, 0 for none. */
     int port(String listener) {
-        if (kafka != null && listener.equals("kafka")) {
-            return kafka.port();
-        }
         Server server = servers.get(listener);
         return server == null ? 0 : server.getPort();
     }
@@ -93,9 +96,7 @@ final class ClientPort {
     /** Lets clients in. */
     void open() {
         gate.open();
-        if (kafka != null) {
-            kafka.open();
-        }
+        kafka.values().forEach(KafkaPort::open);
         health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.SERVING);
         serviceNames.forEach(name -> health.setStatus(name, ServingStatus.SERVING));
     }
@@ -103,9 +104,7 @@ final class ClientPort {
     /** Closes all client connections without waiting. The ports stay open. */
     void disconnectAll() {
         connections.values().forEach(ConnectionBound::closeAll);
-        if (kafka != null) {
-            kafka.disconnectAll();
-        }
+        kafka.values().forEach(KafkaPort::disconnectAll);
     }
 
     /** Tells load balancers to look elsewhere; clients still get in. */
@@ -116,9 +115,7 @@ final class ClientPort {
     /** Lets nobody in, gives calls under way a moment, then ends all. */
     void close(Duration grace) throws InterruptedException {
         gate.shut();
-        if (kafka != null) {
-            kafka.close();
-        }
+        kafka.values().forEach(KafkaPort::close);
         servers.values().forEach(Server::shutdown);
         // After the shutdown, so that a worker's next call does not use the same connection.
         services.queues().stopWaiting();

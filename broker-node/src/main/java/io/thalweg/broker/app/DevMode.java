@@ -2,7 +2,7 @@ package io.thalweg.broker.app;
 
 import io.thalweg.broker.config.DevDefaults;
 import io.thalweg.broker.config.HostPort;
-import io.thalweg.broker.config.KafkaSettings;
+import io.thalweg.broker.config.KafkaListenerSettings;
 import io.thalweg.broker.config.ListenersSettings;
 import io.thalweg.broker.config.ServerSettings;
 import io.thalweg.broker.config.SettingsException;
@@ -97,9 +97,9 @@ final class DevMode {
         ListenersSettings listeners = settings.listeners();
         List<String> lines = new ArrayList<>();
         lines.add("Thalweg clients: " + listeners.client().advertisedWhenBound(ports.client()));
-        KafkaSettings kafka = listeners.kafka();
-        if (kafka != null) {
-            lines.add("Kafka clients:   " + kafka.listener().advertisedWhenBound(ports.kafka()));
+        for (KafkaListenerSettings kafka : listeners.forKafkaClients()) {
+            lines.add("Kafka clients:   " + kafka.address().advertisedWhenBound(ports.kafka(kafka.name()))
+                    + (kafka.name().equals("kafka") ? "" : " (listener." + kafka.name() + ")"));
         }
         if (settings.console().enabled()) {
             HostPort bind = listeners.http().bind();

@@ -4,10 +4,12 @@ import io.grpc.BindableService;
 import io.grpc.Server;
 import io.thalweg.broker.app.security.NodeSecurity;
 import io.thalweg.broker.config.HostPort;
+import io.thalweg.broker.config.KafkaListenerSettings;
 import io.thalweg.broker.config.KafkaSettings;
 import io.thalweg.broker.config.ListenerSettings;
 import io.thalweg.broker.config.ListenersSettings;
 import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.kafka.KafkaListener;
 import io.thalweg.broker.kafka.KafkaService;
 import io.thalweg.broker.kafka.socket.KafkaPort;
 import io.thalweg.broker.metrics.MemoryMeters;
@@ -37,6 +39,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -195,32 +198,39 @@ final class Listeners {
         KafkaSettings kafka = settings.kafka();
         if (kafka != null) {
             KafkaService service = NodeKafka.service(kafka, services, security, clients.handlers(), metrics);
-            client.add(bindKafka(kafka.listener(), service, limits));
+            var shared = new KafkaPort.Shared(service);
+            MemoryMeters.register(metrics, "kafka", shared::heldBytes, KafkaPort.MAX_TOTAL_BYTES);
+            for (KafkaListenerSettings listener : kafka.listeners()) {
+                client.add(listener.name(), bindKafka(listener, shared, limits));
+            }
         }
         return client;
     }
 
-    private KafkaPort bindKafka(ListenerSettings listener, KafkaService service, ConnectionLimits limits)
+    private KafkaPort bindKafka(KafkaListenerSettings listener, KafkaPort.Shared shared, ConnectionLimits limits)
             throws StartRefusal {
+        ListenerSettings address = listener.address();
+        KafkaListenerSettings.Protocol protocol = listener.protocol();
         try {
-            KafkaPort port = new KafkaPort(
-                    GrpcPorts.address(listener.bind()),
+            return new KafkaPort(
+                    GrpcPorts.address(address.bind()),
                     clients.loops(),
-                    clientConnections(listener, limits),
-                    service,
-                    tls.kafkaPort(threads, metrics));
-            MemoryMeters.register(metrics, "kafka", port::heldBytes, KafkaPort.MAX_TOTAL_BYTES);
-            return port;
+                    clientConnections(address, limits),
+                    new KafkaListener(
+                            listener.name(),
+                            listener.mechanisms(),
+                            protocol.requiresSasl(),
+                            protocol == KafkaListenerSettings.Protocol.SASL_PLAINTEXT),
+                    shared,
+                    protocol.isPlaintext() ? null : tls.kafkaPort(listener.name(), threads));
         } catch (IOException e) {
-            throw refusal(listener.bindKey(), listener.bind(), e);
+            throw refusal(address.bindKey(), address.bind(), e);
         }
     }
 
     private ConnectionBound clientConnections(ListenerSettings listener, ConnectionLimits limits) {
         return connections(
-                listener.name(),
-                limits.bound(Math.max(
-                        1, mostConnections.client() / settings.forClients().size())));
+                listener.name(), limits.bound(settings.maxConnections(listener.name(), mostConnections.client())));
     }
 
     private ConnectionBound connections(String port, ConnectionBound connections) {
@@ -254,9 +264,8 @@ final class Listeners {
         if (external != null) {
             endpoints.put(external.name(), external.advertisedWhenBound(bound.external()));
         }
-        KafkaSettings kafka = settings.kafka();
-        if (kafka != null) {
-            endpoints.put(kafka.listener().name(), kafka.listener().advertisedWhenBound(bound.kafka()));
+        for (KafkaListenerSettings kafka : settings.forKafkaClients()) {
+            endpoints.put(kafka.name(), kafka.address().advertisedWhenBound(bound.kafka(kafka.name())));
         }
         return endpoints;
     }
@@ -264,10 +273,12 @@ final class Listeners {
     /** The addresses for people. */
     String describe(NodePorts bound) {
         Endpoint external = advertised(bound).get("external");
-        Endpoint kafka = advertised(bound).get("kafka");
+        String kafka = settings.forKafkaClients().stream()
+                .map(listener -> " " + listener.name() + "=" + advertised(bound).get(listener.name()))
+                .collect(Collectors.joining());
         return "client=" + settings.client().advertisedWhenBound(bound.client()) + " peer="
                 + settings.peer().advertisedWhenBound(bound.peer()) + " http="
                 + new HostPort(settings.http().bind().host(), bound.http())
-                + (external == null ? "" : " external=" + external) + (kafka == null ? "" : " kafka=" + kafka);
+                + (external == null ? "" : " external=" + external) + kafka;
     }
 }

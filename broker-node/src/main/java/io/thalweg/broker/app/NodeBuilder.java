@@ -198,7 +198,7 @@ final class NodeBuilder {
         return new NodePorts(
                 clientPort.port("client"),
                 clientPort.port("external"),
-                clientPort.port("kafka"),
+                clientPort.kafkaPorts(),
                 peerPort.getPort(),
                 httpPort.port());
     }

@@ -44,7 +44,12 @@ final class NodeTls {
             return new NodeTls(null);
         }
         try {
-            return new NodeTls(new BrokerTls(tls, settings.clientHosts(), settings.peerHosts(), Instant.now()));
+            return new NodeTls(new BrokerTls(
+                    tls,
+                    settings.clientHosts(),
+                    settings.peerHosts(),
+                    settings.listeners().forKafkaClients(),
+                    Instant.now()));
         } catch (TlsFileException e) {
             throw new StartRefusal("Cannot use the TLS files of this broker", e.why(), e.remedy());
         }
@@ -77,8 +82,8 @@ final class NodeTls {
     }
 
     @Nullable
-    TlsAcceptor kafkaPort(NodeThreads threads, MetricsRegistry metrics) {
-        return tls == null ? null : TlsAcceptor.forKafka(tls.kafka(metrics), tls.library(), clientHandshakes(threads));
+    TlsAcceptor kafkaPort(String listener, NodeThreads threads) {
+        return tls == null ? null : TlsAcceptor.forKafka(tls.kafka(listener), tls.library(), clientHandshakes(threads));
     }
 
     private Executor clientHandshakes(NodeThreads threads) {

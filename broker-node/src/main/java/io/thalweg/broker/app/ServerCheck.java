@@ -4,6 +4,8 @@ import io.thalweg.broker.check.AddressCheck;
 import io.thalweg.broker.check.Finding;
 import io.thalweg.broker.check.FolderCheck;
 import io.thalweg.broker.check.HostCheck;
+import io.thalweg.broker.config.KafkaListenerSettings;
+import io.thalweg.broker.config.ListenerSettings;
 import io.thalweg.broker.config.NodeSettings;
 import io.thalweg.broker.config.ServerSettings;
 import io.thalweg.broker.config.SettingsException;
@@ -44,10 +46,24 @@ final class ServerCheck {
         findings.addAll(AddressCheck.ports(settings, folder.inUse()));
         findings.add(AddressCheck.names(settings, AddressCheck::resolves));
 
+        settings.listeners().forKafkaClients().forEach(listener -> findings.add(kafka(listener, settings)));
         findings.forEach(finding -> out.print(finding.lines()));
         long problems = count(findings, Finding.Level.PROBLEM);
         out.println("problems: " + problems + ", warnings: " + count(findings, Finding.Level.WARNING));
         return problems == 0 ? ServerMain.STOPPED : ServerMain.REFUSED;
+    }
+
+    /** The advertised host is not looked up, because it may resolve only in the network of the listener's clients. */
+    private static Finding kafka(KafkaListenerSettings listener, ServerSettings settings) {
+        String tls = settings.security().requiresTls() ? "TLS" : "optional TLS";
+        String protocol = listener.protocol() == KafkaListenerSettings.Protocol.DEFAULT
+                ? (settings.security().tls() == null ? "plaintext" : tls) + " and optional SASL"
+                : listener.protocol().name();
+        ListenerSettings address = listener.address();
+        return Finding.ok(
+                "kafka",
+                "listener." + listener.name() + " on " + address.bind() + " advertises " + address.advertised()
+                        + ", with " + protocol);
     }
 
     /** Reads the files with the code of a start. */

@@ -6,7 +6,6 @@ import static io.thalweg.broker.config.SettingCatalogue.CLIENT_BIND;
 import static io.thalweg.broker.config.SettingCatalogue.CLUSTER_ID;
 import static io.thalweg.broker.config.SettingCatalogue.DATA_DIR;
 import static io.thalweg.broker.config.SettingCatalogue.HTTP_BIND;
-import static io.thalweg.broker.config.SettingCatalogue.KAFKA_ADVERTISED;
 import static io.thalweg.broker.config.SettingCatalogue.KAFKA_BIND;
 import static io.thalweg.broker.config.SettingCatalogue.METADATA_VOTERS;
 import static io.thalweg.broker.config.SettingCatalogue.PEER_BIND;
@@ -59,16 +58,28 @@ public record DevDefaults(UUID clusterId, Path dataDirectory, boolean isolated) 
             // A connection through a published port does not come from a loopback address.
             add(values, ConsoleSettings.CHANGES, "anywhere");
         }
+        addKafkaAddresses(values, host);
         addAddresses(values);
         return new SettingsReader(values, warnings).read();
+    }
+
+    /** Either address of a Kafka listener implies the other. */
+    private static void addKafkaAddresses(Map<String, SettingValue> values, String host) throws SettingsException {
+        WrittenSettings written = new WrittenSettings(values);
+        for (String listener : written.kafkaListeners()) {
+            String bind = KafkaListenerKeys.key(listener, KafkaListenerKeys.BIND);
+            String advertised = KafkaListenerKeys.key(listener, KafkaListenerKeys.ADVERTISED);
+            if (written.isSet(bind)) {
+                add(values, advertised, reachable(written, bind).toString());
+            } else if (written.isSet(advertised)) {
+                add(values, bind, host + ":" + reachable(written, advertised).port());
+            }
+        }
     }
 
     private static void addAddresses(Map<String, SettingValue> values) throws SettingsException {
         WrittenSettings written = new WrittenSettings(values);
         add(values, CLIENT_ADVERTISED, reachable(written, CLIENT_BIND).toString());
-        if (written.isSet(KAFKA_BIND)) {
-            add(values, KAFKA_ADVERTISED, reachable(written, KAFKA_BIND).toString());
-        }
         HostPort peer = reachable(written, PEER_BIND);
         int raftPort = reachable(written, RAFT_BIND).port();
         if (peer.port() == 0 || raftPort == 0) {

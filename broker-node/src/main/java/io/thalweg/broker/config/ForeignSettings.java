@@ -20,8 +20,17 @@ final class ForeignSettings {
             entry("node\\.id|server\\.id|node\\.name|server\\.name", "Set broker.id."),
             entry(
                     "advertised\\.(listeners|host\\.name|host|port|address|kafka\\.api|rpc\\.api)",
-                    "Set listener.client.advertised = HOST:PORT."),
-            entry("listeners|host\\.name|port|bind(\\.address)?|kafka\\.api", "Set listener.client.bind = HOST:PORT."),
+                    "Set listener.client.advertised = HOST:PORT. For Kafka clients, set listener.kafka.advertised or"
+                            + " listener.kafka.NAME.advertised."),
+            entry(
+                    "listeners|host\\.name|port|bind(\\.address)?|kafka\\.api",
+                    "Set listener.client.bind = HOST:PORT. For Kafka clients, set listener.kafka.bind or"
+                            + " listener.kafka.NAME.bind."),
+            entry(
+                    "listener\\.(security\\.protocol\\.map|name\\..*|kafka\\..*\\..*)|sasl\\.enabled\\.mechanisms",
+                    "The keys of a Kafka listener are listener.kafka.KEY or listener.kafka.NAME.KEY. NAME is a lowercase"
+                            + " letter and up to 31 more letters or digits. KEY is one of "
+                            + String.join(", ", KafkaListenerKeys.SUFFIXES) + "."),
             entry(
                     "zookeeper\\.connect|controller\\.quorum\\.(voters|bootstrap\\.servers)|seed\\.servers|cluster\\.routes",
                     "Set metadata.voters = ID@HOST:PEERPORT:RAFTPORT,… There is no other service to connect to."),
@@ -52,7 +61,7 @@ final class ForeignSettings {
             entry("process\\.roles|controller\\.listener\\.names", "Remove it: metadata.voters defines the voters."),
             entry("ssl\\.principal\\.mapping\\.rules", "Set tls.user to cn, uri or dn."),
             entry(
-                    "(ssl|security|inter\\.broker)\\..*|listener\\.(security|name).*",
+                    "(ssl|security|inter\\.broker)\\..*|listener\\.security.*",
                     "Set tls.certificate, tls.key and tls.ca to PEM files; without them all ports are plaintext."),
             entry("sasl\\.oauthbearer\\..*", "Set oidc.issuer, oidc.audience and oidc.keys."),
             entry(

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record HostPort(String host, int port) {
 
+    static final String ALLOWED = "HOST:PORT, an IPv6 address in brackets, port 0 to 65535 (0 = any free port)";
+
     /** Returns the address, or null when {@code text} is none. */
     public static @Nullable HostPort parse(String text) {
         int colon = text.lastIndexOf(':');

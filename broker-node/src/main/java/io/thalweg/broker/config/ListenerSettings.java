@@ -5,7 +5,8 @@ import io.thalweg.metadata.model.Endpoint;
 /**
  * One port of the broker.
  *
- * @param name {@code client}, {@code external}, {@code kafka}, {@code peer}, {@code raft} or {@code http}
+ * @param name {@code client}, {@code external}, {@code kafka}, {@code kafka.NAME}, {@code peer}, {@code raft} or
+ *     {@code http}
  * @param bind where the socket listens; port 0 takes a free one
  * @param advertised what others are told to dial; port 0 means the port that was bound
  */

@@ -1,6 +1,8 @@
 package io.thalweg.broker.config;
 
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,15 +30,53 @@ public record ListenersSettings(
 
     /** The ports that serve clients. */
     public List<ListenerSettings> forClients() {
-        return kafka == null
-                ? forGrpcClients()
-                : Stream.concat(forGrpcClients().stream(), Stream.of(kafka.listener()))
-                        .toList();
+        return Stream.concat(
+                        forGrpcClients().stream(), forKafkaClients().stream().map(KafkaListenerSettings::address))
+                .toList();
     }
 
     /** Those of them that speak gRPC. */
     public List<ListenerSettings> forGrpcClients() {
         return external == null ? List.of(client) : List.of(client, external);
+    }
+
+    public List<KafkaListenerSettings> forKafkaClients() {
+        return kafka == null ? List.of() : kafka.listeners();
+    }
+
+    /**
+     * Returns a client port's connection limit. Ports without a configured share divide the remainder equally.
+     *
+     * @param total for all client ports; if the open file limit has lowered it, all shares shrink in proportion
+     */
+    public int maxConnections(String listener, int total) {
+        Map<String, Integer> shares = configuredShares();
+        long share = shares.getOrDefault(listener, unreservedConnections());
+        int ports = shares.containsKey(listener) ? 1 : forClients().size() - shares.size();
+        return Math.max(1, (int) (share * total / mostConnections.client() / ports));
+    }
+
+    void requireConnectionsForEachPort() throws SettingsException {
+        int configured = configuredShares().size();
+        if (configured > 0 && unreservedConnections() < forClients().size() - configured) {
+            throw new SettingsException(
+                    "The Kafka listeners leave no connections for the other client ports",
+                    "Their connections are shares of listener.client.connections = " + mostConnections.client() + ".",
+                    "Raise listener.client.connections, or lower the connections of a Kafka listener.");
+        }
+    }
+
+    private int unreservedConnections() {
+        return mostConnections.client()
+                - configuredShares().values().stream()
+                        .mapToInt(Integer::intValue)
+                        .sum();
+    }
+
+    private Map<String, Integer> configuredShares() {
+        return forKafkaClients().stream()
+                .filter(listener -> listener.maxConnections() > 0)
+                .collect(Collectors.toMap(KafkaListenerSettings::name, KafkaListenerSettings::maxConnections));
     }
 
     /** True when only this machine reaches records and metadata. The console then serves no other either. */
@@ -49,7 +89,7 @@ public record ListenersSettings(
     /**
      * Bounds on connections.
      *
-     * @param client to the ports that serve clients, which have equal parts of it
+     * @param client to the ports that serve clients, which share it
      * @param peer to the peer port
      */
     public record MostConnections(int client, int peer) {}

@@ -25,12 +25,27 @@ final class ProbableMistakes {
         if (external != null) {
             mistakes.ports(external, SettingCatalogue.EXTERNAL_BIND, SettingCatalogue.EXTERNAL_ADVERTISED);
         }
-        KafkaSettings kafka = settings.listeners().kafka();
-        if (kafka != null) {
-            mistakes.ports(kafka.listener(), SettingCatalogue.KAFKA_BIND, SettingCatalogue.KAFKA_ADVERTISED);
-        }
+        settings.listeners().forKafkaClients().forEach(mistakes::kafka);
         mistakes.loopback();
         mistakes.ownVoter();
+    }
+
+    private void kafka(KafkaListenerSettings listener) {
+        ListenerSettings address = listener.address();
+        ports(address, address.bindKey(), KafkaListenerKeys.key(listener.name(), KafkaListenerKeys.ADVERTISED));
+        String setting =
+                KafkaListenerKeys.key(listener.name(), KafkaListenerKeys.PROTOCOL) + " is " + listener.protocol();
+        SecuritySettings security = settings.security();
+        if (listener.protocol() == KafkaListenerSettings.Protocol.PLAINTEXT && security.isSecured()) {
+            warnings.accept(setting + ", so its clients cannot log in, and the access mode enforce rejects all their"
+                    + " requests. Use SASL_PLAINTEXT or SASL_SSL.");
+        }
+        if (listener.protocol() == KafkaListenerSettings.Protocol.SASL_PLAINTEXT
+                && !address.bind().isLoopback()
+                && !security.insecure()) {
+            warnings.accept(setting + ", so logins and records cross the network unencrypted. Use SASL_SSL unless the"
+                    + " network is trusted.");
+        }
     }
 
     private void rack() {

@@ -123,13 +123,13 @@ final class SecurityReader {
         return url;
     }
 
-    private void requireTogether(String... keys) throws SettingsException {
+    void requireTogether(String... keys) throws SettingsException {
         for (String key : keys) {
             requireFor(key, keys);
         }
     }
 
-    private void requireFor(String needed, String... dependents) throws SettingsException {
+    void requireFor(String needed, String... dependents) throws SettingsException {
         for (String dependent : dependents) {
             if (values.isSet(dependent) && !values.isSet(needed)) {
                 throw new SettingsException(
@@ -145,7 +145,7 @@ final class SecurityReader {
         return values.isSet(key) ? file(key) : null;
     }
 
-    private Path file(String key) throws SettingsException {
+    Path file(String key) throws SettingsException {
         String text = values.text(key);
         String strange =
                 text.contains("-----BEGIN") ? "It is the content of a file, not a path." : StrayText.inPath(text);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,9 +90,12 @@ public record ServerSettings(
         return load(null, Map.of(), assignments);
     }
 
-    /** The hosts at which clients reach this broker. */
+    /** The hosts at which clients reach this broker and receive {@code tls.certificate}. */
     public List<String> clientHosts() {
-        return listeners().forClients().stream()
+        Stream<ListenerSettings> kafka = listeners.forKafkaClients().stream()
+                .filter(KafkaListenerSettings::usesBrokerCertificate)
+                .map(KafkaListenerSettings::address);
+        return Stream.concat(listeners.forGrpcClients().stream(), kafka)
                 .map(listener -> listener.advertised().host())
                 .toList();
     }

@@ -31,7 +31,6 @@ public final class SettingCatalogue {
     static final String EXTERNAL_BIND = "listener.external.bind";
     static final String EXTERNAL_ADVERTISED = "listener.external.advertised";
     static final String KAFKA_BIND = "listener.kafka.bind";
-    static final String KAFKA_ADVERTISED = "listener.kafka.advertised";
     static final String KAFKA_CREATES_TOPICS = "kafka.auto.create.topics";
     static final String NUM_PARTITIONS = "num.partitions";
     static final String KAFKA_SESSION_TIMEOUT = "kafka.consumer.session.timeout";
@@ -41,8 +40,7 @@ public final class SettingCatalogue {
     static final String RAFT_BIND = "listener.raft.bind";
     static final String HTTP_BIND = "http.bind";
 
-    private static final String HOST_PORT =
-            "HOST:PORT, an IPv6 address in brackets, port 0 to 65535 (0 = any free port)";
+    private static final String HOST_PORT = HostPort.ALLOWED;
     private static final String CONNECTIONS = "a whole number from 1 to 1000000";
     static final String DURATION = "a duration such as 500ms, 6s or 5m, from ";
 
@@ -100,16 +98,6 @@ public final class SettingCatalogue {
                     "",
                     HOST_PORT,
                     "The address advertised to clients of the external listener; by default its bind address."),
-            new Setting(
-                    KAFKA_BIND,
-                    "",
-                    HOST_PORT,
-                    "The address on which the broker listens for Kafka clients; disabled by default."),
-            new Setting(
-                    KAFKA_ADVERTISED,
-                    "",
-                    HOST_PORT,
-                    "The address advertised to Kafka clients; by default the bind address of the Kafka listener."),
             new Setting(
                     KAFKA_CREATES_TOPICS,
                     "true",
@@ -197,6 +185,7 @@ public final class SettingCatalogue {
     /** The catalogue in the order of the manual. */
     public static final List<Setting> ALL = Stream.of(
                     GENERAL,
+                    KafkaListenerKeys.CATALOGUE,
                     RepairSettings.CATALOGUE,
                     MonitoringSettings.CATALOGUE,
                     ConsoleSettings.CATALOGUE,
@@ -212,7 +201,8 @@ public final class SettingCatalogue {
 
     /** Returns the setting of that key or former key, or null. */
     static @Nullable Setting find(String key) {
-        return BY_KEY.get(key);
+        Setting listed = BY_KEY.get(key);
+        return listed != null ? listed : KafkaListenerKeys.find(key);
     }
 
     /** Returns the known key that looks most like {@code key}. */

@@ -19,7 +19,6 @@ final class SettingsReader {
 
     private static final long LEAST_RATE = 65_536;
     private static final long MOST_RATE = 1_000_000_000_000L;
-    private static final int MOST_CONNECTIONS = 1_000_000;
 
     private final WrittenSettings values;
     private final Consumer<String> warnings;
@@ -46,6 +45,7 @@ final class SettingsReader {
                 duration(SettingCatalogue.ELECTION_TIMEOUT, Duration.ofMillis(100), Duration.ofSeconds(30)));
         Duration shutdown = duration(SettingCatalogue.SHUTDOWN_TIMEOUT, Duration.ZERO, Duration.ofHours(1));
         ListenersSettings listeners = listeners(node.broker(), quorum);
+        listeners.requireConnectionsForEachPort();
         SecuritySettings security = new SecurityReader(values).read(listeners);
         ServerSettings settings = new ServerSettings(
                 node,
@@ -102,9 +102,9 @@ final class SettingsReader {
                 new ListenerSettings("raft", raft, raft),
                 new ListenerSettings("http", http, http),
                 new ListenersSettings.MostConnections(
-                        connections(SettingCatalogue.CLIENT_CONNECTIONS),
-                        connections(SettingCatalogue.PEER_CONNECTIONS)),
-                connections(SettingCatalogue.CLIENT_RECONNECTS));
+                        values.connections(SettingCatalogue.CLIENT_CONNECTIONS),
+                        values.connections(SettingCatalogue.PEER_CONNECTIONS)),
+                values.connections(SettingCatalogue.CLIENT_RECONNECTS));
     }
 
     private @Nullable KafkaSettings kafka() throws SettingsException {
@@ -115,9 +115,8 @@ final class SettingsReader {
         }
         Duration session =
                 duration(SettingCatalogue.KAFKA_SESSION_TIMEOUT, Duration.ofSeconds(3), Duration.ofMinutes(5));
-        ListenerSettings listener =
-                optional("kafka", SettingCatalogue.KAFKA_BIND, SettingCatalogue.KAFKA_ADVERTISED, 9092);
-        return listener == null ? null : new KafkaSettings(listener, createsTopics, partitions, session);
+        List<KafkaListenerSettings> listeners = new KafkaListenersReader(values).read(this::optional);
+        return listeners.isEmpty() ? null : new KafkaSettings(listeners, createsTopics, partitions, session);
     }
 
     private @Nullable ListenerSettings optional(String name, String bindKey, String advertisedKey, int usualPort)
@@ -132,14 +131,6 @@ final class SettingsReader {
                     "Set " + bindKey + ", for example to 0.0.0.0:" + usualPort + ".");
         }
         return null;
-    }
-
-    private int connections(String key) throws SettingsException {
-        int most = VotersSetting.positive(values.text(key));
-        if (most < 1 || most > MOST_CONNECTIONS) {
-            throw values.notAllowed(key);
-        }
-        return most;
     }
 
     private ListenerSettings advertised(String name, String bindKey, String advertisedKey, @Nullable HostPort preferred)

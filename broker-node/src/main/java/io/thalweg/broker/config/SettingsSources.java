@@ -73,6 +73,13 @@ final class SettingsSources {
         Map<String, String> keyByVariable = new HashMap<>();
         SettingCatalogue.ALL.forEach(
                 setting -> setting.names().forEach(key -> keyByVariable.put(Setting.environmentName(key), key)));
+        for (String name : environment.keySet()) {
+            String key =
+                    name.replaceFirst("^THALWEG_", "").toLowerCase(Locale.ROOT).replace('_', '.');
+            if (KafkaListenerKeys.listenerOf(key) != null) {
+                keyByVariable.put(Setting.environmentName(key), key);
+            }
+        }
         // Sorted, so that a variable ending in _CA overrides its former name, which ends in _AUTHORITIES.
         for (Map.Entry<String, String> variable : new TreeMap<>(environment).entrySet()) {
             String name = variable.getKey();

@@ -3,10 +3,13 @@ package io.thalweg.broker.config;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the operator wrote, with the catalogue's defaults behind it. Immutable. */
 final class WrittenSettings {
+
+    private static final int MAX_CONNECTIONS = 1_000_000;
 
     private final Map<String, SettingValue> values;
 
@@ -18,6 +21,19 @@ final class WrittenSettings {
     boolean isSet(String key) {
         SettingValue written = values.get(key);
         return written != null && !written.text().isEmpty();
+    }
+
+    /** The Kafka listeners of which the operator wrote any key. */
+    List<String> kafkaListeners() {
+        return KafkaListenerKeys.listenersOf(values.keySet());
+    }
+
+    int connections(String key) throws SettingsException {
+        int count = VotersSetting.positive(text(key));
+        if (count < 1 || count > MAX_CONNECTIONS) {
+            throw notAllowed(key);
+        }
+        return count;
     }
 
     String text(String key) throws SettingsException {
@@ -48,7 +64,10 @@ final class WrittenSettings {
 
     /** Without the query of a URL, which may hold a key. A renamed setting is listed under both names. */
     List<ShownSetting> shown() {
-        return SettingCatalogue.ALL.stream()
+        Stream<Setting> ofListeners =
+                kafkaListeners().stream().flatMap(name -> KafkaListenerKeys.settingsOf(name).stream());
+        return Stream.concat(SettingCatalogue.ALL.stream(), ofListeners)
+                .distinct()
                 .flatMap(setting -> {
                     SettingValue value =
                             Objects.requireNonNullElse(value(setting.key()), new SettingValue("", "default"));

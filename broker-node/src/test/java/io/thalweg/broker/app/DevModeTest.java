@@ -38,7 +38,7 @@ final class DevModeTest {
     void shouldNeedNoSettingsAndWriteNothingToReadThem() throws SettingsException {
         ServerSettings settings = CommandLine.parse(List.of("--dev")).settings(environment, warnings::add);
 
-        assertThat(DevMode.summary(settings, new NodePorts(7400, 0, 9092, 7401, 7480)))
+        assertThat(DevMode.summary(settings, new NodePorts(7400, 0, Map.of("kafka", 9092), 7401, 7480)))
                 .containsExactly(
                         "Thalweg clients: 127.0.0.1:7400",
                         "Kafka clients:   127.0.0.1:9092",
@@ -80,6 +80,19 @@ final class DevModeTest {
 
         assertLoopbackOnly(settings("data.dir=" + home));
         assertThat(warnings).singleElement().asString().contains("network of its host");
+    }
+
+    @Test
+    void shouldDeriveEitherAddressOfANamedKafkaListenerFromTheOther() throws SettingsException {
+        ServerSettings settings =
+                settings("listener.kafka.a.advertised=thalweg:19092", "listener.kafka.b.bind=0.0.0.0:29092");
+
+        assertThat(settings.listeners().forKafkaClients())
+                .map(listener ->
+                        listener.address().bind() + " " + listener.address().advertised())
+                .endsWith("127.0.0.1:19092 thalweg:19092", "0.0.0.0:29092 127.0.0.1:29092");
+        assertThat(DevMode.summary(settings, new NodePorts(7400, 0, Map.of(), 7401, 7480)))
+                .contains("Kafka clients:   thalweg:19092 (listener.kafka.a)");
     }
 
     @Test

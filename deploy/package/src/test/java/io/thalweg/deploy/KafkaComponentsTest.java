@@ -1,6 +1,5 @@
 package io.thalweg.deploy;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -89,7 +88,7 @@ final class KafkaComponentsTest {
     }
 
     private static ListenerSettings kafka(RenderedOverlay overlay) throws Exception {
-        return requireNonNull(overlay.settings(2).listeners().kafka()).listener();
+        return overlay.settings(2).listeners().forKafkaClients().get(0).address();
     }
 
     private static void assertKafkaPort(RenderedOverlay overlay, String service) throws Exception {

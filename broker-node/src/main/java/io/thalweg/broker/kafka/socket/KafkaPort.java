@@ -10,15 +10,12 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.thalweg.broker.kafka.BatchMemory;
 import io.thalweg.broker.kafka.KafkaListener;
-import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.kafka.KafkaService;
 import io.thalweg.broker.net.ConnectionBound;
 import io.thalweg.broker.net.EventLoops;
 import io.thalweg.broker.net.tls.TlsAcceptor;
-import io.thalweg.broker.security.authentication.sasl.SaslMechanism;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +28,7 @@ public final class KafkaPort {
     /** What streamed requests may hold besides their batches: unread bytes, and the responses so far. */
     private static final long MAX_STREAM_BYTES = 32L << 20;
 
-    /** The limit of {@link #heldBytes}. */
+    /** The limit of {@link Shared#heldBytes}. */
     public static final long MAX_TOTAL_BYTES = 2 * MAX_HELD_BYTES + MAX_STREAM_BYTES + BatchMemory.MAX_BYTES;
 
     private static final long IDLE_MINUTES = 10;
@@ -39,14 +36,32 @@ public final class KafkaPort {
     private static final int FIRST_READ_BYTES = 2 << 10;
     private static final int MOST_READ_BYTES = 64 << 10;
 
-    private final KafkaService service;
+    private final Shared shared;
     private final @Nullable TlsAcceptor tls;
     private final ConnectionBound connections;
-    private final HeldBytes requests;
-    private final HeldBytes answers;
-    private final HeldBytes streams = new HeldBytes(MAX_STREAM_BYTES, System::nanoTime);
+    private final KafkaListener listener;
     private final Channel listening;
     private volatile boolean open;
+
+    /** The service and the memory of all Kafka ports of a broker, so that another listener needs no more memory. */
+    public static final class Shared {
+        private final KafkaService service;
+        private final HeldBytes requests = new HeldBytes(MAX_HELD_BYTES, System::nanoTime);
+        private final HeldBytes answers = new HeldBytes(MAX_HELD_BYTES, System::nanoTime);
+        private final HeldBytes streams = new HeldBytes(MAX_STREAM_BYTES, System::nanoTime);
+
+        public Shared(KafkaService service) {
+            this.service = service;
+        }
+
+        /** The size of all partial requests and unsent responses. */
+        public long heldBytes() {
+            return requests.held()
+                    + answers.held()
+                    + streams.held()
+                    + service.batchMemory().heldBytes();
+        }
+    }
 
     /**
      * Binds the port; it closes every connection until it is opened.
@@ -58,12 +73,12 @@ public final class KafkaPort {
             InetSocketAddress address,
             EventLoops loops,
             ConnectionBound connections,
-            KafkaService service,
+            KafkaListener listener,
+            Shared shared,
             @Nullable TlsAcceptor tls)
             throws IOException {
-        this.service = service;
-        this.requests = new HeldBytes(MAX_HELD_BYTES, System::nanoTime);
-        this.answers = new HeldBytes(MAX_HELD_BYTES, System::nanoTime);
+        this.listener = listener;
+        this.shared = shared;
         this.tls = tls;
         this.connections = connections;
         ChannelFuture bound = new ServerBootstrap()
@@ -94,13 +109,8 @@ public final class KafkaPort {
             accepted.close();
             return;
         }
-        KafkaChannel frames = new KafkaChannel(
-                accepted,
-                new KafkaListener(KafkaParts.LISTENER, List.of(SaslMechanism.values()), false, false),
-                service,
-                requests,
-                answers,
-                streams);
+        KafkaChannel frames =
+                new KafkaChannel(accepted, listener, shared.service, shared.requests, shared.answers, shared.streams);
         if (tls != null) {
             tls.negotiate(accepted);
         } else {
@@ -116,14 +126,6 @@ public final class KafkaPort {
     /** The port that is bound. */
     public int port() {
         return ((InetSocketAddress) listening.localAddress()).getPort();
-    }
-
-    /** What half requests and unsent answers hold together. */
-    public long heldBytes() {
-        return requests.held()
-                + answers.held()
-                + streams.held()
-                + service.batchMemory().heldBytes();
     }
 
     /** Lets clients in. */

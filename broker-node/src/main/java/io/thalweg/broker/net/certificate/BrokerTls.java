@@ -1,5 +1,6 @@
 package io.thalweg.broker.net.certificate;
 
+import io.thalweg.broker.config.KafkaListenerSettings;
 import io.thalweg.broker.config.TlsPaths;
 import io.thalweg.broker.config.TlsSettings;
 import io.thalweg.broker.metrics.MetricsRegistry;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -32,7 +34,11 @@ public final class BrokerTls {
     private final TlsSettings settings;
     private final TlsLibrary library = TlsLibrary.best();
     private final PortTls client;
-    private final PortTls kafka;
+    private final Map<String, PortTls> kafka = new TreeMap<>();
+
+    /** The certificates that only one Kafka listener presents, by their setting. */
+    private final Map<String, TlsIdentity> listenerIdentities = new TreeMap<>();
+
     private final PortTls peer;
     private final PortTls raft;
     private List<String> warned = List.of();
@@ -43,7 +49,12 @@ public final class BrokerTls {
      * @param clientHosts by which clients dial this broker
      * @param peerHosts by which other brokers do
      */
-    public BrokerTls(TlsSettings settings, List<String> clientHosts, List<String> peerHosts, Instant now)
+    public BrokerTls(
+            TlsSettings settings,
+            List<String> clientHosts,
+            List<String> peerHosts,
+            List<KafkaListenerSettings> kafkaListeners,
+            Instant now)
             throws TlsFileException {
         this.settings = settings;
         boolean plaintext = settings.mode() != TlsSettings.Mode.REQUIRED;
@@ -54,7 +65,11 @@ public final class BrokerTls {
         TlsIdentity brokers = new TlsIdentity(files(settings.peer()), Role.BROKER, shared ? all : peerHosts, now);
         TlsIdentity clients = new TlsIdentity(files(settings.client()), Role.SERVER, clientHosts, now);
         this.client = new PortTls("client", clients, plaintext);
-        this.kafka = new PortTls("Kafka", clients, plaintext);
+        for (KafkaListenerSettings listener : kafkaListeners) {
+            if (!listener.protocol().isPlaintext()) {
+                addKafka(listener, plaintext, now);
+            }
+        }
         this.peer = new PortTls("peer", brokers, plaintext);
         this.raft = new PortTls("Raft", brokers, plaintext);
         Stream.of(settings.client().key(), settings.peer().key()).distinct().forEach(BrokerTls::warnIfReadable);
@@ -64,6 +79,26 @@ public final class BrokerTls {
                             + " requires glibc and a directory that allows execution: -Dio.netty.native.workdir=DIR.",
                     TlsLibrary.whyNotNative());
         }
+    }
+
+    private void addKafka(KafkaListenerSettings listener, boolean plaintext, Instant now) throws TlsFileException {
+        TlsIdentity identity = client.identity();
+        TlsPaths own = listener.certificate();
+        if (own != null) {
+            identity = new TlsIdentity(
+                    files(own),
+                    Role.SERVER,
+                    List.of(listener.address().advertised().host()),
+                    now);
+            listenerIdentities.put(own.prefix() + ".certificate", identity);
+            warnIfReadable(own.key());
+        }
+        String label = listener.name().equals("kafka") ? "Kafka" : listener.name();
+        kafka.put(
+                listener.name(),
+                listener.protocol().requiresTls()
+                        ? new PortTls(label, identity, false, "the listener's protocol is " + listener.protocol())
+                        : new PortTls(label, identity, plaintext));
     }
 
     private static TlsFiles files(TlsPaths paths) {
@@ -99,10 +134,9 @@ public final class BrokerTls {
         return client;
     }
 
-    /** The Kafka port, which has the client port's certificates. Only a broker that asks for it gets its meters. */
-    public PortTls kafka(MetricsRegistry metrics) {
-        TlsMeters.port(metrics, "kafka", kafka, PortTls::plaintextConnections, PortTls::refusedConnections);
-        return kafka;
+    /** The port of a Kafka listener whose protocol allows TLS. */
+    public PortTls kafka(String listener) {
+        return Objects.requireNonNull(kafka.get(listener));
     }
 
     /** The peer port. */
@@ -117,7 +151,7 @@ public final class BrokerTls {
 
     /** Whether a certificate is one that brokers of this cluster show, to each other or to clients. */
     public boolean isBroker(X509Certificate certificate) {
-        return Stream.of(peer, client)
+        return Stream.concat(Stream.of(peer, client), kafka.values().stream())
                 .anyMatch(port ->
                         BrokerCertificates.isBroker(port.identity().material().certificate(), certificate));
     }
@@ -137,6 +171,8 @@ public final class BrokerTls {
         if (!Objects.equals(settings.peer().authorities(), settings.client().authorities())) {
             all.add(Expiry.of("peer.tls.authorities", brokers.authorities()));
         }
+        listenerIdentities.forEach((setting, identity) ->
+                all.add(Expiry.of(setting, identity.material().chain())));
         return all;
     }
 
@@ -147,6 +183,7 @@ public final class BrokerTls {
         if (hasPeerCertificate() || peer.identity().isUpToDate()) {
             client.identity().poll(now);
         }
+        listenerIdentities.values().forEach(identity -> identity.poll(now));
         List<String> warnings = expiries().stream()
                 .flatMap(expiry -> Stream.ofNullable(expiry.warning(now)))
                 .toList();
@@ -157,9 +194,12 @@ public final class BrokerTls {
     /** Registers all meters but that of the mode. */
     public void register(MetricsRegistry metrics) {
         TlsMeters.library(metrics, library == TlsLibrary.BORINGSSL);
-        Map.of("client", client, "peer", peer, "raft", raft)
-                .forEach((name, port) -> TlsMeters.port(
-                        metrics, name, port, PortTls::plaintextConnections, PortTls::refusedConnections));
+        listenerIdentities.forEach(
+                (setting, identity) -> TlsMeters.reload(metrics, setting, () -> identity.reloadFailure() != null));
+        Map<String, PortTls> ports = new TreeMap<>(kafka);
+        ports.putAll(Map.of("client", client, "peer", peer, "raft", raft));
+        ports.forEach((name, port) ->
+                TlsMeters.port(metrics, name, port, PortTls::plaintextConnections, PortTls::refusedConnections));
         IntStream.range(0, expiries().size())
                 .forEach(index -> TlsMeters.expiry(
                         metrics,

@@ -22,12 +22,19 @@ public final class PortTls {
     private final String name;
     private final TlsIdentity identity;
     private final boolean acceptsPlaintext;
+    private final String whyTlsOnly;
     private final AtomicInteger plaintext = new AtomicInteger();
     private final AtomicLong refused = new AtomicLong();
     private final AtomicLong loggedNanos = new AtomicLong(System.nanoTime() - LOG_PAUSE_NANOS);
 
     /** @param name of the port */
     public PortTls(String name, TlsIdentity identity, boolean acceptsPlaintext) {
+        this(name, identity, acceptsPlaintext, "tls.mode is required");
+    }
+
+    /** @param whyTlsOnly the reason that the log gives for rejecting plaintext */
+    PortTls(String name, TlsIdentity identity, boolean acceptsPlaintext, String whyTlsOnly) {
+        this.whyTlsOnly = whyTlsOnly;
         this.name = name;
         this.identity = identity;
         this.acceptsPlaintext = acceptsPlaintext;
@@ -43,7 +50,7 @@ public final class PortTls {
         if (!acceptsPlaintext) {
             refuse(
                     from,
-                    "the client uses plaintext and tls.mode is required. "
+                    "the client uses plaintext and " + whyTlsOnly + ". "
                             + (identity.isAmongBrokers()
                                     ? "A broker needs tls.mode preferred or required to join."
                                     : "Enable TLS in that client."));
