@@ -1,5 +1,9 @@
 package io.thalweg.metadata.apply;
 
+import io.thalweg.metadata.model.InertSettings;
+import java.util.List;
+import java.util.TreeMap;
+import io.thalweg.metadata.model.ThrottledReplicas;
 import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.image.ClusterImage;
@@ -32,6 +36,13 @@ public final class TopicSettings {
     /** Why these settings can't be taken at the cluster's feature level, or null. */
     public static CommandReply.@Nullable Rejected levelRefusal(
             ClusterImage image, Map<String, String> changes, Set<String> reset) {
+        if (image.counters().featureLevel() < FeatureLevel.KAFKA_RUNBOOKS) {
+            for (Map.Entry<String, String> change : new TreeMap<>(changes).entrySet()) {
+                if (InertSettings.needsRunbooksLevel(change.getKey(), change.getValue())) {
+                    return FinaliseFeaturesHandler.notFinalised("this value of " + change.getKey(), FeatureLevel.KAFKA_RUNBOOKS);
+                }
+            }
+        }
         String later = Stream.concat(changes.keySet().stream(), reset.stream())
                 .filter(name -> TopicSetting.isAbove(image.counters().featureLevel(), name))
                 .min(Comparator.naturalOrder())
@@ -48,8 +59,15 @@ public final class TopicSettings {
         return early ? FinaliseFeaturesHandler.notFinalised("log compaction", FeatureLevel.COMPACTION) : null;
     }
 
-    /** Why a topic with so many replicas can't have these settings, or null. */
-    static @Nullable CommandReply refusal(TopicConfig config, int replicas) {
+    /** Why a topic with so many replicas and partitions can't have these settings, or null. */
+    static @Nullable CommandReply refusal(TopicConfig config, int replicas, int partitions) {
+        int maxLength = ThrottledReplicas.maxLength(partitions);
+        for (String list : List.of(ThrottledReplicas.LEADERS, ThrottledReplicas.FOLLOWERS)) {
+            if (config.inert().getOrDefault(list, "").length() > maxLength) {
+                return refusal(new InvalidSetting(list, list,
+                        list + " exceeds this topic's limit of " + maxLength + " characters; use * for all replicas"));
+            }
+        }
         if (config.minInsyncReplicas() <= replicas) {
             return null;
         }

@@ -76,6 +76,9 @@ public final class FeatureLevel {
     /** Queues defer scheduled records, and store the locks of records without keys. */
     public static final int EXTENDED_QUEUE_STATE = 4;
 
+    /** Kafka's replication throttles, and any value of its limits on record timestamps. */
+    public static final int KAFKA_RUNBOOKS = 4;
+
     /** The highest level that this software supports. A new cluster starts at it. */
     public static final int SUPPORTED = 4;
 

@@ -13,13 +13,15 @@ import org.jspecify.annotations.Nullable;
  * declaratively read back what they wrote. There are two kinds:
  *
  * <ul>
- *   <li>Kafka's topic settings that Thalweg does not have. A value is accepted if it concerns only Kafka's files, or
- *       asks for what happens anyway.
+ *   <li>Kafka's topic settings that Thalweg does not have. A value is accepted if it concerns only Kafka's files or
+ *       its checks of timestamps, or asks for what happens anyway.
  *   <li>Declarations: {@code declared.NAME} is the text that a Kafka client wrote for Thalweg's setting NAME.
  * </ul>
  *
  * <p>The names are a fixed set and each value has at most {@link #MAX_VALUE_LENGTH} characters, which bounds the size.
- * Pure.
+ *
+ * <p>The lists of {@link ThrottledReplicas} are an exception: they take effect, and have their own size limit. They are
+ * stored here because release 0.3.0 stores their empty values here. Pure.
  */
 public final class InertSettings {
 
@@ -86,16 +88,16 @@ public final class InertSettings {
         any("message.downconversion.enable", KafkaType.BOOLEAN, null);
         any("message.format.version", KafkaType.STRING, null);
 
-        String timestamps = "brokers do not validate record timestamps, and retention uses the append time";
-        only("message.timestamp.before.max.ms", KafkaType.LONG, ENDLESS, timestamps);
-        only("message.timestamp.after.max.ms", KafkaType.LONG, ENDLESS, timestamps);
-        add("message.timestamp.difference.max.ms", KafkaType.LONG, null, ENDLESS, supportsOnly(ENDLESS, timestamps));
+        String duration = "[0-9]{1,19}";
+        String expected = "expected a whole number that is not negative";
+        add("message.timestamp.before.max.ms", KafkaType.LONG, ENDLESS, duration, expected);
+        add("message.timestamp.after.max.ms", KafkaType.LONG, ENDLESS, duration, expected);
+        add("message.timestamp.difference.max.ms", KafkaType.LONG, null, duration, expected);
         String recovery = "an out-of-sync replica becomes the leader only through `thalweg partition recover`";
         only("unclean.leader.election.enable", KafkaType.BOOLEAN, "false", recovery);
         only("remote.storage.enable", KafkaType.BOOLEAN, "false", "tiered storage is not supported");
-        String throttle = "throttle a reassignment with `thalweg partition reassign --throttle`";
-        add("leader.replication.throttled.replicas", KafkaType.LIST, "", "", throttle);
-        add("follower.replication.throttled.replicas", KafkaType.LIST, "", "", throttle);
+        any(ThrottledReplicas.LEADERS, KafkaType.LIST, "");
+        any(ThrottledReplicas.FOLLOWERS, KafkaType.LIST, "");
         // Kafka's default, the size of the largest array, is a few bytes below the largest int.
         add(
                 "max.decompressed.message.bytes",
@@ -126,6 +128,13 @@ public final class InertSettings {
         return name.startsWith(DECLARED) && TopicSetting.exists(name.substring(DECLARED.length()));
     }
 
+    /** Whether software below {@link FeatureLevel#KAFKA_RUNBOOKS} rejects this valid value. */
+    public static boolean needsRunbooksLevel(String name, String value) {
+        return ThrottledReplicas.isSetting(name)
+                ? !value.isBlank()
+                : isOfKafka(name) && name.startsWith("message.timestamp.") && !value.strip().equals(ENDLESS);
+    }
+
     static boolean has(String name) {
         return isOfKafka(name) || isDeclaration(name);
     }
@@ -140,6 +149,9 @@ public final class InertSettings {
 
     /** Why a value in canonical form is rejected, or null. */
     static @Nullable String problem(String name, String value) {
+        if (ThrottledReplicas.isSetting(name)) {
+            return ThrottledReplicas.problem(value);
+        }
         Setting setting = SETTINGS.get(name);
         if (setting != null && !setting.accepted().matcher(value).matches()) {
             return setting.otherwise();

@@ -1,5 +1,6 @@
 package io.thalweg.metadata.planning;
 
+import io.thalweg.metadata.model.ThrottledReplicas;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.InertSettings;
@@ -26,7 +27,7 @@ record StorableSettings(Map<String, String> config, Set<String> reset, List<Stri
         kept.entrySet().removeIf(entry -> changesNothing(level, entry.getKey(), entry.getValue()));
         keptReset.removeIf(name -> TopicSetting.isAbove(level, name));
         List<String> inert = config.keySet().stream()
-                .filter(InertSettings::isOfKafka)
+                .filter(name -> InertSettings.isOfKafka(name) && !ThrottledReplicas.isSetting(name))
                 .sorted()
                 .toList();
         String fate =
@@ -37,6 +38,7 @@ record StorableSettings(Map<String, String> config, Set<String> reset, List<Stri
 
     private static boolean changesNothing(int level, String name, String value) {
         return TopicSetting.isAbove(level, name)
+                && !InertSettings.needsRunbooksLevel(name, value)
                 && TopicConfig.parse(Map.of(name, value))
                         .fold(
                                 config -> config.everySetting().equals(TopicConfig.DEFAULT.everySetting()),

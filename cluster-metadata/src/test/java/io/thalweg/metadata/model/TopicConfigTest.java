@@ -159,10 +159,10 @@ final class TopicConfigTest {
     @ParameterizedTest
     @CsvSource({
         "segment.bytes, big, whole number",
-        "message.timestamp.after.max.ms, 3600000, do not validate",
+        "message.timestamp.after.max.ms, -1, not negative",
         "unclean.leader.election.enable, true, partition recover",
         "remote.storage.enable, true, tiered storage is not supported",
-        "follower.replication.throttled.replicas, 0:1, --throttle",
+        "follower.replication.throttled.replicas, 0-1, partition:broker",
         "max.decompressed.message.bytes, 1000000, max.message.bytes"
     })
     void shouldRefuseKafkasSettingsThatAskForWhatWouldNotHappen(String name, String value, String why) {

@@ -1,5 +1,6 @@
 package io.thalweg.broker.kafka.admin.config;
 
+import io.thalweg.metadata.model.ThrottledReplicas;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.metadata.model.FeatureLevel;
@@ -129,10 +130,7 @@ public final class ConfigChanges {
     }
 
     private Set<String> list(String name) throws RejectedException {
-        if (name.endsWith(".throttled.replicas")) {
-            return new TreeSet<>();
-        }
-        if (!name.equals(TopicConfig.CLEANUP_POLICY)) {
+        if (!name.equals(TopicConfig.CLEANUP_POLICY) && !ThrottledReplicas.isSetting(name)) {
             throw invalid("topic setting '" + name + "' is not a list, so it can only be set or deleted");
         }
         return words(before.getOrDefault(name, ""));

@@ -92,7 +92,8 @@ record KafkaSettings(Map<String, String> required, Map<String, String> optional,
                     || !entry.value().equals("1")) {
                 required.put(name, entry.value());
             }
-        } else if (!entry.isDefault()) {
+        } else if (!entry.isDefault() && !name.endsWith(".throttled.replicas")) {
+            // A list of throttled replicas names the brokers of the source.
             optional.put(name, entry.value());
         }
     }
