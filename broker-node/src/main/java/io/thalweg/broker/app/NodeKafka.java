@@ -10,6 +10,8 @@ import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.kafka.KafkaService;
 import io.thalweg.broker.kafka.NewTopics;
 import io.thalweg.broker.kafka.admin.AdminApis;
+import io.thalweg.broker.kafka.admin.LogLevels;
+import io.thalweg.broker.kafka.admin.LoggerConfigs;
 import io.thalweg.broker.kafka.classic.ClassicApis;
 import io.thalweg.broker.kafka.cluster.ClusterApis;
 import io.thalweg.broker.kafka.fetch.FetchApis;
@@ -28,6 +30,8 @@ import io.thalweg.broker.metrics.MetricsRegistry;
 import io.thalweg.broker.rpc.authorization.AccessGate;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** Puts the Kafka port's service together; the one place where a package of APIs is added. */
 final class NodeKafka {
@@ -51,7 +55,8 @@ final class NodeKafka {
         ClusterApis.addTo(table, parts, newTopics);
         ProduceApis.addTo(table, parts);
         FetchApis.addTo(table, parts, fetchSessions(metrics));
-        AdminApis.addTo(table, parts, newTopics, shares.groups(), shareAudit);
+        var loggers = new LoggerConfigs(logLevels(), security.authorization().audit());
+        AdminApis.addTo(table, parts, newTopics, shares.groups(), shareAudit, loggers);
         ClassicApis.addTo(table, parts);
         var shareGroups = new ShareGroupDirectory(parts, shares.groups(), shareAudit);
         GroupApis.addTo(table, parts, shareGroups, settings.consumerSessionTimeout());
@@ -71,6 +76,11 @@ final class NodeKafka {
                 parts.listener(),
                 parts.nanos(),
                 parts.groups().transactions()::nextConnection);
+    }
+
+    private static @Nullable LogLevels logLevels() {
+        String library = LoggerFactory.getILoggerFactory().getClass().getName();
+        return library.equals("ch.qos.logback.classic.LoggerContext") ? new LogbackLevels() : null;
     }
 
     private static SessionMemory shareSessions(MetricsRegistry metrics) {

@@ -60,7 +60,8 @@ final class AlterTopicHandler {
         NewPartitions added = new NewPartitions(topic.id(), command.firstAdded(), command.added());
         CommandReply refusal = added.refusal(edit, replicas);
         if (refusal == null) {
-            refusal = TopicSettings.refusal(config, replicas, command.firstAdded() + command.added().size());
+            refusal = TopicSettings.refusal(
+                    config, replicas, command.firstAdded() + command.added().size());
         }
         if (refusal != null) {
             return refusal;

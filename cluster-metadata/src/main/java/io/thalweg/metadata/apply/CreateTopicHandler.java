@@ -73,7 +73,8 @@ final class CreateTopicHandler {
     private CommandReply createWith(TopicConfig config) {
         CommandReply refusal = TopicSettings.levelRefusal(edit.base(), command.config(), Set.of());
         if (refusal == null) {
-            refusal = TopicSettings.refusal(config, replicas(), command.replicas().size());
+            refusal =
+                    TopicSettings.refusal(config, replicas(), command.replicas().size());
         }
         if (refusal != null) {
             return refusal;

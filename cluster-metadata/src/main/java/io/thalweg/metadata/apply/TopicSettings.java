@@ -1,20 +1,20 @@
 package io.thalweg.metadata.apply;
 
-import io.thalweg.metadata.model.InertSettings;
-import java.util.List;
-import java.util.TreeMap;
-import io.thalweg.metadata.model.ThrottledReplicas;
 import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.InertSettings;
 import io.thalweg.metadata.model.InvalidSetting;
+import io.thalweg.metadata.model.ThrottledReplicas;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicNames;
 import io.thalweg.metadata.model.TopicSetting;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,8 @@ public final class TopicSettings {
         if (image.counters().featureLevel() < FeatureLevel.KAFKA_RUNBOOKS) {
             for (Map.Entry<String, String> change : new TreeMap<>(changes).entrySet()) {
                 if (InertSettings.needsRunbooksLevel(change.getKey(), change.getValue())) {
-                    return FinaliseFeaturesHandler.notFinalised("this value of " + change.getKey(), FeatureLevel.KAFKA_RUNBOOKS);
+                    return FinaliseFeaturesHandler.notFinalised(
+                            "this value of " + change.getKey(), FeatureLevel.KAFKA_RUNBOOKS);
                 }
             }
         }
@@ -64,7 +65,9 @@ public final class TopicSettings {
         int maxLength = ThrottledReplicas.maxLength(partitions);
         for (String list : List.of(ThrottledReplicas.LEADERS, ThrottledReplicas.FOLLOWERS)) {
             if (config.inert().getOrDefault(list, "").length() > maxLength) {
-                return refusal(new InvalidSetting(list, list,
+                return refusal(new InvalidSetting(
+                        list,
+                        list,
                         list + " exceeds this topic's limit of " + maxLength + " characters; use * for all replicas"));
             }
         }

@@ -132,7 +132,9 @@ public final class InertSettings {
     public static boolean needsRunbooksLevel(String name, String value) {
         return ThrottledReplicas.isSetting(name)
                 ? !value.isBlank()
-                : isOfKafka(name) && name.startsWith("message.timestamp.") && !value.strip().equals(ENDLESS);
+                : isOfKafka(name)
+                        && name.startsWith("message.timestamp.")
+                        && !value.strip().equals(ENDLESS);
     }
 
     static boolean has(String name) {

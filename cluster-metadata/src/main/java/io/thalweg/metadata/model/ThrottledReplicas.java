@@ -1,9 +1,10 @@
 package io.thalweg.metadata.model;
 
-import java.util.Set;
 import java.util.HashSet;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+
 /**
  * The value of Kafka's topic settings that select the replicas to which a broker's replication rate applies: {@code *},
  * or a list of {@code partition:broker}. Immutable.
@@ -46,7 +47,8 @@ public final class ThrottledReplicas {
             return "Kafka's protocol allows at most " + Short.MAX_VALUE + " characters; use * for all replicas";
         }
         boolean valid = InertSettings.KafkaType.LIST.matches(text)
-                && (text.equals(ALL) || new ThrottledReplicas(text).entries.stream().allMatch(ENTRY.asMatchPredicate()));
+                && (text.equals(ALL)
+                        || new ThrottledReplicas(text).entries.stream().allMatch(ENTRY.asMatchPredicate()));
         return valid ? null : "expected * or a list of partition:broker, such as 0:1,0:2";
     }
 

@@ -1,9 +1,9 @@
 package io.thalweg.metadata.planning;
 
-import io.thalweg.metadata.model.ThrottledReplicas;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.InertSettings;
+import io.thalweg.metadata.model.ThrottledReplicas;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicSetting;
 import java.util.List;

@@ -1,8 +1,10 @@
 package io.thalweg.metadata.rpc;
 
+import io.thalweg.metadata.controller.BrokerSession;
 import io.thalweg.metadata.controller.LeaderListener;
 import io.thalweg.metadata.controller.Predecessor;
 import io.thalweg.metadata.controller.TermStart;
+import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Voter;
 import io.thalweg.metadata.quorum.Leadership;
@@ -10,10 +12,13 @@ import io.thalweg.metadata.quorum.MetadataQuorum;
 import io.thalweg.metadata.quorum.PortProbe;
 import io.thalweg.metadata.quorum.VoterGroup;
 import io.thalweg.metadata.quorum.VoterPosition;
+import io.thalweg.proto.v1.DescribeVotersResponse;
 import io.thalweg.proto.v1.OpenSession;
 import io.thalweg.proto.v1.SessionRequest;
 import java.util.Comparator;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,6 +32,7 @@ public final class LeaderLoop implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderLoop.class);
     private static final long PERIOD_MILLIS = 25;
+    private static final long OBSERVERS_WAIT_MILLIS = 1_000;
     private static final long TRANSFER_INTERVAL_MILLIS = 10_000;
 
     private final LeaderSettings settings;
@@ -113,6 +119,35 @@ public final class LeaderLoop implements AutoCloseable {
                 term.whenServed(index, brokers, done);
             }
         });
+    }
+
+    /** Adds the brokers that do not vote. Leaves them out if the loop is stalled or closed. */
+    CompletableFuture<DescribeVotersResponse> withObservers(DescribeVotersResponse voters) {
+        return CompletableFuture.supplyAsync(() -> addObservers(voters), thread)
+                .completeOnTimeout(voters, OBSERVERS_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private DescribeVotersResponse addObservers(DescribeVotersResponse voters) {
+        LeaderTerm term = current;
+        if (term == null) {
+            return voters;
+        }
+        ClusterImage image = quorum.applied().image();
+        DescribeVotersResponse.Builder all = voters.toBuilder();
+        // Raft's own entries follow the last command, and brokers do not receive them.
+        long lastCommand = Math.min(image.index(), voters.getCommitIndex());
+        for (BrokerSession session : term.sessions()) {
+            BrokerId id = session.broker().id();
+            if (image.broker(id) != null
+                    && voters.getVotersList().stream().noneMatch(voter -> voter.getBrokerId() == id.value())) {
+                all.addObserversBuilder()
+                        .setBrokerId(id.value())
+                        .setAppliedIndex(
+                                session.imageIndex() < lastCommand ? session.imageIndex() : voters.getCommitIndex())
+                        .setSilentMillis(settings.monotonicMillis().getAsLong() - session.heardMillis());
+            }
+        }
+        return all.build();
     }
 
     private void open(LeaderTerm term, SessionStream stream, OpenSession request) {

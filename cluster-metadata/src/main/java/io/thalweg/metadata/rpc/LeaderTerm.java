@@ -6,6 +6,7 @@ import io.thalweg.metadata.codec.EvidenceCodec;
 import io.thalweg.metadata.codec.VoterCodec;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
+import io.thalweg.metadata.controller.BrokerSession;
 import io.thalweg.metadata.controller.LeaderDuties;
 import io.thalweg.metadata.controller.LeaderListener;
 import io.thalweg.metadata.controller.Leases;
@@ -38,6 +39,7 @@ import io.thalweg.proto.v1.PartitionEvidence;
 import io.thalweg.proto.v1.SessionEvent;
 import io.thalweg.proto.v1.SessionOpened;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -108,6 +110,10 @@ final class LeaderTerm {
                 .map(peer -> new BrokerId(peer.brokerId()))
                 .toList();
         return supervision.probationMillis() > 0 && duties.isCutOff(image(), voters, now());
+    }
+
+    Collection<BrokerSession> sessions() {
+        return duties.sessions().all();
     }
 
     long term() {

@@ -185,8 +185,7 @@ public final class MetadataService extends MetadataServiceImplBase {
     @Override
     public void listVoters(DescribeVotersRequest request, StreamObserver<DescribeVotersResponse> response) {
         try {
-            response.onNext(changes.list());
-            response.onCompleted();
+            loop.withObservers(changes.list()).whenComplete(answering(response));
         } catch (StatusRuntimeException e) {
             response.onError(e);
         }

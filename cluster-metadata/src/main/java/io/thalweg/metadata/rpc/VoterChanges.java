@@ -89,8 +89,9 @@ public final class VoterChanges implements AutoCloseable {
     DescribeVotersResponse list() {
         requireLeading();
         List<VoterPosition> positions = group.positions();
-        DescribeVotersResponse.Builder all =
-                DescribeVotersResponse.newBuilder().setIndex(quorum.voters().index());
+        DescribeVotersResponse.Builder all = DescribeVotersResponse.newBuilder()
+                .setIndex(quorum.voters().index())
+                .setTerm(quorum.leadership().term());
         positions.stream()
                 .sorted(Comparator.comparingInt(position -> position.peer().brokerId()))
                 .forEach(position -> all.addVoters(toProto(position)));

@@ -15,6 +15,7 @@ import thalweg.shaded.kafka.common.message.DeleteTopicsRequestData;
 import thalweg.shaded.kafka.common.message.DescribeClusterRequestData;
 import thalweg.shaded.kafka.common.message.DescribeConfigsRequestData;
 import thalweg.shaded.kafka.common.message.DescribeLogDirsRequestData;
+import thalweg.shaded.kafka.common.message.DescribeQuorumRequestData;
 import thalweg.shaded.kafka.common.message.ElectLeadersRequestData;
 import thalweg.shaded.kafka.common.message.IncrementalAlterConfigsRequestData;
 import thalweg.shaded.kafka.common.message.ListConfigResourcesRequestData;
@@ -27,20 +28,25 @@ public final class AdminApis {
     private AdminApis() {}
 
     public static void addTo(
-            ApiTable table, KafkaParts parts, NewTopics newTopics, ShareGroups shareGroups, ShareAudit audit) {
+            ApiTable table,
+            KafkaParts parts,
+            NewTopics newTopics,
+            ShareGroups shareGroups,
+            ShareAudit audit,
+            LoggerConfigs loggers) {
         table.add(ApiKeys.CREATE_TOPICS, 2, 7, CreateTopicsRequestData.class, new CreateTopicsApi(parts, newTopics));
         table.add(ApiKeys.DELETE_TOPICS, 1, 6, DeleteTopicsRequestData.class, new DeleteTopicsApi(parts));
         table.add(ApiKeys.CREATE_PARTITIONS, 0, 3, CreatePartitionsRequestData.class, new CreatePartitionsApi(parts));
         table.add(ApiKeys.DELETE_RECORDS, 0, 2, DeleteRecordsRequestData.class, new DeleteRecordsApi(parts));
 
         GroupConfigs groups = new GroupConfigs(parts, shareGroups, audit);
-        AlterConfigsApi configs = new AlterConfigsApi(parts, groups);
+        AlterConfigsApi configs = new AlterConfigsApi(parts, groups, loggers);
         table.add(
                 ApiKeys.DESCRIBE_CONFIGS,
                 1,
                 4,
                 DescribeConfigsRequestData.class,
-                new DescribeConfigsApi(parts, newTopics, groups));
+                new DescribeConfigsApi(parts, newTopics, groups, loggers));
         table.add(
                 ApiKeys.LIST_CONFIG_RESOURCES,
                 0,
@@ -54,6 +60,7 @@ public final class AdminApis {
         table.add(ApiKeys.DESCRIBE_CLUSTER, 0, 2, DescribeClusterRequestData.class, brokers::cluster);
         table.add(ApiKeys.DESCRIBE_LOG_DIRS, 1, 5, DescribeLogDirsRequestData.class, brokers::logDirs);
 
+        table.add(ApiKeys.DESCRIBE_QUORUM, 0, 2, DescribeQuorumRequestData.class, new DescribeQuorumApi(parts));
         ReassignmentsApi moves = new ReassignmentsApi(parts);
         table.add(
                 ApiKeys.ALTER_PARTITION_REASSIGNMENTS,

@@ -40,14 +40,40 @@ final class AlterConfigsApi {
 
     private record Alteration(ConfigResource resource, List<Edit> edits, boolean deletesOthers) {}
 
+    /** The edits of a resource that has no lists. */
+    private record Changes(Map<String, String> set, Set<String> unset) {
+        /** @param listError the error for an attempt to append or subtract */
+        static Changes of(Alteration wanted, Errors listError) {
+            Map<String, String> set = new TreeMap<>();
+            Set<String> unset = new TreeSet<>();
+            for (Edit edit : wanted.edits()) {
+                String value = edit.value();
+                if (set.containsKey(edit.name()) || unset.contains(edit.name())) {
+                    throw Errors.INVALID_REQUEST.exception("The setting '" + edit.name() + "' is specified twice.");
+                } else if (edit.operation() == DELETE) {
+                    unset.add(edit.name());
+                } else if (value == null) {
+                    throw Errors.INVALID_REQUEST.exception("A setting has no value. To reset a setting, delete it.");
+                } else if (edit.operation() == SET) {
+                    set.put(edit.name(), value);
+                } else {
+                    throw listError.exception("The setting '" + edit.name() + "' can only be set or deleted.");
+                }
+            }
+            return new Changes(set, unset);
+        }
+    }
+
     private record Altered(ConfigResource resource, ItemError error) {}
 
     private final KafkaParts parts;
     private final GroupConfigs groups;
+    private final LoggerConfigs loggers;
 
-    AlterConfigsApi(KafkaParts parts, GroupConfigs groups) {
+    AlterConfigsApi(KafkaParts parts, GroupConfigs groups, LoggerConfigs loggers) {
         this.parts = parts;
         this.groups = groups;
+        this.loggers = loggers;
     }
 
     CompletableFuture<AlterConfigsResponseData> replace(AlterConfigsRequestData request, KafkaCall call) {
@@ -99,6 +125,10 @@ final class AlterConfigsApi {
         if (wanted.edits().stream().anyMatch(edit -> edit.operation() != DELETE && edit.value() == null)) {
             throw Errors.INVALID_REQUEST.exception("A setting has no value. To reset a setting, delete it.");
         }
+        if (wanted.resource().isLogger()) {
+            alterLoggers(wanted, validateOnly, call);
+            return CompletableFuture.completedFuture(null);
+        }
         if (!wanted.resource().isTopic()) {
             // Nothing is set, so deleting succeeds: Kafka's tool for reassignments removes its throttles in any case.
             if (wanted.edits().stream().anyMatch(edit -> edit.operation() != DELETE)) {
@@ -121,28 +151,29 @@ final class AlterConfigsApi {
         });
     }
 
+    private void alterLoggers(Alteration wanted, boolean validateOnly, KafkaCall call) {
+        if (wanted.deletesOthers()) {
+            throw Errors.INVALID_REQUEST.exception("Use IncrementalAlterConfigs to change log levels.");
+        }
+        wanted.resource().requireBroker(parts.self());
+        Changes changes = Changes.of(wanted, Errors.INVALID_REQUEST);
+        loggers.alter(
+                wanted.resource().name(),
+                changes.set(),
+                changes.unset(),
+                validateOnly,
+                call.caller().actor());
+    }
+
     private CompletableFuture<Void> alterGroup(Alteration wanted, boolean validateOnly, KafkaCall call) {
         GroupId group = ShareCalls.require(
                 call.caller(),
                 Operation.ALTER_CONFIGS,
                 wanted.resource().name(),
                 parts.view().image());
-        Map<String, String> set = new TreeMap<>();
-        Set<String> unset = new TreeSet<>();
-        for (Edit edit : wanted.edits()) {
-            String value = edit.value();
-            if (set.containsKey(edit.name()) || unset.contains(edit.name())) {
-                throw Errors.INVALID_REQUEST.exception("The setting '" + edit.name() + "' is specified twice.");
-            } else if (edit.operation() == DELETE) {
-                unset.add(edit.name());
-            } else if (value == null) {
-                throw Errors.INVALID_REQUEST.exception("A setting has no value. To reset a setting, delete it.");
-            } else if (edit.operation() == SET) {
-                set.put(edit.name(), value);
-            } else {
-                throw Errors.INVALID_CONFIG.exception("The settings of a share group can only be set or deleted.");
-            }
-        }
+        Changes changes = Changes.of(wanted, Errors.INVALID_CONFIG);
+        Map<String, String> set = changes.set();
+        Set<String> unset = changes.unset();
         if (wanted.deletesOthers()) {
             ShareSettingCatalogue.ALL.forEach(setting -> unset.add(setting.name()));
             unset.removeAll(set.keySet());

@@ -5,6 +5,7 @@ import io.thalweg.broker.rpc.PartitionLookup;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.security.authorization.Right;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.Operation;
 import java.util.Map;
@@ -18,11 +19,30 @@ import thalweg.shaded.kafka.common.protocol.Errors;
  * @param type by the numbers of Kafka's protocol
  * @param name of a topic or a group; or a broker's id, or nothing for all brokers
  */
-record ConfigResource(byte type, String name) {
+record ConfigResource(byte type, String name) implements Comparable<ConfigResource> {
 
     static final byte TOPIC = 2;
     static final byte BROKER = 4;
+    static final byte BROKER_LOGGER = 8;
     static final byte GROUP = 32;
+
+    /** Keeps hash tables fast if the names of a request have equal hash codes. */
+    @Override
+    public int compareTo(ConfigResource other) {
+        return type == other.type ? name.compareTo(other.name) : Byte.compare(type, other.type);
+    }
+
+    boolean isLogger() {
+        return type == BROKER_LOGGER;
+    }
+
+    /** Rejects a resource that another broker must serve. */
+    void requireBroker(BrokerId self) {
+        if (!self.toString().equals(name)) {
+            throw Errors.INVALID_REQUEST.exception(
+                    "This is broker " + self + "; send the request to broker " + name + ".");
+        }
+    }
 
     boolean isTopic() {
         return type == TOPIC;
@@ -35,10 +55,9 @@ record ConfigResource(byte type, String name) {
 
     /** Refuses a kind of resource that has no settings here, and a caller without the right. */
     void require(Operation operation, KafkaCall call) throws RejectedException {
-        if (type != TOPIC && type != BROKER) {
+        if (type != TOPIC && type != BROKER && !isLogger()) {
             throw Errors.INVALID_REQUEST.exception(
-                    "Thalweg supports the settings of topics, brokers and share groups, but not those of loggers or"
-                            + " client metrics.");
+                    "Thalweg supports the settings of topics, brokers, loggers and groups, but not those of client metrics.");
         }
         call.caller().require(isTopic() ? Right.topic(operation, name) : Right.cluster(operation));
     }

@@ -44,11 +44,13 @@ final class DescribeConfigsApi implements ApiTable.Handler<DescribeConfigsReques
 
     private final KafkaParts parts;
     private final GroupConfigs groups;
+    private final LoggerConfigs loggers;
     private final NewTopics newTopics;
 
-    DescribeConfigsApi(KafkaParts parts, NewTopics newTopics, GroupConfigs groups) {
+    DescribeConfigsApi(KafkaParts parts, NewTopics newTopics, GroupConfigs groups, LoggerConfigs loggers) {
         this.parts = parts;
         this.groups = groups;
+        this.loggers = loggers;
         this.newTopics = newTopics;
     }
 
@@ -91,7 +93,7 @@ final class DescribeConfigsApi implements ApiTable.Handler<DescribeConfigsReques
             try {
                 List<ShownConfig> configs =
                         resource.isGroup() ? ofGroup(ofGroups.get(resource.name())) : configs(image, resource, call);
-                List<String> keys = Objects.requireNonNullElse(asked.configurationKeys(), List.of());
+                Set<String> keys = new HashSet<>(Objects.requireNonNullElse(asked.configurationKeys(), List.of()));
                 configs.stream()
                         .filter(config ->
                                 keys.isEmpty() || keys.contains(config.key().name()))
@@ -122,6 +124,10 @@ final class DescribeConfigsApi implements ApiTable.Handler<DescribeConfigsReques
             Topic topic = resource.topic(image);
             return ShownConfigs.ofTopic(topic.config().toMap(), ConfigResource.fewestReplicas(image, topic));
         }
+        if (resource.isLogger()) {
+            resource.requireBroker(parts.self());
+            return loggers.describe();
+        }
         if (resource.name().isEmpty()) {
             // What was set for all brokers while they run.
             return List.of();
@@ -143,7 +149,9 @@ final class DescribeConfigsApi implements ApiTable.Handler<DescribeConfigsReques
                 .setConfigSource(config.source().code())
                 .setConfigType(key.type().code())
                 .setDocumentation(request.includeDocumentation() ? key.meaning() : null);
-        if (request.includeSynonyms() && config.source() != ShownConfig.Source.DEFAULT) {
+        if (request.includeSynonyms()
+                && config.source() != ShownConfig.Source.DEFAULT
+                && config.source() != ShownConfig.Source.LOGGER) {
             entry.synonyms().add(synonym(key.name(), config.value(), config.source()));
         }
         if (request.includeSynonyms() && config.usual() != null) {

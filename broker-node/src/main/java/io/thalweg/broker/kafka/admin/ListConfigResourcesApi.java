@@ -12,6 +12,7 @@ import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.metadata.model.access.ResourceType;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -22,10 +23,13 @@ import thalweg.shaded.kafka.common.protocol.Errors;
 /** Lists the topics, brokers and groups that have settings. Version 0 lists only client metrics: none. */
 final class ListConfigResourcesApi implements ApiTable.Handler<ListConfigResourcesRequestData> {
 
-    private static final byte BROKER_LOGGER = 8;
     private static final byte CLIENT_METRICS = 16;
-    private static final Set<Byte> TYPES =
-            Set.of(ConfigResource.TOPIC, ConfigResource.BROKER, BROKER_LOGGER, CLIENT_METRICS, ConfigResource.GROUP);
+    private static final Set<Byte> TYPES = Set.of(
+            ConfigResource.TOPIC,
+            ConfigResource.BROKER,
+            ConfigResource.BROKER_LOGGER,
+            CLIENT_METRICS,
+            ConfigResource.GROUP);
 
     private final ImageView view;
     private final ShareGroupDirectory groups;
@@ -48,13 +52,15 @@ final class ListConfigResourcesApi implements ApiTable.Handler<ListConfigResourc
                     image.topics().stream().filter(topic -> !topic.internal()).map(Topic::name);
             add(response, ConfigResource.TOPIC, names.filter(caller.visible(ResourceType.TOPIC)));
         }
-        if (types.contains(ConfigResource.BROKER)) {
-            add(
-                    response,
-                    ConfigResource.BROKER,
-                    image.brokers().stream()
-                            .filter(Broker::active)
-                            .map(broker -> broker.id().toString()));
+        for (byte type : List.of(ConfigResource.BROKER, ConfigResource.BROKER_LOGGER)) {
+            if (types.contains(type)) {
+                add(
+                        response,
+                        type,
+                        image.brokers().stream()
+                                .filter(Broker::active)
+                                .map(broker -> broker.id().toString()));
+            }
         }
         if (!types.contains(ConfigResource.GROUP)) {
             return CompletableFuture.completedFuture(response);

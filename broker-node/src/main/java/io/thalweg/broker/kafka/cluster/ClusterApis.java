@@ -2,10 +2,12 @@ package io.thalweg.broker.kafka.cluster;
 
 import io.thalweg.broker.kafka.ApiTable;
 import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.kafka.KafkaRelease;
 import io.thalweg.broker.kafka.KafkaTransactions;
 import io.thalweg.broker.kafka.NewTopics;
 import io.thalweg.broker.kafka.share.ShareCalls;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.FeatureLevel;
 import java.util.concurrent.CompletableFuture;
 import thalweg.shaded.kafka.common.message.ApiVersionsRequestData;
 import thalweg.shaded.kafka.common.message.ApiVersionsResponseData;
@@ -18,6 +20,11 @@ public final class ClusterApis {
     private static final String TRANSACTION_FEATURE = "transaction.version";
     private static final short TRANSACTION_VERSION = 2;
     private static final String SHARE_FEATURE = "share.version";
+
+    private static final short DISABLED = 0;
+
+    /** Version 1 has {@code group.protocol=consumer}. */
+    private static final short GROUP_VERSION = 1;
 
     /** Version 2 has dead letters. */
     private static final short SHARE_VERSION = 2;
@@ -40,22 +47,29 @@ public final class ClusterApis {
 
     /** Clients keep the features with the highest epoch. The feature level serves as that, because it only rises. */
     static ApiVersionsResponseData withFeatures(ApiVersionsResponseData response, int version, ClusterImage image) {
+        if (image.counters().featureLevel() >= FeatureLevel.KAFKA_RECORDS) {
+            short release = KafkaRelease.METADATA_VERSION;
+            addFeature(response, version, "metadata.version", release, release);
+            addFeature(response, version, "group.version", DISABLED, GROUP_VERSION);
+        }
         if (KafkaTransactions.areAvailable(image)) {
-            addFeature(response, version, TRANSACTION_FEATURE, TRANSACTION_VERSION);
+            addFeature(response, version, TRANSACTION_FEATURE, DISABLED, TRANSACTION_VERSION);
         }
         if (ShareCalls.areAvailable(image)) {
-            addFeature(response, version, SHARE_FEATURE, SHARE_VERSION);
+            addFeature(response, version, SHARE_FEATURE, DISABLED, SHARE_VERSION);
         }
         return response.finalizedFeatures().isEmpty()
                 ? response
                 : response.setFinalizedFeaturesEpoch(image.counters().featureLevel());
     }
 
-    private static void addFeature(ApiVersionsResponseData response, int version, String name, short level) {
-        if (version >= FIRST_VERSION_WITH_LEVEL_ZERO) {
+    private static void addFeature(
+            ApiVersionsResponseData response, int version, String name, short minLevel, short level) {
+        if (minLevel > DISABLED || version >= FIRST_VERSION_WITH_LEVEL_ZERO) {
             response.supportedFeatures()
                     .add(new ApiVersionsResponseData.SupportedFeatureKey()
                             .setName(name)
+                            .setMinVersion(minLevel)
                             .setMaxVersion(level));
         }
         response.finalizedFeatures()

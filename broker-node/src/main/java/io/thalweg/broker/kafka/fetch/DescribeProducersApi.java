@@ -82,7 +82,8 @@ final class DescribeProducersApi implements ApiTable.Handler<DescribeProducersRe
             throw new LedPartitions.Refused(Errors.INVALID_TOPIC_EXCEPTION);
         }
         Topic topic = led.topic(caller, Operation.READ, name);
-        return led.positions(topic, index, NO_EPOCH).partition();
+        // Followers respond too: kafka-transactions find-hanging asks a broker about all its replicas.
+        return LedPartitions.partition(topic, index);
     }
 
     private void fill(

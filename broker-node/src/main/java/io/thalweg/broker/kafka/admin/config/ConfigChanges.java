@@ -1,10 +1,10 @@
 package io.thalweg.broker.kafka.admin.config;
 
-import io.thalweg.metadata.model.ThrottledReplicas;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.InertSettings;
+import io.thalweg.metadata.model.ThrottledReplicas;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicSetting;
 import io.thalweg.proto.v1.ErrorReason;

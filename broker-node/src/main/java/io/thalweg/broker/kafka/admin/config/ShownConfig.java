@@ -13,8 +13,11 @@ public record ShownConfig(
     /** Where a value comes from, with the numbers of Kafka's protocol. */
     public enum Source {
         TOPIC(1),
+        DYNAMIC_BROKER(2),
+        DYNAMIC_DEFAULT(3),
         BROKER(4),
         DEFAULT(5),
+        LOGGER(6),
         GROUP(8);
 
         private final byte code;

@@ -1,11 +1,13 @@
 package io.thalweg.broker.kafka.admin.config;
 
+import io.thalweg.broker.kafka.KafkaRelease;
 import io.thalweg.broker.kafka.NewTopics;
 import io.thalweg.broker.kafka.admin.config.ConfigKey.ValueType;
 import io.thalweg.broker.kafka.admin.config.ShownConfig.Source;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.InertSettings;
+import io.thalweg.metadata.model.ThrottledReplicas;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicSetting;
 import io.thalweg.metadata.planning.TopicPlanner;
@@ -29,6 +31,8 @@ public final class ShownConfigs {
 
     private static final String NO_EFFECT = "Stored for Kafka's tools; this setting has no effect in Thalweg.";
 
+    private static final String THROTTLED = "The replicas to which the brokers' replication rates apply.";
+
     private ShownConfigs() {}
 
     private static ShownConfig fixed(String name, ValueType type, String value, String meaning) {
@@ -48,8 +52,11 @@ public final class ShownConfigs {
         for (InertSettings.Setting setting : InertSettings.ofKafka()) {
             String name = setting.name();
             String value = stored.get(name);
-            ConfigKey key =
-                    new ConfigKey(name, name, ValueType.valueOf(setting.type().name()), NO_EFFECT);
+            ConfigKey key = new ConfigKey(
+                    name,
+                    name,
+                    ValueType.valueOf(setting.type().name()),
+                    ThrottledReplicas.isSetting(name) ? THROTTLED : NO_EFFECT);
             if (value != null) {
                 shown.add(new ShownConfig(key, value, null, Source.TOPIC, false));
             } else if (setting.defaultValue() != null) {
@@ -95,6 +102,11 @@ public final class ShownConfigs {
                 ValueType.BOOLEAN,
                 Boolean.toString(newTopics.autoCreate()),
                 "Whether a missing topic is created when a client requests it."));
+        shown.add(fixed(
+                "inter.broker.protocol.version",
+                ValueType.STRING,
+                KafkaRelease.NAME,
+                "The Kafka release whose features tools can expect."));
         shown.add(fixed("delete.topic.enable", ValueType.BOOLEAN, "true", "Topics can be deleted."));
         shown.add(fixed(
                 "auto.leader.rebalance.enable",

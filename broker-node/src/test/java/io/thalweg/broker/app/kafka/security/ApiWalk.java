@@ -73,6 +73,7 @@ final class ApiWalk {
                     ALTER_SHARE_GROUP_OFFSETS,
                     DELETE_SHARE_GROUP_OFFSETS -> Set.of(GROUP_AUTHORIZATION_FAILED);
             case DESCRIBE_LOG_DIRS,
+                    DESCRIBE_QUORUM,
                     LIST_CONFIG_RESOURCES,
                     LIST_PARTITION_REASSIGNMENTS,
                     ALTER_PARTITION_REASSIGNMENTS,

@@ -24,6 +24,7 @@ import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
+import org.apache.kafka.common.message.DescribeQuorumRequestData;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
@@ -163,6 +164,7 @@ record RequestsAbout(String name, Uuid id, short version) {
             case ALTER_CONFIGS -> replaceSettings();
             case INCREMENTAL_ALTER_CONFIGS -> editSettings();
             case DESCRIBE_CLUSTER -> new DescribeClusterRequestData();
+            case DESCRIBE_QUORUM -> new DescribeQuorumRequestData();
             case DESCRIBE_LOG_DIRS -> new DescribeLogDirsRequestData().setTopics(null);
             case LIST_PARTITION_REASSIGNMENTS -> new ListPartitionReassignmentsRequestData();
             case ALTER_PARTITION_REASSIGNMENTS ->
