@@ -13,6 +13,9 @@ public final class Postgres implements AutoCloseable {
     /** The server refuses to run as root. */
     private static final boolean ROOT = "root".equals(System.getProperty("user.name"));
 
+    /** The ID of {@code nobody}. Only some distributions of PostgreSQL create a user of their own. */
+    private static final int OWNER = 65534;
+
     private final Path programs = programs();
     private final int port = FreePorts.find(1).get(0);
     private final Path folder = Files.createTempDirectory("thalweg-postgres-");
@@ -20,10 +23,10 @@ public final class Postgres implements AutoCloseable {
 
     public Postgres() throws IOException {
         if (ROOT) {
-            Program.of("chown", USER, folder).run();
+            Program.of("chown", OWNER, folder).run();
         }
         asOwner("initdb")
-                .with("-D", folder, "-U", USER, "-A", "trust", "--no-sync")
+                .with("-D", folder, "-U", USER, "-A", "trust", "--no-sync", "--no-locale", "-E", "UTF8")
                 .run();
         server = asOwner("postgres")
                 .with("-D", folder, "-k", folder, "-p", port)
@@ -43,7 +46,7 @@ public final class Postgres implements AutoCloseable {
     private Program asOwner(String program) {
         String path = programs.resolve(program).toString();
         return ROOT
-                ? Program.of("setpriv", "--reuid", USER, "--regid", USER, "--clear-groups", path)
+                ? Program.of("setpriv", "--reuid", OWNER, "--regid", OWNER, "--clear-groups", path)
                 : Program.of(path);
     }
 
