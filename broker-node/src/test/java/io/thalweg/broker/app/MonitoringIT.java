@@ -40,6 +40,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -124,11 +125,11 @@ final class MonitoringIT {
         assertThatThrownBy(() -> reader.produce("missing", 0, "order")).hasMessageContaining("NOT_FOUND");
         reset(reset.build());
         soon(() -> assertThat(sum(BILLING)).isEqualTo(6));
-        createQueueWithoutWorkers();
+        createQueueWithoutWorkers("packing");
     }
 
-    private void createQueueWithoutWorkers() {
-        var reset = ResetQueueRequest.newBuilder().setGroup("packing");
+    private void createQueueWithoutWorkers(String group) {
+        var reset = ResetQueueRequest.newBuilder().setGroup(group);
         for (int partition = 0; partition < 3; partition++) {
             reset.addOffsetsBuilder().setTopic("orders").setPartition(partition).setOffset(2);
         }
@@ -282,13 +283,16 @@ final class MonitoringIT {
 
     @Test
     @Order(Integer.MAX_VALUE)
-    void shouldSayWhatIsUnknownAfterABrokerDied() {
+    void shouldSayWhatIsUnknownAfterABrokerDied(@TempDir Path directory) throws Exception {
         ByteString single = client(1).createTopic("single", 1, 1).getTopicId();
         reset(ResetOffsetsRequest.newBuilder()
                 .setGroup("billing")
                 .addOffsets(OffsetCommit.newBuilder().setTopicId(single))
                 .build());
         int dead = leader("single", 0);
+        String queue = createQueueCoordinatedBy(dead);
+        Map<String, String> scraped = new HashMap<>();
+        scrapeQueue(queue, scraped);
 
         cluster.kill(dead);
         running.remove(Integer.valueOf(dead));
@@ -305,6 +309,37 @@ final class MonitoringIT {
                     .filteredOn(BrokerStatistics::hasError)
                     .map(BrokerStatistics::getBrokerId)
                     .containsExactly(dead);
+        });
+        // Prometheus still has the series of the dead coordinator when it first scrapes the new one.
+        scrapeQueue(queue, scraped);
+        AutoscalingQueryTest.assertResult(directory, scraped, queue, "[{labels: '{}', value: 3}]");
+    }
+
+    private String createQueueCoordinatedBy(int broker) {
+        var groups = GroupServiceGrpc.newBlockingStub(cluster.channel(1));
+        String queue = IntStream.range(0, 1_000)
+                .mapToObj(number -> "mail-" + number)
+                .filter(name -> broker
+                        == groups.findCoordinator(FindCoordinatorRequest.newBuilder()
+                                        .setGroup(name)
+                                        .build())
+                                .getBrokerId())
+                .findFirst()
+                .orElseThrow();
+        createQueueWithoutWorkers(queue);
+        return queue;
+    }
+
+    /** Waits until a broker reports the queue's whole backlog, and adds the queue's series with their target labels. */
+    private void scrapeQueue(String queue, Map<String, String> scraped) {
+        soon(() -> {
+            List<String> lines = running.stream()
+                    .flatMap(id -> page(id).replace("{", "{job=\"thalweg\",instance=\"" + id + "\",")
+                            .lines())
+                    .filter(line -> line.contains("group=\"" + queue + "\""))
+                    .toList();
+            assertThat(lines).anyMatch(line -> line.startsWith("thalweg_queue_backlog") && line.endsWith(" 3.0"));
+            lines.stream().map(line -> line.split(" ", 2)).forEach(sample -> scraped.put(sample[0], sample[1]));
         });
     }
 
