@@ -156,6 +156,24 @@ class StreamsIT {
         assertThat(deleted.getMetadataIndex()).isGreaterThan(created.getMetadataIndex());
     }
 
+    @Test
+    void shouldOmitUnchangedTopicsOnlyFromTheResponseToAKeepalive() throws InterruptedException {
+        client.createTopic("watched", 1, 1);
+        Inbox<MetadataUpdate> updates = new Inbox<>();
+        StreamObserver<MetadataRequest> requests =
+                ClusterServiceGrpc.newStub(client.channel()).watchMetadata(updates);
+        requests.onNext(MetadataRequest.newBuilder().addTopics("watched").build());
+        updates.takeUntil(update -> update.getTopicsCount() == 1);
+
+        requests.onNext(MetadataRequest.newBuilder().setKeepalive(true).build());
+        MetadataUpdate brief = updates.takeUntil(update -> update.getTopicsCount() == 0);
+        requests.onNext(MetadataRequest.getDefaultInstance());
+
+        assertThat(brief.getBrokersList()).isNotEmpty();
+        assertThat(brief.getUnknownTopicsList()).isEmpty();
+        assertThat(updates.take().getTopicsList()).hasSize(1);
+    }
+
     private static long endOfData(Inbox<FetchEvent> events, int subscription, long wanted) throws InterruptedException {
         long end = 0;
         while (end < wanted) {

@@ -27,6 +27,9 @@ final class MetadataWatch implements StreamObserver<MetadataRequest> {
     /** What an image changed, as far as watches care. */
     record Touched(Set<TopicId> topics, boolean brokers) {}
 
+    private static final MetadataRequest KEEPALIVE =
+            MetadataRequest.newBuilder().setKeepalive(true).build();
+
     private final ServerCallStreamObserver<MetadataUpdate> client;
     private final Supplier<ClusterImage> image;
     private final UpdateHead head;
@@ -118,7 +121,8 @@ final class MetadataWatch implements StreamObserver<MetadataRequest> {
     private void add(MetadataRequest request) {
         try {
             watched.add(request);
-            asked = true;
+            brokersStale = true;
+            asked |= !request.equals(KEEPALIVE);
         } catch (RejectedException e) {
             refuse(e.failure());
         }
@@ -130,7 +134,7 @@ final class MetadataWatch implements StreamObserver<MetadataRequest> {
         }
         ClusterImage now = image.get();
         MetadataUpdate.Builder update = head.of(now);
-        boolean any = asked || brokersStale;
+        boolean any = brokersStale;
         if (asked) {
             watched.tellAll(now, head.answers(), update);
         } else {

@@ -91,6 +91,11 @@ public final class GrpcNetwork implements Network {
             }
 
             @Override
+            public void keepAlive() {
+                stream.send(MetadataRequest.newBuilder().setKeepalive(true).build());
+            }
+
+            @Override
             public void close() {
                 stream.close();
             }

@@ -243,7 +243,11 @@ public final class ClusterWatch {
             }
         } else if (silentMillis > PING_AFTER_MILLIS && !now.pinged) {
             now.pinged = true;
-            now.watch(List.of(), 0);
+            if (now.settled) {
+                now.stream.keepAlive();
+            } else {
+                now.watch(List.of(), 0);
+            }
         }
     }
 
@@ -288,6 +292,7 @@ public final class ClusterWatch {
             return;
         }
         from.silentTicks = 0;
+        from.settled = from.pinged && update.index() >= view.index();
         from.pinged = false;
         String known = view.clusterId();
         if (!known.isEmpty() && !known.equals(update.clusterId())) {
@@ -384,6 +389,9 @@ public final class ClusterWatch {
         private final MetadataStream stream;
         private int silentTicks;
         private boolean pinged;
+
+        /** Whether the view has a full, current report, and nothing has changed since. */
+        private boolean settled;
 
         Attempt(BrokerAddress broker) {
             this.broker = broker;

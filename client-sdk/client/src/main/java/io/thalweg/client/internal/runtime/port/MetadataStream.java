@@ -9,6 +9,9 @@ public interface MetadataStream {
     /** Watches these topics as well, and asks for a report at once, from an image of at least this index. */
     void watch(Collection<String> topics, long atLeastIndex);
 
+    /** Asks for a report that may omit the unchanged topics. */
+    void keepAlive();
+
     void close();
 
     /** Called by the network. */

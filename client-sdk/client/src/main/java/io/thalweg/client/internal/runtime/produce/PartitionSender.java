@@ -92,7 +92,7 @@ final class PartitionSender implements PartialBatchLimiter.Sender {
 
     /** Bytes that other partitions must not wait for: what was held when the leader was silent, and is still held. */
     long stalledBytes() {
-        return Math.min(stalledBytes, heldBytes());
+        return stalledBytes == 0 ? 0 : Math.min(stalledBytes, heldBytes());
     }
 
     /**
@@ -103,7 +103,7 @@ final class PartitionSender implements PartialBatchLimiter.Sender {
     void updateStalled(long sinceNanos) {
         BrokerConnection awaited = outstanding.isEmpty() ? limitedBy : null;
         boolean brokerAnswers = awaited != null && awaited.lastProgressNanos() - sinceNanos >= 0;
-        if (isThrottled()) {
+        if (isIdle() || isThrottled()) {
             stalledBytes = 0;
         } else if (lastProgressNanos - sinceNanos < 0 && !brokerAnswers) {
             stalledBytes = heldBytes();
@@ -111,7 +111,7 @@ final class PartitionSender implements PartialBatchLimiter.Sender {
     }
 
     private boolean isThrottled() {
-        PartitionRoute route = isIdle() ? null : loop.view().route(partition);
+        PartitionRoute route = loop.view().route(partition);
         return route != null
                 && route.address() != null
                 && loop.connection(route.address()).isThrottled();
