@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a serving broker is ready. Rolling updates and disruption budgets stop another broker only while this
@@ -48,7 +49,7 @@ final class ReadinessRules {
     private final Map<BrokerIdentity, Hysteresis> otherLags = new HashMap<>();
 
     private Set<BrokerId> lagging = Set.of();
-    private long scannedIndex = -1;
+    private @Nullable ClusterImage scanned;
     private boolean started;
     private boolean metadataLeader;
 
@@ -107,8 +108,8 @@ final class ReadinessRules {
     }
 
     private void trackLag(ClusterImage image, long nowMillis) {
-        if (image.index() != scannedIndex) {
-            scannedIndex = image.index();
+        if (scanned == null || !image.sharesReplicasWith(scanned)) {
+            scanned = image;
             lagging = laggingBrokers(image);
         }
         ownLag.update(lagging.contains(self), nowMillis);

@@ -256,6 +256,12 @@ final class LeaderState implements ReplicaState {
         advanceCommit();
     }
 
+    /** A follower that has everything was caught up until now, so the idle time must not count as its lag. */
+    @Override
+    public void afterIdleTime() {
+        followers.observe();
+    }
+
     @Override
     public boolean awaitsOutcome() {
         return !proposals.idle() || handOff.underWay();

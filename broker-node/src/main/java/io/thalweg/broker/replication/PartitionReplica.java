@@ -46,6 +46,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Transitions</b> are listed in {@link ReplicaTransitions}.
  */
 public final class PartitionReplica {
+    private static final long IDLE_MILLIS = 500;
+
     private final ReplicaContext context;
 
     /**
@@ -107,7 +109,11 @@ public final class PartitionReplica {
      * @param wallMillis for append times, milliseconds since the epoch
      */
     public void onTime(long monotonicMillis, long wallMillis) {
+        boolean idle = monotonicMillis - context.nowMillis() > IDLE_MILLIS;
         context.time(monotonicMillis, wallMillis);
+        if (idle) {
+            context.state().afterIdleTime();
+        }
     }
 
     /**

@@ -81,6 +81,9 @@ sealed interface ReplicaState permits IdleState, FollowingState, MatchedState, L
 
     default void onTick() {}
 
+    /** Time has passed without ticks or events, and the next event has yet to be applied. Causes no action. */
+    default void afterIdleTime() {}
+
     /** Whether what was asked of the metadata has no outcome yet, and may have to be asked again. */
     default boolean awaitsOutcome() {
         return false;

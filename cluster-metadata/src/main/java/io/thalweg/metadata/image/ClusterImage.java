@@ -131,6 +131,12 @@ public final class ClusterImage {
         return partitions.all();
     }
 
+    /** Whether no command between the two images has touched a broker or a partition. Takes constant time. */
+    @SuppressWarnings("ReferenceEquality")
+    public boolean sharesReplicasWith(ClusterImage other) {
+        return brokers == other.brokers && partitions.blocks == other.partitions.blocks;
+    }
+
     /** Partitions with a replica on the broker. A view with O(1) size; each step of its iterator costs O(log n). */
     public Collection<Partition> partitionsOf(BrokerId broker) {
         return new PartitionsView(partitions.hostedBy(broker), partitions::get);

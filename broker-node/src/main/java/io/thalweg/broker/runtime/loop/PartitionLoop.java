@@ -89,6 +89,11 @@ public final class PartitionLoop {
         ticks.schedule(member, TurnMember.Next.AT_ONCE);
     }
 
+    /** An event may have started a timer of the member, without a turn's write. Only on the loop's thread. */
+    public void wake(TurnMember member) {
+        ticks.schedule(member, TurnMember.Next.LATER);
+    }
+
     /** The member gets no calls any more. Only on the loop's thread. */
     public void remove(TurnMember member) {
         ticks.remove(member);
@@ -186,10 +191,11 @@ public final class PartitionLoop {
         if (nowNanos < nextTickNanos) {
             return;
         }
-        nextTickNanos = nowNanos + tickNanos();
         for (TurnMember member : ticks.advance()) {
             ticks.schedule(member, member.onTick(turn));
         }
+        // Counted from the end, so that slow ticks leave time for the mailbox.
+        nextTickNanos = clock.nanos().getAsLong() + tickNanos();
     }
 
     private long tickNanos() {

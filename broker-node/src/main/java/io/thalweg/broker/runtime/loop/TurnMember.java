@@ -17,11 +17,13 @@ public interface TurnMember {
 
     /** When a member must hear of the time, in ticks of the loop. */
     enum Next {
-        /** With the next tick: something is to be tried, or tried again. */
+        /** With the next tick, unless more than a thousand members want it: something is to be tried or retried. */
         AT_ONCE,
         /** Within four: somebody waits, but for longer than that. */
         SOON,
         /** Within twelve: nothing is under way. */
-        LATER
+        LATER,
+        /** As {@link #LATER} for 300 ticks after the last turn or request, and then within 600: no timer is running. */
+        RARELY
     }
 }

@@ -5,7 +5,9 @@ import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.log.StorageFault;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
+import io.thalweg.broker.replication.action.ReplicaAction;
 import io.thalweg.broker.replication.message.Lane;
+import io.thalweg.broker.replication.message.LeaderMessage;
 import io.thalweg.broker.runtime.loop.PartitionLoop;
 import io.thalweg.broker.runtime.loop.Turn;
 import io.thalweg.broker.runtime.sending.MoveThrottle;
@@ -168,7 +170,9 @@ final class FollowerReads implements SendingPartition {
         for (ByteBuffer piece : pieces) {
             RecordBatches.of(piece).forEach(batches::add);
         }
-        boolean sent = partition.onBatchesRead(turn, grant.request(), batches);
+        boolean sent = partition.onBatchesRead(turn, grant.request(), batches).stream()
+                .anyMatch(action -> action instanceof ReplicaAction.SendToFollower send
+                        && send.message() instanceof LeaderMessage.Data);
         finish(grant, sent ? batches : List.of());
         ThrottledCopy copy = copies.get(grant.request().stream().peer());
         if (copy != null) {

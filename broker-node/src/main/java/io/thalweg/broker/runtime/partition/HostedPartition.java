@@ -158,6 +158,7 @@ public final class HostedPartition implements TurnMember {
         if (report != null) {
             report.known(partition.fault(self.id()) > replica.handledFault());
         }
+        loop.wake(this);
         requestTickIfNeeded();
     }
 
@@ -214,6 +215,7 @@ public final class HostedPartition implements TurnMember {
     public void onDisconnected(Turn turn, PeerStream stream) {
         call(turn, () -> replica.onLeaderGone(stream));
         call(turn, () -> replica.onFollowerGone(stream));
+        loop.wake(this);
     }
 
     /** A message of the leader; its bytes are released when they are stored or dropped. */
@@ -235,12 +237,11 @@ public final class HostedPartition implements TurnMember {
         call(turn, () -> replica.onFollowerMessage(stream, message));
     }
 
-    /** Batches were read for a follower. @return whether the replica sends them */
-    boolean onBatchesRead(Turn turn, SendRequest request, List<RecordBatch> batches) {
-        List<ReplicaAction> actions = call(
+    /** Batches were read for a follower. @return the replica's actions */
+    List<ReplicaAction> onBatchesRead(Turn turn, SendRequest request, List<RecordBatch> batches) {
+        return call(
                 turn,
                 () -> replica.onBatchesRead(request.stream(), request.leaderEpoch(), request.fromOffset(), batches));
-        return actions.stream().anyMatch(HostedPartition::isData);
     }
 
     /** How a submission of the replica ended. */
@@ -337,7 +338,8 @@ public final class HostedPartition implements TurnMember {
         if (needsNextTick()) {
             return Next.AT_ONCE;
         }
-        return resources.pending().isEmpty() ? Next.LATER : Next.SOON;
+        Next idle = leased && diskSpace && !resources.hasTimers() ? Next.RARELY : Next.LATER;
+        return resources.pending().isEmpty() ? idle : Next.SOON;
     }
 
     /** Whether something is to be tried, or tried again, as time passes. */
@@ -482,10 +484,6 @@ public final class HostedPartition implements TurnMember {
                 deferred.add(action);
             }
         }
-    }
-
-    private static boolean isData(ReplicaAction action) {
-        return action instanceof ReplicaAction.SendToFollower send && send.message() instanceof LeaderMessage.Data;
     }
 
     private Rejection lostLeadership() {

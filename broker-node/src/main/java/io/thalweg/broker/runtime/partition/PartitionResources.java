@@ -210,6 +210,13 @@ final class PartitionResources {
         return stable && !applied.needsNextTick();
     }
 
+    /** Whether a coordinator, an open transaction or uncommitted records can time out without a further event. */
+    boolean hasTimers() {
+        return applied.needTail()
+                || !published.transactions().open().isEmpty()
+                || published.positions().highWatermark() < logEnd();
+    }
+
     long logEnd() {
         return published.positions().logEnd();
     }
