@@ -2,7 +2,7 @@ package io.thalweg.broker.group;
 
 import io.thalweg.broker.coordinator.Row;
 import io.thalweg.metadata.model.PartitionId;
-import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.Map;
 
 /** Collects the rows and effects of one call. A later row of the same key replaces the earlier one. */
 final class DecisionBuilder {
-    private final Map<ByteBuffer, Row> rows = new LinkedHashMap<>();
+    private final Map<String, Row> rows = new LinkedHashMap<>();
     private final List<GroupEffect> effects = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
@@ -56,7 +56,8 @@ final class DecisionBuilder {
     }
 
     void row(Row row) {
-        ByteBuffer key = ByteBuffer.wrap(row.key());
+        // A hash table orders strings with equal hash codes, but not buffers.
+        String key = new String(row.key(), StandardCharsets.ISO_8859_1);
         rows.remove(key);
         rows.put(key, row);
     }

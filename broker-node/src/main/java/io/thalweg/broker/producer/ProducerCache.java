@@ -1,5 +1,6 @@
 package io.thalweg.broker.producer;
 
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -18,7 +19,15 @@ public final class ProducerCache {
     /** Odd, so that its multiples are distinct. */
     private static final long OWNER_SPREAD = 0x9e3779b97f4a7c15L;
 
-    private record Key(long owner, long producerId) {}
+    private record Key(long owner, long producerId) implements Comparable<Key> {
+        private static final Comparator<Key> ORDER =
+                Comparator.comparingLong(Key::owner).thenComparingLong(Key::producerId);
+
+        @Override
+        public int compareTo(Key other) {
+            return ORDER.compare(this, other);
+        }
+    }
 
     private final long limitBytes;
     /** An empty value means that the store has no such row. */

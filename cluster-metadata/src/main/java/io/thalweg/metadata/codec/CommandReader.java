@@ -15,8 +15,8 @@ import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.StorageSequences;
 import io.thalweg.proto.v1.ConfigureGroup;
 import io.thalweg.proto.v1.PartitionAssignment;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /** Messages to commands; throws {@code IllegalArgumentException} for whatever the model does not allow. */
 final class CommandReader {
@@ -117,7 +117,7 @@ final class CommandReader {
                 ModelReader.topicId(message.getTopicId()),
                 message.getVersion(),
                 message.getConfigMap(),
-                Set.copyOf(message.getResetConfigList()),
+                new HashSet<>(message.getResetConfigList()),
                 message.getFirstAdded(),
                 assignments(message.getAddedList()));
     }

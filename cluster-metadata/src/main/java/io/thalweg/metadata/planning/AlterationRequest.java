@@ -1,9 +1,12 @@
 package io.thalweg.metadata.planning;
 
 import io.thalweg.metadata.model.BrokerId;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * A change of a topic that somebody wants.
@@ -19,8 +22,8 @@ public record AlterationRequest(
 
     /** Copies the settings. */
     public AlterationRequest {
-        config = Map.copyOf(config);
-        reset = Set.copyOf(reset);
+        config = Collections.unmodifiableMap(new TreeMap<>(config));
+        reset = Collections.unmodifiableSet(new TreeSet<>(reset));
         placement = List.copyOf(placement);
     }
 

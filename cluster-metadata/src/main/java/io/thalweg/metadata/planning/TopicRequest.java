@@ -1,8 +1,10 @@
 package io.thalweg.metadata.planning;
 
 import io.thalweg.metadata.model.BrokerId;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * A topic that somebody wants.
@@ -17,7 +19,7 @@ public record TopicRequest(
 
     /** Copies the settings. */
     public TopicRequest {
-        config = Map.copyOf(config);
+        config = Collections.unmodifiableMap(new TreeMap<>(config));
         placement = List.copyOf(placement);
         if (!placement.isEmpty()) {
             partitions = placement.size();

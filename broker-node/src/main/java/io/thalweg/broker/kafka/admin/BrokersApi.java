@@ -4,6 +4,7 @@ import io.thalweg.broker.kafka.AuthorizedOperations;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaIds;
 import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.kafka.admin.ElectLeadersApi.NamedPartition;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.security.authorization.Right;
 import io.thalweg.metadata.image.ClusterImage;
@@ -106,9 +107,10 @@ final class BrokersApi {
         if (request.topics() == null) {
             return (topic, partition) -> true;
         }
-        Set<Map.Entry<String, Integer>> named = new HashSet<>();
-        request.topics().forEach(topic -> topic.partitions().forEach(at -> named.add(Map.entry(topic.topic(), at))));
-        return (topic, partition) -> named.contains(Map.entry(topic, partition));
+        Set<NamedPartition> named = new HashSet<>();
+        request.topics()
+                .forEach(topic -> topic.partitions().forEach(at -> named.add(new NamedPartition(topic.topic(), at))));
+        return (topic, partition) -> named.contains(new NamedPartition(topic, partition));
     }
 
     private List<DescribeLogDirsTopic> replicas(BiPredicate<String, Integer> asked, Predicate<String> visible) {

@@ -42,11 +42,12 @@ final class DeleteTopicsApi implements ApiTable.Handler<DeleteTopicsRequestData>
         request.topicNames().forEach(name -> wanted.add(new DeleteTopicState().setName(name)));
         Items<DeleteTopicState, DeleteTopicState, DeletableTopicResult> topics =
                 Items.of(parts, topic -> delete(topic, call), DeleteTopicsApi::result);
-        return topics.run(wanted, topic -> topic).thenApply(results -> {
-            DeleteTopicsResponseData response = new DeleteTopicsResponseData();
-            results.forEach(response.responses()::mustAdd);
-            return response;
-        });
+        return topics.run(wanted, topic -> topic.topicId() + (topic.name() == null ? "" : "/" + topic.name()))
+                .thenApply(results -> {
+                    DeleteTopicsResponseData response = new DeleteTopicsResponseData();
+                    results.forEach(response.responses()::mustAdd);
+                    return response;
+                });
     }
 
     /** Completes with the name and the id of the topic. */

@@ -13,6 +13,7 @@ import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.Operation;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,15 @@ final class ElectLeadersApi implements ApiTable.Handler<ElectLeadersRequestData>
     private static final ItemError UNKNOWN =
             new ItemError(Errors.UNKNOWN_TOPIC_OR_PARTITION, "There is no such partition.");
 
-    record NamedPartition(String topic, int partition) {}
+    record NamedPartition(String topic, int partition) implements Comparable<NamedPartition> {
+        private static final Comparator<NamedPartition> ORDER =
+                Comparator.comparing(NamedPartition::topic).thenComparingInt(NamedPartition::partition);
+
+        @Override
+        public int compareTo(NamedPartition other) {
+            return ORDER.compare(this, other);
+        }
+    }
 
     private final KafkaParts parts;
 

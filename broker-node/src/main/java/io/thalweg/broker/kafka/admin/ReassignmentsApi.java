@@ -2,6 +2,7 @@ package io.thalweg.broker.kafka.admin;
 
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaParts;
+import io.thalweg.broker.kafka.admin.ElectLeadersApi.NamedPartition;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.security.authorization.Right;
 import io.thalweg.metadata.model.BrokerId;
@@ -61,7 +62,7 @@ final class ReassignmentsApi {
                 parts,
                 move -> move.replicas() == null ? cancel(move, call) : begin(move, move.replicas(), anyNumber, call),
                 (move, none, problem) -> new Moved(move, ItemError.of(problem, ItemError.ofPlacement())));
-        return moves.run(wanted, move -> Map.entry(move.topic(), move.partition()))
+        return moves.run(wanted, move -> new NamedPartition(move.topic(), move.partition()))
                 .thenApply(all -> response(all).setAllowReplicationFactorChange(anyNumber));
     }
 
@@ -131,10 +132,11 @@ final class ReassignmentsApi {
         if (request.topics() == null) {
             return move -> !TopicNames.isReserved(move.getTopic());
         }
-        Set<Map.Entry<String, Integer>> named = new HashSet<>();
+        Set<NamedPartition> named = new HashSet<>();
         request.topics()
-                .forEach(topic -> topic.partitionIndexes().forEach(at -> named.add(Map.entry(topic.name(), at))));
-        return move -> named.contains(Map.entry(move.getTopic(), move.getPartition()));
+                .forEach(topic ->
+                        topic.partitionIndexes().forEach(at -> named.add(new NamedPartition(topic.name(), at))));
+        return move -> named.contains(new NamedPartition(move.getTopic(), move.getPartition()));
     }
 
     private static ListPartitionReassignmentsResponseData ongoing(

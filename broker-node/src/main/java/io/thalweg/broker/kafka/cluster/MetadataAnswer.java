@@ -15,9 +15,11 @@ import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicNames;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.metadata.model.access.ResourceType;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import thalweg.shaded.kafka.common.Uuid;
 import thalweg.shaded.kafka.common.message.MetadataRequestData;
@@ -82,8 +84,9 @@ final class MetadataAnswer {
                     .map(this::describe)
                     .toList();
         }
+        Set<String> seen = new HashSet<>();
         return asked.stream()
-                .distinct()
+                .filter(topic -> seen.add(topic.topicId() + Objects.requireNonNullElse(topic.name(), "")))
                 .map(topic -> topic.topicId().equals(Uuid.ZERO_UUID)
                         ? byName(Objects.requireNonNullElse(topic.name(), ""))
                         : byId(topic.topicId()))

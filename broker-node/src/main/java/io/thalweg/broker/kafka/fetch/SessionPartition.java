@@ -2,6 +2,7 @@ package io.thalweg.broker.kafka.fetch;
 
 import io.thalweg.broker.runtime.access.Subscription;
 import io.thalweg.metadata.model.PartitionId;
+import java.util.Comparator;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -18,9 +19,25 @@ final class SessionPartition {
     private static final long UNREPORTED = -1;
 
     /** A topic as requests name it. Depending on the version, either the name is empty or the id is zero. */
-    record TopicKey(String name, Uuid id) {}
+    record TopicKey(String name, Uuid id) implements Comparable<TopicKey> {
+        private static final Comparator<TopicKey> ORDER =
+                Comparator.comparing(TopicKey::name).thenComparing(TopicKey::id);
 
-    record Key(TopicKey topic, int index) {}
+        @Override
+        public int compareTo(TopicKey other) {
+            return ORDER.compare(this, other);
+        }
+    }
+
+    record Key(TopicKey topic, int index) implements Comparable<Key> {
+        private static final Comparator<Key> ORDER =
+                Comparator.comparing(Key::topic).thenComparingInt(Key::index);
+
+        @Override
+        public int compareTo(Key other) {
+            return ORDER.compare(this, other);
+        }
+    }
 
     /** True while the partition is in its session's queue of wake-ups. */
     final AtomicBoolean woken = new AtomicBoolean();

@@ -9,6 +9,7 @@ import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.metadata.model.access.Operation;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -67,7 +68,7 @@ final class OffsetDelete {
             }
         }
         return calls.<Set<TopicId>>ask(
-                        (groups, answer) -> groups.deleteOffsets(group, Set.copyOf(taken.keySet()), answer))
+                        (groups, answer) -> groups.deleteOffsets(group, new HashSet<>(taken.keySet()), answer))
                 .thenApply(subscribed -> {
                     taken.forEach((partition, answer) -> {
                         if (subscribed.contains(partition.topic())) {

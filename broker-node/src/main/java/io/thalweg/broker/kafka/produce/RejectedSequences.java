@@ -2,6 +2,7 @@ package io.thalweg.broker.kafka.produce;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.thalweg.broker.record.KafkaHeader.Sequence;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +28,16 @@ final class RejectedSequences {
 
     private static final int MAX_TOPIC_CHARS = 249;
 
-    private record Key(String topic, int partition, long producerId) {}
+    private record Key(String topic, int partition, long producerId) implements Comparable<Key> {
+        private static final Comparator<Key> ORDER = Comparator.comparing(Key::topic)
+                .thenComparingInt(Key::partition)
+                .thenComparingLong(Key::producerId);
+
+        @Override
+        public int compareTo(Key other) {
+            return ORDER.compare(this, other);
+        }
+    }
 
     private record Rejected(Sequence sequence, long nanos) {}
 

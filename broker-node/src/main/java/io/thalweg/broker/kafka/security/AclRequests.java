@@ -35,6 +35,7 @@ import thalweg.shaded.kafka.common.message.DeleteAclsResponseData;
 import thalweg.shaded.kafka.common.message.DeleteAclsResponseData.DeleteAclsFilterResult;
 import thalweg.shaded.kafka.common.message.DescribeAclsRequestData;
 import thalweg.shaded.kafka.common.message.DescribeAclsResponseData;
+import thalweg.shaded.kafka.common.message.DescribeAclsResponseData.DescribeAclsResource;
 import thalweg.shaded.kafka.common.protocol.Errors;
 import thalweg.shaded.kafka.common.protocol.MessageUtil;
 import thalweg.shaded.kafka.common.requests.ApiError;
@@ -70,8 +71,24 @@ final class AclRequests {
                 .filter());
         return all(call)
                 .thenApply(rules -> new DescribeAclsResponseData()
-                        .setResources(DescribeAclsResponse.aclsResources(
-                                rules.keySet().stream().filter(filter::matches).toList())));
+                        .setResources(resources(
+                                rules.values().stream().filter(filter::matches).toList())));
+    }
+
+    /** The library's own grouping takes quadratic time on names with equal hash codes. */
+    private static List<DescribeAclsResource> resources(List<AclBinding> bindings) {
+        Map<String, DescribeAclsResource> resources = new LinkedHashMap<>();
+        for (AclBinding binding : bindings) {
+            DescribeAclsResource single =
+                    DescribeAclsResponse.aclsResources(List.of(binding)).get(0);
+            resources
+                    .computeIfAbsent(
+                            binding.pattern().toString(),
+                            pattern -> single.duplicate().setAcls(new ArrayList<>()))
+                    .acls()
+                    .addAll(single.acls());
+        }
+        return List.copyOf(resources.values());
     }
 
     CompletableFuture<CreateAclsResponseData> create(CreateAclsRequestData request, KafkaCall call)
@@ -137,13 +154,13 @@ final class AclRequests {
         }
     }
 
-    private static List<List<AccessRule>> matches(List<AclBindingFilter> filters, Map<AclBinding, AccessRule> rules) {
+    private static List<List<AccessRule>> matches(List<AclBindingFilter> filters, Map<AccessRule, AclBinding> rules) {
         List<List<AccessRule>> matches = new ArrayList<>();
         int count = 0;
         for (AclBindingFilter filter : filters) {
             List<AccessRule> matched = rules.entrySet().stream()
-                    .filter(rule -> filter.matches(rule.getKey()))
-                    .map(Map.Entry::getValue)
+                    .filter(rule -> filter.matches(rule.getValue()))
+                    .map(Map.Entry::getKey)
                     .toList();
             matches.add(matched);
             count += matched.size();
@@ -163,15 +180,15 @@ final class AclRequests {
                         .toList());
     }
 
-    private CompletableFuture<Map<AclBinding, AccessRule>> all(KafkaCall call) {
+    private CompletableFuture<Map<AccessRule, AclBinding>> all(KafkaCall call) {
         return RULES.all(calls, call)
                 .thenApplyAsync(
                         pages -> {
-                            Map<AclBinding, AccessRule> rules = new LinkedHashMap<>();
+                            Map<AccessRule, AclBinding> rules = new LinkedHashMap<>();
                             pages.stream()
                                     .flatMap(page -> page.getRulesList().stream())
                                     .map(AccessReader::rule)
-                                    .forEach(rule -> rules.put(AclBindings.of(rule), rule));
+                                    .forEach(rule -> rules.put(rule, AclBindings.of(rule)));
                             return rules;
                         },
                         readers);

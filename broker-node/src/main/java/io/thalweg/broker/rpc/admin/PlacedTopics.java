@@ -16,9 +16,9 @@ import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.CreateTopicRequest;
 import io.thalweg.proto.v1.ReplicaPlacement;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -56,7 +56,7 @@ public final class PlacedTopics implements TopicPlanning {
         AlterationRequest wanted = new AlterationRequest(
                 request.getName(),
                 request.getConfigMap(),
-                Set.copyOf(request.getResetConfigList()),
+                new HashSet<>(request.getResetConfigList()),
                 request.getPartitions(),
                 placement(request.getPlacementList()));
         AlterationPlan plan = AlterationPlanner.plan(image, wanted, seeds.getAsLong());

@@ -16,6 +16,7 @@ import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.proto.v1.ErrorReason;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -57,7 +58,15 @@ public final class QueueRouter {
             ScheduledExecutorService thread,
             LongSupplier nanos) {}
 
-    private record CursorKey(GroupId group, TopicId topic) {}
+    private record CursorKey(GroupId group, TopicId topic) implements Comparable<CursorKey> {
+        private static final Comparator<CursorKey> ORDER =
+                Comparator.comparing(CursorKey::group).thenComparing(CursorKey::topic);
+
+        @Override
+        public int compareTo(CursorKey other) {
+            return ORDER.compare(this, other);
+        }
+    }
 
     private final Parts parts;
     private final Retries retries;

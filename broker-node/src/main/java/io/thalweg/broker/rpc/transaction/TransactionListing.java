@@ -8,6 +8,7 @@ import io.thalweg.proto.v1.ListTransactionsResponse;
 import io.thalweg.proto.v1.TransactionState;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +29,7 @@ final class TransactionListing {
             Predicate<TransactionalId> visible,
             int shardCount) {
         Set<TransactionState> states = Set.copyOf(request.getStatesList());
-        Set<Long> producers = Set.copyOf(request.getProducerIdsList());
+        Set<Long> producers = new HashSet<>(request.getProducerIdsList());
         var shards = transactions.list(
                 request.getAfter(),
                 found -> (states.isEmpty() || states.contains(TransactionMessages.state(found)))

@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +71,7 @@ final class RowAppender {
 
     /** The keys of all rows that are held, or were sent and have no response yet. */
     Set<ByteBuffer> unansweredKeys() {
-        Set<ByteBuffer> keys = new HashSet<>();
+        Set<ByteBuffer> keys = new TreeSet<>();
         held.forEach(append -> append.rows().forEach(row -> keys.add(ByteBuffer.wrap(row.key()))));
         unanswered.forEach(sent -> sent.rows.forEach(row -> keys.add(ByteBuffer.wrap(row.key()))));
         return keys;

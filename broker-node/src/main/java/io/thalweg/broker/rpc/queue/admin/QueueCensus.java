@@ -175,7 +175,7 @@ public final class QueueCensus {
                 .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .handle((all, late) -> {
                     byLeader.values().forEach(Queue::clear);
-                    return Map.copyOf(found);
+                    return new HashMap<>(found);
                 });
     }
 

@@ -18,6 +18,7 @@ import io.thalweg.metadata.model.TopicId;
 import io.thalweg.proto.v1.PeerShareRequest;
 import io.thalweg.proto.v1.PeerShareResponse;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -93,7 +94,7 @@ final class HostedShares {
 
     private CompletableFuture<PeerShareResponse.Builder> alter(int index, PeerShareRequest.Alter request) {
         var group = new GroupId(request.getGroup());
-        Set<String> unset = Set.copyOf(request.getUnsetList());
+        Set<String> unset = new HashSet<>(request.getUnsetList());
         CompletableFuture<Map<String, String>> stored = coordinators.commit(
                 index,
                 (shard, now) -> shard.alter(
