@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
 # Compares Thalweg with Apache Kafka and NATS JetStream on this machine: throughput, latency, CPU time, memory and failover.
-# Starts three brokers of each system, warms them up once, lets the systems take turns, and prints tables.
-#   run.sh --published --report docs/performance.md    the figures of that page; takes half an hour on an idle machine
+# Starts three brokers of each system, warms them up until they are steady, lets the systems take turns, and prints tables.
+#   run.sh --published --report docs/performance.md    the figures of that page; takes over an hour on an idle machine
 #   run.sh --quick --scenarios produce,latency         a rough comparison; takes minutes
 #   run.sh --scenarios latency,large-1kb-* --tries 5   selected scenarios; --list prints their names, and all take hours
 #   run.sh --systems thalweg,nats --scenarios produce  against NATS JetStream; needs nats-server on the PATH
 #   run.sh --systems thalweg,secured --scenarios produce-1kb-12p,large-1kb-12p      the cost of TLS and ACLs
+#   run.sh --systems secured,kafka-tls --scenarios large-1kb-12p       both systems with TLS
 #   run.sh --systems kafka-port,kafka --scenarios produce-1kb-12p      Kafka's client against both systems
 #   run.sh --java /path/to/jdk-17,/path/to/jdk-25      compares JDKs
 #   run.sh compare ../old '. NAME=VALUE'               compares two builds or settings of Thalweg in alternating pairs

@@ -3,6 +3,7 @@ package io.thalweg.benchmark.app;
 import io.thalweg.benchmark.cluster.KafkaPortSystem;
 import io.thalweg.benchmark.cluster.KafkaSystem;
 import io.thalweg.benchmark.cluster.NatsSystem;
+import io.thalweg.benchmark.cluster.SecuredKafkaSystem;
 import io.thalweg.benchmark.cluster.SecuredSystem;
 import io.thalweg.benchmark.cluster.SystemUnderTest;
 import io.thalweg.benchmark.cluster.ThalwegSystem;
@@ -43,7 +44,7 @@ final class BenchmarkCommand implements Callable<Integer> {
             names = "--systems",
             paramLabel = "S",
             split = ",",
-            description = "any of thalweg, kafka, kafka-port, nats, secured (default: thalweg,kafka)")
+            description = "any of thalweg, kafka, kafka-port, nats, secured, kafka-tls (default: thalweg,kafka)")
     private @Nullable List<String> systems;
 
     @Option(
@@ -100,15 +101,13 @@ final class BenchmarkCommand implements Callable<Integer> {
 
     /** With {@code --scenarios} or {@code --systems}, returns only that part of the published plan. */
     private List<Step> publishedPlan(Catalogue catalogue) {
-        List<String> all = List.of("thalweg", "kafka", "kafka-port", "nats");
-        List<SystemUnderTest> each = systems(all);
-        List<String> titles = systems(systems == null ? all : systems).stream()
+        List<String> titles = systems(systems == null ? List.of() : systems).stream()
                 .map(SystemUnderTest::title)
                 .toList();
         List<Scenario> chosen = catalogue.named(options.scenarios(List.of()));
-        return Plan.published(catalogue, each.get(0), each.get(1), each.get(2), each.get(3), options.tries()).stream()
+        return Plan.published(catalogue, options.kafka(), options.tries()).stream()
                 .filter(step -> chosen.contains(step.scenario())
-                        && titles.contains(step.system().title()))
+                        && (titles.isEmpty() || titles.contains(step.system().title())))
                 .toList();
     }
 
@@ -120,18 +119,18 @@ final class BenchmarkCommand implements Callable<Integer> {
     private List<SystemUnderTest> systems(List<String> names) {
         ThalwegSystem thalweg = new ThalwegSystem();
         KafkaSystem kafka = options.kafka();
-        boolean shared = names.contains("thalweg") && names.contains("kafka");
         return names.stream()
                 .distinct()
                 .<SystemUnderTest>map(name -> switch (name) {
                     case "thalweg" -> thalweg;
                     case "kafka" -> kafka;
-                    case "kafka-port" -> new KafkaPortSystem(thalweg, kafka, shared);
+                    case "kafka-port" -> new KafkaPortSystem(thalweg, kafka);
                     case "nats" -> new NatsSystem();
                     case "secured" -> new SecuredSystem();
+                    case "kafka-tls" -> new SecuredKafkaSystem(kafka);
                     default ->
                         throw new IllegalArgumentException("unknown system " + name
-                                + "; the systems are thalweg, kafka, kafka-port, nats and secured");
+                                + "; the systems are thalweg, kafka, kafka-port, nats, secured and kafka-tls");
                 })
                 .toList();
     }

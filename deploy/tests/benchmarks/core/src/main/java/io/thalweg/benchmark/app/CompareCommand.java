@@ -57,6 +57,6 @@ final class CompareCommand implements Callable<Integer> {
 
     private SystemUnderTest system(String title, String variant, RunOptions options) {
         ThalwegSystem thalweg = new ThalwegSystem(title, Variant.parse(variant, options.home()));
-        return kafkaClient ? new KafkaPortSystem(thalweg, options.kafka(), false) : thalweg;
+        return kafkaClient ? new KafkaPortSystem(thalweg, options.kafka()) : thalweg;
     }
 }

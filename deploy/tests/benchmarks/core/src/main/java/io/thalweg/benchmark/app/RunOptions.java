@@ -26,7 +26,7 @@ import picocli.CommandLine.ScopeType;
 
 /** The options that all commands share, and the run that they describe. */
 final class RunOptions {
-    private static final Timing FULL = new Timing(20, 3, 6);
+    private static final Timing FULL = new Timing(60, 2, 5);
     private static final Timing QUICK = new Timing(3, 1, 3);
     private static final int DEFAULT_TRIES = 3;
 
@@ -49,14 +49,14 @@ final class RunOptions {
             names = "--seconds",
             paramLabel = "N",
             scope = ScopeType.INHERIT,
-            description = "duration of each measurement (default: 6, quick: 3)")
+            description = "duration of each measurement (default: 5, quick: 3)")
     private @Nullable Integer seconds;
 
     @Option(
             names = "--lead-in",
             paramLabel = "N",
             scope = ScopeType.INHERIT,
-            description = "seconds of load before each measurement (default: 3, quick: 1)")
+            description = "seconds of load before each measurement (default: 2, quick: 1)")
     private @Nullable Integer leadIn;
 
     @Option(
@@ -64,7 +64,7 @@ final class RunOptions {
             paramLabel = "N",
             scope = ScopeType.INHERIT,
             description =
-                    "seconds of each warm-up workload; a cluster runs three or more, once (default: 20, quick: 3)")
+                    "limit in seconds of each warm-up, which ends when the rate is steady (default: 60, quick: 3)")
     private @Nullable Integer warmUp;
 
     @Option(
@@ -222,9 +222,10 @@ final class RunOptions {
             String text = String.format(
                     Locale.ROOT,
                     "The disk sustained %,.0f MB/s of sequential, synced writes. All three replicas share it, so it limits"
-                            + " uncompressed writes to about %,.0f records/s.",
+                            + " uncompressed writes to about %,.0f records/s. One sync of 4 KiB took %.2f ms (median).",
                     rate,
-                    Math.floor(rate / Site.BROKERS) * 1_000);
+                    Math.floor(rate / Site.BROKERS) * 1_000,
+                    DiskRate.syncMillis(directory()));
             Runner.log(text);
             results.note(Note.DISK, text);
         }

@@ -1,13 +1,16 @@
 package io.thalweg.benchmark.app;
 
+import io.thalweg.benchmark.cluster.BrokerSetup;
 import io.thalweg.benchmark.cluster.Fleet;
 import io.thalweg.benchmark.cluster.SystemUnderTest;
+import io.thalweg.benchmark.load.CpuTime;
 import io.thalweg.benchmark.load.Metric;
 import io.thalweg.benchmark.load.Workload;
 import io.thalweg.benchmark.load.Workload.Span;
 import io.thalweg.benchmark.plan.Catalogue;
 import io.thalweg.benchmark.plan.Scenario;
 import io.thalweg.benchmark.plan.Section;
+import io.thalweg.benchmark.plan.SteadyState;
 import io.thalweg.benchmark.plan.Step;
 import io.thalweg.benchmark.plan.Timing;
 import io.thalweg.benchmark.report.Results;
@@ -17,10 +20,14 @@ import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -28,7 +35,10 @@ import java.util.stream.Stream;
 
 /** Runs the steps of a plan on warm clusters. A failed step is recorded, and the run continues. Used by one thread. */
 final class Runner {
-    private static final int MAX_WAIT_SECONDS = 10;
+    private static final int MAX_WAIT_SECONDS = 5;
+
+    /** Without a higher priority, hundreds of busy threads would starve the JIT compilers during a warm-up. */
+    private static final int COMPILER_NICE = -7;
 
     private final Fleet fleet;
     private final Catalogue catalogue;
@@ -36,7 +46,8 @@ final class Runner {
     private final Results results;
     private final String suffix;
     private final Set<WarmUp> warm = new HashSet<>();
-    private final Set<String> failedWarmUps = new HashSet<>();
+    private final Map<String, Integer> failedWarmUps = new HashMap<>();
+    private final Set<Step> abandoned = new HashSet<>();
     private int topics;
 
     /** A warm-up lasts as long as the processes that ran it. */
@@ -70,18 +81,54 @@ final class Runner {
                 log(label + ": skipped, because the time is up");
                 continue;
             }
-            try {
-                warmUp(step, steps.subList(index, steps.size()));
-                log(label + ": " + summary(step, measure(step)));
-            } catch (IOException e) {
-                succeeded = false;
-                log(label + ": FAILED: " + e.getMessage());
-                results.note(
-                        Note.PROBLEM,
-                        "A measurement of `" + step.scenario().name() + "` on " + title(step) + " failed.");
-            }
+            succeeded &= attempt(label, steps.subList(index, steps.size()));
         }
         return succeeded;
+    }
+
+    /**
+     * Runs the first of the remaining steps, and returns false if it failed. A short step is repeated once, because a
+     * missing try costs its row the ratio. After the failure of a long step, its other tries are skipped.
+     */
+    private boolean attempt(String label, List<Step> remaining) throws IOException, InterruptedException {
+        Step step = remaining.get(0);
+        Scenario scenario = step.scenario();
+        Optional<String> obstacle = step.system().obstacle(workload(step.system(), scenario, timing.span(scenario)));
+        if (obstacle.isPresent()) {
+            log(label + ": not run: " + obstacle.get());
+            results.missing(title(step), scenario.name(), Results.Gap.NOT_RUN, obstacle.get());
+            return true;
+        }
+        Step anyTry = new Step(scenario, step.system(), 0);
+        boolean isLong = scenario.section().needsNewBrokers() || scenario.section() == Section.DAY;
+        for (int left = isLong ? 1 : 2; left > 0 && !abandoned.contains(anyTry); left--) {
+            try {
+                fleet.retain(reused(remaining));
+                warmUp(step, remaining);
+                log(label + ": " + summary(scenario, measure(step)));
+                return true;
+            } catch (IOException e) {
+                log(label + ": FAILED: " + e.getMessage());
+                String cause = String.valueOf(e.getMessage()).split("[:;\n]", 2)[0];
+                results.missing(title(step), scenario.name(), Results.Gap.FAILED, cause);
+            }
+        }
+        abandoned.add(anyTry);
+        return false;
+    }
+
+    /** Returns the systems that will use their current brokers again. */
+    private static List<SystemUnderTest> reused(List<Step> remaining) {
+        Set<BrokerSetup> replaced = new HashSet<>();
+        List<SystemUnderTest> systems = new ArrayList<>();
+        for (Step step : remaining) {
+            if (step.scenario().section().needsNewBrokers()) {
+                replaced.add(step.system().brokers());
+            } else if (!replaced.contains(step.system().brokers())) {
+                systems.add(step.system());
+            }
+        }
+        return systems;
     }
 
     private String title(Step step) {
@@ -89,7 +136,7 @@ final class Runner {
     }
 
     /**
-     * Runs the missing warm-ups of a step, also for the other systems that will need them. Otherwise, a later warm-up
+     * Runs the missing warm-ups of a step, also for the other systems of the same scenario. Otherwise, a later warm-up
      * could make a shared JVM recompile code between two tries.
      */
     private void warmUp(Step step, List<Step> remaining) throws IOException, InterruptedException {
@@ -98,14 +145,14 @@ final class Runner {
         }
         for (Scenario scenario : catalogue.warmUps(step)) {
             List<SystemUnderTest> systems = remaining.stream()
-                    .filter(later -> catalogue.warmUps(later).contains(scenario))
+                    .takeWhile(later -> later.scenario().equals(step.scenario()))
                     .map(Step::system)
                     .distinct()
                     .toList();
             for (SystemUnderTest system : systems) {
                 warmUp(system, scenario);
             }
-            if (failedWarmUps.contains(label(step.system(), scenario))) {
+            if (failedWarmUps.getOrDefault(label(step.system(), scenario), 0) > 0) {
                 throw new IOException(label(step.system(), scenario) + " has failed");
             }
         }
@@ -114,13 +161,47 @@ final class Runner {
     private void warmUp(SystemUnderTest system, Scenario scenario) throws InterruptedException {
         String label = label(system, scenario);
         try {
-            if (!failedWarmUps.contains(label) && warm.add(new WarmUp(fleet.start(system), scenario.name()))) {
-                log(label);
-                fleet.run(system, workload(system, scenario, new Span(0, timing.warmUpSeconds(system))));
+            if (failedWarmUps.getOrDefault(label, 0) > 1) {
+                return;
             }
+            WarmUp warmUp = new WarmUp(fleet.start(system), scenario.name());
+            if (!warm.contains(warmUp) && !runUntilSteady(system, scenario, warmUp.pids())) {
+                results.note(
+                        Note.PROBLEM,
+                        system.title() + suffix + " was not yet steady when its warm-up with `" + scenario.name()
+                                + "` reached the time limit.");
+            }
+            warm.add(warmUp);
+            failedWarmUps.remove(label);
         } catch (IOException e) {
-            failedWarmUps.add(label);
+            failedWarmUps.merge(label, 1, Integer::sum);
             log(label + ": FAILED: " + e.getMessage());
+        }
+    }
+
+    private boolean runUntilSteady(SystemUnderTest system, Scenario scenario, List<Long> pids)
+            throws IOException, InterruptedException {
+        SteadyState state = new SteadyState();
+        // Connecting hundreds of producers takes seconds, so they get fewer and longer rounds.
+        Span round = timing.round(scenario.section() == Section.SINGLE ? 2 : 1);
+        try {
+            for (int seconds = 0; seconds < timing.warmUp(); seconds += round.seconds()) {
+                CpuTime.reniceCompilers(pids, COMPILER_NICE);
+                Workload workload = workload(system, scenario, round);
+                if (workload.kind() == Workload.Kind.CONSUME_HOT) {
+                    // Each round has to write its topic first.
+                    workload = workload.withTotalBytes(workload.records().totalBytes() / 4);
+                }
+                Map<Metric, Double> figures = new EnumMap<>(Metric.class);
+                fleet.run(system, workload, figures);
+                log(label(system, scenario) + ": " + summary(scenario, figures));
+                if (state.add(figures)) {
+                    return true;
+                }
+            }
+            return false;
+        } finally {
+            CpuTime.reniceCompilers(pids, 0);
         }
     }
 
@@ -130,12 +211,17 @@ final class Runner {
 
     private Map<Metric, Double> measure(Step step) throws IOException, InterruptedException {
         Scenario scenario = step.scenario();
-        if (scenario.section().needsNewBrokers()) {
-            fleet.stop(step.system().brokers());
-        }
         fleet.awaitIdle(Duration.ofSeconds(Math.min(MAX_WAIT_SECONDS, timing.warmUp())));
-        Map<Metric, Double> figures =
-                fleet.run(step.system(), workload(step.system(), scenario, timing.span(scenario)));
+        Map<Metric, Double> figures = new EnumMap<>(Metric.class);
+        try {
+            fleet.run(step.system(), workload(step.system(), scenario, timing.span(scenario)), figures);
+        } catch (IOException e) {
+            if (scenario.section() == Section.SCALE) {
+                // The phases before the failure are valid.
+                results.add(title(step), step.attempt(), scenario.name(), figures);
+            }
+            throw e;
+        }
         results.add(title(step), step.attempt(), scenario.name(), figures);
         if (figures.getOrDefault(Metric.FAILED_RECORDS, 0.0) > 0) {
             results.note(Note.PROBLEM, "Some records failed in `" + scenario.name() + "` on " + title(step) + ".");
@@ -149,8 +235,8 @@ final class Runner {
         return scenario.workload(system, scenario.name() + "-" + topics, span);
     }
 
-    private static String summary(Step step, Map<Metric, Double> figures) {
-        return Stream.concat(step.scenario().section().metrics().stream(), Metric.conditions().stream())
+    private static String summary(Scenario scenario, Map<Metric, Double> figures) {
+        return Stream.concat(scenario.section().metrics().stream(), Metric.conditions().stream())
                 .filter(figures::containsKey)
                 .map(metric -> String.format(Locale.ROOT, "%s %.2f", metric.title(), figures.get(metric)))
                 .collect(Collectors.joining("; "));

@@ -7,6 +7,7 @@ import io.thalweg.benchmark.load.Metric;
 import io.thalweg.benchmark.load.Workload;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +32,8 @@ public final class Fleet implements AutoCloseable {
     private static final Duration MAX_OVERHEAD = Duration.ofMinutes(3);
 
     private static final long MIN_BYTES_PER_SECOND = 10_000_000;
+    private static final int SLOW_JOB_SECONDS = 100;
+    private static final int MAX_DELETION_SECONDS = 30;
     private static final long SIGNAL_MILLIS = 500;
 
     private final Site site;
@@ -39,6 +43,7 @@ public final class Fleet implements AutoCloseable {
     private final Map<List<String>, LoadGenerator> generators = new HashMap<>();
     private final Set<BrokerSetup> failed = new HashSet<>();
     private final Thread hook = new Thread(this::stopOnExit, "fleet-shutdown");
+    private long freeBytes;
     private boolean closed;
 
     /** @param keep whether the directories of the brokers stay after a cluster has stopped */
@@ -105,7 +110,9 @@ public final class Fleet implements AutoCloseable {
     }
 
     /** Runs a workload. Afterwards, the cluster is stopped if it has lost a broker or its load generator. */
-    public Map<Metric, Double> run(SystemUnderTest system, Workload workload) throws IOException, InterruptedException {
+    public void run(SystemUnderTest system, Workload workload, Map<Metric, Double> results)
+            throws IOException, InterruptedException {
+        awaitDiskSpace();
         List<Long> active = start(system);
         List<Long> standby =
                 pids().stream().filter(pid -> !active.contains(pid)).toList();
@@ -114,19 +121,56 @@ public final class Fleet implements AutoCloseable {
         Job job = new Job(
                 workload, cluster.bootstrap(system.clientPort()), cluster.site().folder(), cluster.pids(), standby);
         try {
-            Map<Metric, Double> results = generator.run(job, cluster, limit(workload));
+            generator.run(job, cluster, limit(workload), results);
             if (cluster.hasCrashed()) {
                 throw new IOException("a broker has crashed");
             }
-            return results;
         } catch (IOException e) {
             markFailed(system.brokers());
-            throw new IOException(e.getMessage() + "\nthe logs of the brokers stay in " + site.folder(), e);
+            // The failed job may have left threads behind, which would disturb the next one.
+            if (workload.kind() == Workload.Kind.SINGLE) {
+                generator.close();
+            }
+            throw new IOException(
+                    (cluster.hasCrashed() ? "a broker crashed\n" : "") + e.getMessage()
+                            + "\nthe logs of the brokers stay in " + site.folder(),
+                    e);
         } finally {
             if (workload.kind().killsBroker() || cluster.hasCrashed() || !generator.isAlive()) {
                 stop(system.brokers());
             }
         }
+    }
+
+    /** Brokers delete the topics of earlier jobs in the background, and a fast writer could fill the disk first. */
+    private void awaitDiskSpace() throws IOException, InterruptedException {
+        FileStore disk = Files.getFileStore(site.folder());
+        for (int second = 0; second < MAX_DELETION_SECONDS; second++) {
+            if (disk.getUsableSpace() >= freeBytes * 0.8) {
+                freeBytes = Math.max(freeBytes, disk.getUsableSpace());
+                return;
+            }
+            TimeUnit.SECONDS.sleep(1);
+        }
+        freeBytes = disk.getUsableSpace();
+    }
+
+    /** Stops all clusters and load generators that these systems do not use. */
+    public synchronized void retain(List<SystemUnderTest> systems) throws IOException {
+        for (BrokerSetup setup : List.copyOf(clusters.keySet())) {
+            if (systems.stream().noneMatch(system -> system.brokers().equals(setup))) {
+                stop(setup);
+            }
+        }
+        Set<List<String>> programs = systems.stream()
+                .map(system -> system.load(sites.getOrDefault(system.brokers(), site)))
+                .collect(Collectors.toSet());
+        generators.forEach((program, generator) -> {
+            if (!programs.contains(program)) {
+                generator.close();
+            }
+        });
+        generators.keySet().retainAll(programs);
     }
 
     private void markFailed(BrokerSetup setup) throws InterruptedException {
@@ -139,14 +183,16 @@ public final class Fleet implements AutoCloseable {
     }
 
     private static Duration limit(Workload workload) {
+        boolean isSlow = workload.kind() == Workload.Kind.SCALE || workload.kind() == Workload.Kind.STORED;
         return MAX_OVERHEAD
+                .plusSeconds(isSlow ? SLOW_JOB_SECONDS : 0)
                 .plusSeconds(workload.span().leadInSeconds())
                 .plusSeconds(workload.span().seconds())
                 .plusSeconds(workload.records().totalBytes() / MIN_BYTES_PER_SECOND);
     }
 
     /** Stops a cluster, if it is running, and deletes its files. The logs of a cluster with a failed job stay. */
-    public synchronized void stop(BrokerSetup setup) throws IOException {
+    private synchronized void stop(BrokerSetup setup) throws IOException {
         Cluster cluster = clusters.remove(setup);
         if (cluster == null) {
             return;

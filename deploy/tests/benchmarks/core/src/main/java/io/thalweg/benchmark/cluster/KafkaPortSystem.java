@@ -8,13 +8,10 @@ import java.util.List;
 public final class KafkaPortSystem implements SystemUnderTest {
     private final ThalwegSystem thalweg;
     private final KafkaSystem client;
-    private final double warmUpFactor;
 
-    /** @param shared whether both other systems take part in the run, and so do most of the warm-up */
-    public KafkaPortSystem(ThalwegSystem thalweg, KafkaSystem client, boolean shared) {
+    public KafkaPortSystem(ThalwegSystem thalweg, KafkaSystem client) {
         this.thalweg = thalweg;
         this.client = client;
-        this.warmUpFactor = shared ? 0.5 : client.warmUpFactor();
     }
 
     @Override
@@ -41,11 +38,6 @@ public final class KafkaPortSystem implements SystemUnderTest {
         return client.can(workload)
                 && workload.topic().durability() == ownDurability()
                 && !workload.kind().killsBroker();
-    }
-
-    @Override
-    public double warmUpFactor() {
-        return warmUpFactor;
     }
 
     @Override

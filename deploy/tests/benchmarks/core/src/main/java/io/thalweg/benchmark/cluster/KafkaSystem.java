@@ -1,15 +1,19 @@
 package io.thalweg.benchmark.cluster;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import io.thalweg.benchmark.driver.Durability;
 import io.thalweg.benchmark.load.Workload;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -17,9 +21,7 @@ import java.util.stream.IntStream;
 
 /**
  * Apache Kafka: three nodes that are brokers and controllers, with the options of the JVM that its start script gives,
- * and its defaults but for {@code log.retention.check.interval.ms}, as long as Thalweg's, and
- * {@code log.segment.delete.delay.ms}, which is a minute and would fill the disk with the topics of earlier runs.
- * {@code group.share.max.size} is raised, because its default does not admit 300 workers.
+ * and its defaults, except for the settings in its {@link #notes}.
  */
 public final class KafkaSystem implements SystemUnderTest, BrokerSetup {
     private static final int CLIENT = 0;
@@ -49,7 +51,13 @@ public final class KafkaSystem implements SystemUnderTest, BrokerSetup {
         return List.of(
                 "Apache Kafka " + version + " acknowledges from the page cache, unless `flush.messages=1` is set."
                         + " It has the JVM options of its start script. To save disk space, it removes the files of a deleted"
-                        + " topic after one second, and checks retention every 30 s, as Thalweg does.");
+                        + " topic after one second, and checks retention every 30 s, as Thalweg does.",
+                "Kafka has Thalweg's limit of 10,000 locked records per partition"
+                        + " (`group.share.partition.max.record.locks`), and admits 1,000 members to a share group."
+                        + " Transactions retry after 2 ms, in the broker (`add.partitions.to.txn.retry.backoff.ms`)"
+                        + " and in Kafka's producer (`retry.backoff.ms`).",
+                "Kafka's size at rest is measured at once and with a tenth of the records, because Kafka does not"
+                        + " rewrite them.");
     }
 
     @Override
@@ -62,10 +70,32 @@ public final class KafkaSystem implements SystemUnderTest, BrokerSetup {
         return !workload.kind().needsListener();
     }
 
-    /** Kafka has more code to compile than Thalweg, and reaches its full speed later. */
     @Override
-    public double warmUpFactor() {
-        return 1.5;
+    public Workload adapt(Workload workload) {
+        if (workload.kind() != Workload.Kind.STORED) {
+            return workload;
+        }
+        return new Workload(
+                        workload.kind(),
+                        workload.topic(),
+                        workload.producer(),
+                        workload.records(),
+                        new Workload.Span(0, 0))
+                .withTotalBytes(workload.records().totalBytes() / 10);
+    }
+
+    @Override
+    public Optional<String> obstacle(Workload workload) {
+        long partitions =
+                (long) workload.topic().partitions() + workload.records().idlePartitions();
+        long limit = ManagementFactory.getPlatformMXBean(UnixOperatingSystemMXBean.class)
+                .getMaxFileDescriptorCount();
+        return partitions * workload.topic().replicas() / Site.BROKERS < limit
+                ? Optional.empty()
+                : Optional.of(String.format(
+                        Locale.ROOT,
+                        "Kafka keeps a file open for each replica, and this machine allows %,d per process",
+                        limit));
     }
 
     @Override
@@ -134,6 +164,9 @@ public final class KafkaSystem implements SystemUnderTest, BrokerSetup {
         settings.put("default.replication.factor", "3");
         settings.put("min.insync.replicas", "2");
         settings.put("group.share.max.size", "1000");
+        settings.put("group.share.partition.max.record.locks", "10000");
+        settings.put("group.share.max.partition.max.record.locks", "10000");
+        settings.put("add.partitions.to.txn.retry.backoff.ms", "2");
         settings.put("log.segment.delete.delay.ms", "1000");
         settings.put("log.retention.check.interval.ms", "30000");
         return settings;
@@ -152,7 +185,7 @@ public final class KafkaSystem implements SystemUnderTest, BrokerSetup {
         return command;
     }
 
-    private static Path config(Site site, int id) {
+    static Path config(Site site, int id) {
         return site.broker(id).resolve("server.properties");
     }
 

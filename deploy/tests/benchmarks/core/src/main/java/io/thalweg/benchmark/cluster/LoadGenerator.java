@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -48,9 +47,10 @@ final class LoadGenerator implements AutoCloseable {
      * Runs one job.
      *
      * @param limit after which the process is killed
+     * @param results receives the figures, even if the job fails afterwards
      * @throws IOException if the job failed; the message contains the last output of the process
      */
-    Map<Metric, Double> run(Job job, Cluster cluster, Duration limit) throws IOException {
+    void run(Job job, Cluster cluster, Duration limit, Map<Metric, Double> results) throws IOException {
         CompletableFuture<Boolean> finished = new CompletableFuture<>();
         finished.completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS)
                 .thenAccept(inTime -> {
@@ -60,14 +60,15 @@ final class LoadGenerator implements AutoCloseable {
                 });
         try {
             send(job.line());
-            return readResults(cluster, limit);
+            readResults(cluster, finished, limit, results);
         } finally {
             finished.complete(true);
         }
     }
 
-    private Map<Metric, Double> readResults(Cluster cluster, Duration limit) throws IOException {
-        Map<Metric, Double> results = new EnumMap<>(Metric.class);
+    private void readResults(
+            Cluster cluster, CompletableFuture<Boolean> finished, Duration limit, Map<Metric, Double> results)
+            throws IOException {
         List<String> log = new ArrayList<>();
         for (String line = output.readLine(); line != null && log.size() < MAX_LINES; line = output.readLine()) {
             String[] words = line.split(" ", -1);
@@ -82,16 +83,19 @@ final class LoadGenerator implements AutoCloseable {
                     send("");
                 }
                 case LoadProcess.DONE -> {
-                    return results;
+                    return;
                 }
-                case LoadProcess.FAILED -> throw failure("the load generator failed", log);
+                case LoadProcess.FAILED -> throw failure("the client reported an error", log);
                 default -> log.add(line);
             }
         }
         process.destroyForcibly().onExit().join();
+        if (!finished.getNow(true)) {
+            throw failure("it exceeded its time limit of " + limit.toSeconds() + " s", log);
+        }
         throw failure(
                 log.size() < MAX_LINES
-                        ? "the load generator crashed, or exceeded its limit of " + limit.toSeconds() + " s"
+                        ? "the load generator crashed"
                         : "the load generator logs too much for a valid measurement",
                 log);
     }

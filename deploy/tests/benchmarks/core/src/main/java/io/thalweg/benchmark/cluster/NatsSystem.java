@@ -65,12 +65,6 @@ public final class NatsSystem implements SystemUnderTest, BrokerSetup {
         return workload.withTotalBytes(workload.records().totalBytes() / VOLUME_DIVISOR);
     }
 
-    /** Only the load generator is a JVM. */
-    @Override
-    public double warmUpFactor() {
-        return 0.5;
-    }
-
     @Override
     public BrokerSetup brokers() {
         return this;

@@ -16,12 +16,13 @@ public final class SecuredSystem implements SystemUnderTest, BrokerSetup {
 
     @Override
     public String title() {
-        return "Secured";
+        return "Thalweg with TLS";
     }
 
     @Override
     public List<String> notes() {
-        return List.of("The secured load generator has a client certificate and ACLs.");
+        return List.of(
+                "With TLS, Thalweg also enforces ACLs. Its brokers use BoringSSL, and its client the JDK's TLS.");
     }
 
     @Override
@@ -47,10 +48,7 @@ public final class SecuredSystem implements SystemUnderTest, BrokerSetup {
 
     @Override
     public void prepare(Site site, Ports ports) throws IOException, InterruptedException {
-        Path keys = Files.createDirectories(keys(site));
-        thalweg(site, "cert create ca --dir .");
-        thalweg(site, "cert create broker broker --host 127.0.0.1 --dir .");
-        thalweg(site, "cert create client load --dir .");
+        Path keys = createCertificates(site);
         thalweg(site, "access create-secret admin.secret");
         plain.configure(
                 site,
@@ -60,6 +58,15 @@ public final class SecuredSystem implements SystemUnderTest, BrokerSetup {
                         "tls.key", keys.resolve("broker.key").toString(),
                         "tls.authorities", keys.resolve("ca.crt").toString(),
                         "admin.secret.file", keys.resolve("admin.secret").toString()));
+    }
+
+    /** Creates a CA, and certificates for the brokers and the load generator. Returns their directory. */
+    static Path createCertificates(Site site) throws IOException, InterruptedException {
+        Path keys = Files.createDirectories(keys(site));
+        thalweg(site, "cert create ca --dir .");
+        thalweg(site, "cert create broker broker --host 127.0.0.1 --dir .");
+        thalweg(site, "cert create client load --dir .");
+        return keys;
     }
 
     /** Runs a command in the folder of the keys. */
@@ -91,7 +98,7 @@ public final class SecuredSystem implements SystemUnderTest, BrokerSetup {
                 keys(site).toString());
     }
 
-    private static Path keys(Site site) {
+    static Path keys(Site site) {
         return site.folder().resolve("keys").toAbsolutePath();
     }
 }

@@ -3,6 +3,7 @@ package io.thalweg.benchmark.cluster;
 import io.thalweg.benchmark.driver.Durability;
 import io.thalweg.benchmark.load.Workload;
 import java.util.List;
+import java.util.Optional;
 
 /** A kind of broker together with a client library. Brokers have the ids 1, 2 and 3. */
 public interface SystemUnderTest {
@@ -24,14 +25,14 @@ public interface SystemUnderTest {
         return true;
     }
 
+    /** Returns the limit of this machine that keeps it from running a workload, if there is one. */
+    default Optional<String> obstacle(Workload workload) {
+        return Optional.empty();
+    }
+
     /** Returns the workload that it really runs. A change must be mentioned in its {@link #notes}. */
     default Workload adapt(Workload workload) {
         return workload;
-    }
-
-    /** Returns the length of its warm-up, relative to that of Thalweg. */
-    default double warmUpFactor() {
-        return 1;
     }
 
     /** Returns its brokers. Systems that return the same object share one cluster. */

@@ -15,6 +15,11 @@ public interface Driver extends AutoCloseable {
     /** Broker ids of the leaders, in the order of the partitions. */
     List<Integer> leaders(String topic);
 
+    /** Whether all replicas of all partitions of the topic are in sync. */
+    default boolean isInSync(String topic) {
+        throw new UnsupportedOperationException("this system has no in-sync replicas");
+    }
+
     /** Broker id of the one that leads the metadata. */
     int controller();
 

@@ -41,7 +41,7 @@ final class ConsumeRun {
     Map<Metric, Double> hot() throws InterruptedException {
         fill(records, record -> LoadProducer.ANY_PARTITION);
         Disk.sync();
-        passes(workload.span().leadInSeconds());
+        passes(Math.min(1, workload.span().leadInSeconds()));
         return passes(workload.span().seconds());
     }
 
@@ -67,6 +67,7 @@ final class ConsumeRun {
             used = used.plus(pass(List.of(sample * partitions.size() / SAMPLED_PARTITIONS), partitionRecords));
         }
         Map<Metric, Double> results = new EnumMap<>(Metric.class);
+        results.put(Metric.BROKER_MEGABYTES, processes.brokerMegabytes());
         results.put(Metric.PARTITION_READ, used.seconds() * 1e3 / SAMPLED_PARTITIONS);
         processes.disk().addReadsPerByte(results, before, SAMPLED_PARTITIONS * partitionRecords * recordBytes);
         return results;

@@ -1,13 +1,17 @@
 package io.thalweg.benchmark.load;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** The CPU time of processes and threads. One that has ended counts as zero. */
 public final class CpuTime {
-    private static final long INTERVAL_MILLIS = 400;
+    private static final long INTERVAL_MILLIS = 250;
     private static final double MAX_IDLE_CPUS = 0.25;
 
     private CpuTime() {}
@@ -31,5 +35,22 @@ public final class CpuTime {
             TimeUnit.MILLISECONDS.sleep(INTERVAL_MILLIS);
             cpus = (ticks(pids) - before) / ProcFormat.TICKS_PER_SECOND / (INTERVAL_MILLIS / 1e3);
         } while (cpus > MAX_IDLE_CPUS && System.nanoTime() - deadline < 0);
+    }
+
+    /** Sets the nice value of the JIT compiler threads of these processes. Only root can lower it. */
+    public static void reniceCompilers(Collection<Long> pids, int nice) throws InterruptedException {
+        List<String> command = new ArrayList<>(List.of("renice", Integer.toString(nice), "-p"));
+        try {
+            ProcessSet.compilerThreads(
+                            pids.stream().filter(pid -> ProcessHandle.of(pid).isPresent()))
+                    .forEach(thread -> command.add(String.valueOf(thread.getFileName())));
+            new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start()
+                    .waitFor();
+        } catch (IOException | UncheckedIOException e) {
+            System.out.println("the JIT compilers keep their priority: " + e.getMessage());
+        }
     }
 }

@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 
 /** Measures the rate of sequential, synced writes, which bounds what all replicas on the disk can store together. */
 public final class DiskRate {
     private static final int BLOCK_BYTES = 8 << 20;
     private static final int ALIGNMENT = 4_096;
+    private static final int SYNCS = 301;
     private static final long MAX_BYTES = 4_000_000_000L;
 
     private DiskRate() {}
@@ -49,6 +51,25 @@ public final class DiskRate {
             return FileChannel.open(file, StandardOpenOption.WRITE, (OpenOption) direct);
         } catch (ReflectiveOperationException | UnsupportedOperationException | IOException unsupported) {
             return FileChannel.open(file, StandardOpenOption.WRITE);
+        }
+    }
+
+    /** Returns the median time to overwrite and sync one 4 KiB block, with a pause of 1 ms between the syncs. */
+    public static double syncMillis(Path directory) throws IOException, InterruptedException {
+        Path file = Files.write(Files.createTempFile(directory, "disk-sync-", ""), new byte[ALIGNMENT]);
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            Meter meter = new Meter();
+            ByteBuffer block = ByteBuffer.allocateDirect(ALIGNMENT);
+            for (int sync = 0; sync < SYNCS; sync++) {
+                TimeUnit.MILLISECONDS.sleep(1);
+                long began = System.nanoTime();
+                channel.write(block.clear().putLong(0, began), 0);
+                channel.force(false);
+                meter.complete(System.nanoTime() - began);
+            }
+            return meter.millis(50);
+        } finally {
+            Files.delete(file);
         }
     }
 }

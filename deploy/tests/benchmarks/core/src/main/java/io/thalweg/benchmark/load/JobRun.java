@@ -16,7 +16,7 @@ record JobRun(Driver driver, Workload workload, ProcessSet processes, Faults fau
         List<String> created = new ArrayList<>();
         try {
             int idle = workload.records().idlePartitions();
-            if (idle > 0) {
+            if (idle > 0 && workload.kind() != Kind.SCALE) {
                 created.add(create(topic.other(topic.name() + "-idle", idle)));
             }
             if (workload.kind() == Kind.MIXED_RETENTION) {
@@ -61,6 +61,8 @@ record JobRun(Driver driver, Workload workload, ProcessSet processes, Faults fau
             case LISTEN_AT_LEAST_ONCE -> new LoopRun(driver, workload, processes, Mode.AT_LEAST_ONCE).run();
             case QUEUE -> new QueueRun(driver, workload, processes, 0).run();
             case QUEUE_WITH_WORK -> new QueueRun(driver, workload, processes, 5).run();
+            case STORED -> new StoredRun(driver, workload, processes).run();
+            case SCALE -> new ScaleRun(driver, workload, processes, faults).run();
             case IDLE -> new IdleRun(workload, processes).run();
         };
     }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.function.Function;
 
 /**
@@ -37,9 +38,7 @@ public final class LoadProcess {
             Job job = Job.of(line);
             String outcome = DONE;
             try (Driver driver = connect.apply(job.bootstrap())) {
-                new JobRun(driver, job.workload(), new ProcessSet(job), faults)
-                        .run()
-                        .forEach((metric, value) -> System.out.println(RESULT + " " + metric + " " + value));
+                report(new JobRun(driver, job.workload(), new ProcessSet(job), faults).run());
             } catch (RuntimeException e) {
                 e.printStackTrace(System.out);
                 outcome = FAILED;
@@ -58,5 +57,10 @@ public final class LoadProcess {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Prints figures. A long job reports each one early, so that a later timeout does not lose it. */
+    static void report(Map<Metric, Double> figures) {
+        figures.forEach((metric, value) -> System.out.println(RESULT + " " + metric + " " + value));
     }
 }

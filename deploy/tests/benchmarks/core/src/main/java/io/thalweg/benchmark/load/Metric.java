@@ -43,6 +43,12 @@ public enum Metric {
     DELETION_ACK_MAX("ack max ms in another topic during the deletion", false),
     /** From the kill to the first record that the broker acknowledges again. */
     RESTART("first record after s", false),
+    /** From the kill until every partition has acknowledged a new record. */
+    FAILOVER("failover s", false),
+    /** From the start of a killed broker until all its replicas are in sync. */
+    REJOIN("restart s", false),
+    HEAP_MEGABYTES("live heap MB", false),
+    STORED_BYTES("stored bytes per record and replica", false),
     CREATE_TOPIC("create the topic ms", false),
     /** Resident, of the broker that has most. */
     BROKER_MEGABYTES("MB per broker", false),

@@ -2,10 +2,14 @@ package io.thalweg.benchmark.load;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What Linux reports about the brokers and this process. */
@@ -20,8 +24,11 @@ final class ProcessSet {
     ProcessSet(Job job) {
         this.job = job;
         this.disk = Disk.under(job.directory());
-        this.compilerThreads = Stream.concat(job.brokers().values().stream(), Stream.of(ownPid))
-                .flatMap(pid -> threads(pid).stream())
+        this.compilerThreads = compilerThreads(Stream.concat(job.brokers().values().stream(), Stream.of(ownPid)));
+    }
+
+    static List<Path> compilerThreads(Stream<Long> pids) {
+        return pids.flatMap(pid -> threads(pid).stream())
                 .filter(thread -> ProcFormat.isCompilerThread(read(thread.resolve("comm"))))
                 .toList();
     }
@@ -73,5 +80,39 @@ final class ProcessSet {
         } catch (IOException ended) {
             return "";
         }
+    }
+
+    Path dataDirectory(int broker) {
+        return job.directory().resolve("broker-" + broker).resolve("data");
+    }
+
+    void awaitIdle(Duration limit) throws InterruptedException {
+        CpuTime.awaitIdle(job.brokers().values(), limit);
+    }
+
+    /** Returns the size of a broker's reachable objects in MB. This pauses the broker for a full garbage collection. */
+    double liveHeapMegabytes(int broker) {
+        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+        try {
+            Process process = new ProcessBuilder(
+                            jcmd, String.valueOf(job.brokers().get(broker)), "GC.class_histogram")
+                    .redirectErrorStream(true)
+                    .start();
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            Matcher total = Pattern.compile("(?m)^Total +[0-9]+ +([0-9]+)").matcher(output);
+            if (!total.find()) {
+                throw new IllegalStateException("jcmd printed no class histogram: " + output);
+            }
+            return Long.parseLong(total.group(1)) / 1e6;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    long brokerCompilerTicks() {
+        return compilerThreads.stream()
+                .filter(thread -> !thread.startsWith(PROC.resolve(Long.toString(ownPid))))
+                .mapToLong(CpuTime::ticks)
+                .sum();
     }
 }

@@ -5,18 +5,20 @@ import io.thalweg.benchmark.driver.LoadProducer;
 import io.thalweg.benchmark.load.Workload.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Producers that send as fast as their buffers allow, or one record at a time, each on its own thread. The latency of a record counts from the
- * call of send, which waits for space in the buffer.
+ * Producers that send as fast as their buffers allow, or one record at a time, each on its own thread. The latency of a
+ * record counts from the call of send, which waits for space in the buffer.
  */
 final class Senders {
     /** With mixed retention, the topics take turns in runs of this many records, so that both get large batches. */
     private static final int RUN_RECORDS = 250;
 
+    private static final int MAX_CONNECTING = 10;
     private static final int RUNS_PER_KEPT_RUN = 10;
 
     private final Workload workload;
@@ -24,6 +26,8 @@ final class Senders {
     private final List<Sender> senders = new ArrayList<>();
     private final AtomicLong failures = new AtomicLong();
     private final Failure crash = new Failure();
+    private final Semaphore connecting = new Semaphore(MAX_CONNECTING);
+    private final Phaser connected = new Phaser(1);
     private volatile boolean over;
 
     /** Starts to send. */
@@ -38,7 +42,9 @@ final class Senders {
                             ? driver.separateProducer(workload.producer())
                             : driver.producer(workload.producer())));
         }
+        connected.bulkRegister(senders.size());
         senders.forEach(Thread::start);
+        connected.arriveAndAwaitAdvance();
     }
 
     /** Forgets the records that were acknowledged so far. */
@@ -97,6 +103,7 @@ final class Senders {
                     ? workload.topic().keptForever().name()
                     : topic;
             try (producer) {
+                connect(topic);
                 for (; !over; records++) {
                     if (workload.kind() == Kind.SINGLE) {
                         sendAndWait(topic, records + number);
@@ -107,6 +114,22 @@ final class Senders {
                 producer.flush();
             } catch (RuntimeException e) {
                 crash.done(e);
+            }
+        }
+
+        /** Opens the connections of a separate producer and waits for the others, so that this is not measured. */
+        private void connect(String topic) {
+            connecting.acquireUninterruptibly();
+            try {
+                if (workload.kind() == Kind.SINGLE) {
+                    for (int partition : workload.topic().allPartitions()) {
+                        producer.send(topic, partition, null, payloads.value(records++), crash);
+                    }
+                    producer.flush();
+                }
+            } finally {
+                connecting.release();
+                connected.arriveAndAwaitAdvance();
             }
         }
 

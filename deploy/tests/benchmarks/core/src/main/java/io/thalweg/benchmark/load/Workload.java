@@ -59,6 +59,10 @@ public record Workload(Kind kind, TopicSpec topic, ProducerSpec producer, Record
         QUEUE,
         /** The same, with a wait of 5 ms for each record. */
         QUEUE_WITH_WORK,
+        /** Write a fixed volume, and measure the files of the brokers. */
+        STORED,
+        /** Create many partitions, leave them idle, kill a broker, and start it again. */
+        SCALE,
         /** Do nothing. */
         IDLE;
 
@@ -69,7 +73,7 @@ public record Workload(Kind kind, TopicSpec topic, ProducerSpec producer, Record
 
         /** Whether it leaves the cluster without a broker, or with a restarted one. */
         public boolean killsBroker() {
-            return this == KILL_LEADER || this == KILL_CONTROLLER || this == RESTART;
+            return this == KILL_LEADER || this == KILL_CONTROLLER || this == RESTART || this == SCALE;
         }
 
         /** Whether it runs consume-transform-produce loops or the workers of a queue. */

@@ -12,12 +12,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** All scenarios. One thing differs from the base at a time: 1 KB, twelve partitions, one producer, no compression. */
 public final class Catalogue {
-    /** The fixed rate comes first, because it makes many calls and leaves CPU time to the JIT compilers. */
-    private static final List<String> WARM_UPS = List.of("latency-10000", "produce-1kb-12p", "large-1kb-12p");
+    /** A warm-up that makes many calls, and leaves CPU time to the JIT compilers. */
+    private static final String PACED = "latency-10000";
 
     private static final int KB = 1_000;
     private static final int SMALL = 100;
@@ -32,6 +31,7 @@ public final class Catalogue {
     private static final long KEPT_BYTES = 200_000_000;
     private static final ProducerSpec DEFAULT = new ProducerSpec(16 << 10, 5, Codec.NONE);
     private static final ProducerSpec BIG = new ProducerSpec(256 << 10, 10, Codec.NONE);
+    private static final ProducerSpec UNBATCHED = new ProducerSpec(1, 0, Codec.NONE);
     private static final ProducerSpec AT_ONCE = new ProducerSpec(16 << 10, 0, Codec.NONE);
 
     private final List<Scenario> scenarios = new ArrayList<>();
@@ -49,6 +49,13 @@ public final class Catalogue {
                 Kind.SINGLE,
                 new Records(SMALL, 0, 200, 0, 0, 0),
                 3);
+        other(
+                "single-100b-20x",
+                "100 B, 20 producers",
+                Section.SINGLE,
+                Kind.SINGLE,
+                new Records(SMALL, 0, 20, 0, 0, 0),
+                3);
         produce(Section.PRODUCE, "produce", DEFAULT);
         produce(Section.PRODUCE_LARGE, "large", BIG);
         partitions();
@@ -59,6 +66,7 @@ public final class Catalogue {
         mixedRetention();
         day();
         others();
+        newBrokers(quick);
         if (!quick) {
             sustained();
         }
@@ -230,6 +238,39 @@ public final class Catalogue {
         }
     }
 
+    private void newBrokers(boolean quick) {
+        scenarios.add(new Scenario(
+                "first-minute",
+                "1 KB, 12 partitions that keep 200 MB each",
+                Section.START,
+                Kind.PRODUCE,
+                new TopicSpec("", PARTITIONS, 3, Durability.FSYNC, KEPT_BYTES),
+                DEFAULT,
+                new Records(KB, 0, 1, 0, 0, 0),
+                null));
+        scenarios.add(new Scenario(
+                "stored-100b",
+                "100 B, one record per batch, 24 partitions",
+                Section.STORED,
+                Kind.STORED,
+                topic(2 * PARTITIONS, 3),
+                UNBATCHED,
+                new Records(SMALL, 0, 1, 0, quick ? GB / 500 : GB / 10, 0),
+                null));
+        int perTopic = quick ? MANY / 10 : MANY;
+        for (int partitions : quick ? List.of(2 * perTopic) : List.of(VERY_MANY, 5 * VERY_MANY)) {
+            scenarios.add(new Scenario(
+                    "scale-" + partitions + "p",
+                    String.format(Locale.ROOT, "%,d partitions", partitions),
+                    Section.SCALE,
+                    Kind.SCALE,
+                    topic(perTopic, 3),
+                    UNBATCHED,
+                    new Records(SMALL, 0, 1, 0, 0, partitions - perTopic),
+                    null));
+        }
+    }
+
     private void day() {
         scenarios.add(new Scenario(
                 dayBytes < GB ? "day-short" : "day-20gb",
@@ -267,22 +308,22 @@ public final class Catalogue {
     public List<Scenario> warmUps(Step step) {
         Scenario measured = step.scenario();
         List<String> names = switch (measured.section()) {
-            case SUSTAINED, IDLE, RESTART -> List.of();
-            case FAILOVER, IDLE_CONSUMER -> WARM_UPS.subList(0, 1);
-            case CONSUME -> afterWrites("consume-hot-1kb");
-            case TRANSACTIONS ->
-                afterWrites(measured.kind().needsListener() ? "listener-exactly-once" : "transactions-32");
-            case SINGLE, QUEUES -> List.of(measured.name());
-            default -> WARM_UPS;
+            case SUSTAINED, IDLE, RESTART, START, STORED, SCALE -> List.of();
+            case FAILOVER, IDLE_CONSUMER, LATENCY -> List.of(PACED);
+            case SINGLE -> List.of(PACED, measured.name());
+            case DAY, RETENTION -> List.of("large-1kb-12p");
+            case PARTITIONS -> List.of("keys-1kb-12p");
+            case CONSUME ->
+                measured.kind() == Kind.CONSUME_BEHIND
+                        ? List.of(measured.name())
+                        : List.of(measured.records().bytes() == SMALL ? "consume-hot-100b" : "consume-hot-1kb");
+            case TRANSACTIONS -> List.of(measured.kind().needsListener() ? "listener-exactly-once" : "transactions-32");
+            case PRODUCE, PRODUCE_LARGE, QUEUES -> List.of(measured.name());
         };
         return names.stream()
                 .flatMap(name ->
                         scenarios.stream().filter(scenario -> scenario.name().equals(name)))
                 .toList();
-    }
-
-    private static List<String> afterWrites(String name) {
-        return Stream.concat(WARM_UPS.stream(), Stream.of(name)).toList();
     }
 
     public List<Scenario> all() {

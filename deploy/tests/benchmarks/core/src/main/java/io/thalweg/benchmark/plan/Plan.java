@@ -1,6 +1,11 @@
 package io.thalweg.benchmark.plan;
 
+import io.thalweg.benchmark.cluster.KafkaPortSystem;
+import io.thalweg.benchmark.cluster.KafkaSystem;
+import io.thalweg.benchmark.cluster.SecuredKafkaSystem;
+import io.thalweg.benchmark.cluster.SecuredSystem;
 import io.thalweg.benchmark.cluster.SystemUnderTest;
+import io.thalweg.benchmark.cluster.ThalwegSystem;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -29,43 +34,42 @@ public final class Plan {
     }
 
     /**
-     * Returns the steps for the performance page, the most important first. There are two exceptions: the long write
-     * comes first because it also extends the warm-up, and the kill comes last because it ends the cluster.
-     *
-     * @param tries of the headline rows; the others have one
+     * Returns the steps for the performance page, in an order that leaves the most useful page if the time runs out.
+     * The expensive scenarios get one try each before any of them gets a second one.
      */
-    public static List<Step> published(
-            Catalogue catalogue,
-            SystemUnderTest thalweg,
-            SystemUnderTest kafka,
-            SystemUnderTest port,
-            SystemUnderTest nats,
-            int tries) {
+    public static List<Step> published(Catalogue catalogue, KafkaSystem kafka, int tries) {
         Plan plan = new Plan(catalogue);
+        ThalwegSystem thalweg = new ThalwegSystem();
+        SystemUnderTest port = new KafkaPortSystem(thalweg, kafka);
         List<SystemUnderTest> pair = List.of(thalweg, kafka);
         List<SystemUnderTest> withPort = List.of(thalweg, kafka, port);
-        plan.add("day", pair, 1);
-        for (int attempt = 1; attempt <= tries; attempt++) {
-            plan.add("large-1kb-12p", withPort, attempt);
-            plan.add("produce-1kb-12p", List.of(thalweg, kafka, nats), attempt);
-            plan.add("consume-hot-1kb", List.of(thalweg, kafka, port, nats), attempt);
-            plan.add("latency-1000", List.of(thalweg, kafka, nats), attempt);
-        }
-        for (String name : List.of("large-1kb-1p", "large-1kb-12p-zstd", "large-1kb-12p-os")) {
-            plan.add(name, pair, 1);
-        }
-        plan.add("produce-1kb-12p", List.of(port), 1);
-        plan.add("transactions", withPort, 1);
-        for (String name : List.of("consume-behind", "mixed-retention", "consume-cold-1kb", "consume-cold-1000p")) {
-            plan.add(name, pair, 1);
-        }
-        plan.add("idle-consumer", List.of(port, kafka), 1);
-        plan.add("kill-leader", pair, 1);
+        // The first minute also begins the warm-up of the clusters that the next steps use.
+        plan.add(pair, 1, 1, "first-minute");
+        plan.add(pair, 1, tries, "single-100b", "latency-1000", "produce-1kb-12p");
+        plan.add(withPort, 1, tries, "large-1kb-12p", "consume-hot-1kb");
+        plan.add(pair, 1, tries, "large-1kb-12p-zstd", "large-1kb-12p-os", "consume-cold-1000p", "day");
+        plan.add(
+                List.of(new SecuredSystem(), new SecuredKafkaSystem(kafka)),
+                1,
+                tries,
+                "large-1kb-12p",
+                "consume-hot-1kb");
+        plan.add(pair, 1, 1, "stored", "scale");
+        plan.add(pair, 2, tries, "first-minute");
+        plan.add(List.of(port, kafka), 1, tries, "transactions-32", "transactions-1");
+        plan.add(pair, 1, tries, "queue-8");
+        plan.add(pair, 2, tries, "scale", "stored");
         return plan.steps;
     }
 
-    private void add(String name, List<SystemUnderTest> systems, int attempt) {
-        catalogue.named(List.of(name)).forEach(scenario -> add(scenario, systems, attempt));
+    private void add(List<SystemUnderTest> systems, int firstTry, int lastTry, String... names) {
+        for (String name : names) {
+            for (Scenario scenario : catalogue.named(List.of(name))) {
+                for (int attempt = firstTry; attempt <= lastTry; attempt++) {
+                    add(scenario, systems, attempt);
+                }
+            }
+        }
     }
 
     private void add(Scenario scenario, List<SystemUnderTest> systems, int attempt) {

@@ -18,6 +18,9 @@ public enum Section {
     IDLE_CONSUMER("A consumer of partitions without writes"),
     FAILOVER("Write pause after kill -9 of a broker, at 1,000 records/s"),
     SUSTAINED("The first ten minutes of new brokers, with 256 KB batches and 12 partitions that keep 200 MB each"),
+    START("The first minute of new brokers and a new client (16 KB, linger 5 ms)"),
+    STORED("Disk space at rest"),
+    SCALE("Many partitions with three replicas"),
     IDLE("Brokers without clients"),
     RESTART("Restart after kill -9 of a broker whose partitions have no other replica");
 
@@ -43,7 +46,7 @@ public enum Section {
     /** What its table shows. */
     public List<Metric> metrics() {
         return switch (this) {
-            case PRODUCE, PRODUCE_LARGE, RETENTION -> PRODUCE_METRICS;
+            case PRODUCE, PRODUCE_LARGE, RETENTION, START -> PRODUCE_METRICS;
             case SINGLE ->
                 List.of(
                         Metric.RECORDS_PER_SECOND,
@@ -103,6 +106,14 @@ public enum Section {
                         Metric.LAST_MINUTE,
                         Metric.FIRST_MINUTE_CPU,
                         Metric.LAST_MINUTE_CPU);
+            case STORED -> List.of(Metric.STORED_BYTES);
+            case SCALE ->
+                List.of(
+                        Metric.BROKER_CPU_MILLIS,
+                        Metric.HEAP_MEGABYTES,
+                        Metric.BROKER_MEGABYTES,
+                        Metric.FAILOVER,
+                        Metric.REJOIN);
             case IDLE -> List.of(Metric.BROKER_MEGABYTES, Metric.IDLE_CORES, Metric.CREATE_TOPIC);
             case FAILOVER -> List.of(Metric.WORST_GAP, Metric.MEDIAN_GAP);
             case RESTART -> List.of(Metric.RESTART);
@@ -111,6 +122,6 @@ public enum Section {
 
     /** Whether its scenarios measure brokers that have just started. */
     public boolean needsNewBrokers() {
-        return this == SUSTAINED || this == IDLE || this == RESTART;
+        return this == SUSTAINED || this == IDLE || this == RESTART || this == START || this == STORED || this == SCALE;
     }
 }

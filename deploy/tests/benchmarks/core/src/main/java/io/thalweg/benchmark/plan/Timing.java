@@ -1,29 +1,32 @@
 package io.thalweg.benchmark.plan;
 
-import io.thalweg.benchmark.cluster.SystemUnderTest;
 import io.thalweg.benchmark.load.Workload.Span;
 
 /**
  * The durations of a run, in seconds.
  *
- * @param warmUp of each warm-up workload, before the factor of the system is applied
+ * @param warmUp the limit of each warm-up workload
  * @param leadIn of the load before each measurement
  * @param seconds of each measurement
  */
 public record Timing(int warmUp, int leadIn, int seconds) {
-    /** With the default of 6 s, this covers one of the retention checks, which are 30 s apart. */
-    private static final int RETENTION_FACTOR = 5;
+    /** With the default of 5 s, this covers one of the retention checks, which are 30 s apart. */
+    private static final int RETENTION_FACTOR = 6;
 
+    private static final int START_SECONDS = 60;
     private static final int SUSTAINED_SECONDS = 600;
 
     /** Returns the span of a measurement. */
     public Span span(Scenario scenario) {
         return switch (scenario.section()) {
             case SUSTAINED -> new Span(0, SUSTAINED_SECONDS);
+            case START -> new Span(0, START_SECONDS);
+            case STORED -> new Span(0, retentionSeconds() + seconds);
+            case SCALE -> new Span(3 * seconds, seconds);
             case RETENTION -> new Span(leadIn, retentionSeconds());
             // These have no warm-up of their own, and follow the creation of thousands of partitions.
-            case IDLE -> new Span(warmUp, seconds);
-            case IDLE_CONSUMER -> new Span(warmUp / 2, seconds);
+            case IDLE -> new Span(warmUp / 3, seconds);
+            case IDLE_CONSUMER -> new Span(warmUp / 6, seconds);
             default -> new Span(leadIn, seconds);
         };
     }
@@ -33,8 +36,8 @@ public record Timing(int warmUp, int leadIn, int seconds) {
         return RETENTION_FACTOR * seconds;
     }
 
-    /** Returns the duration of each warm-up workload of a system. */
-    public int warmUpSeconds(SystemUnderTest system) {
-        return (int) Math.ceil(warmUp * system.warmUpFactor());
+    /** Returns the span of one round of a warm-up that is as long as this many measurements. */
+    public Span round(int measurements) {
+        return new Span(0, Math.min(warmUp, measurements * seconds));
     }
 }

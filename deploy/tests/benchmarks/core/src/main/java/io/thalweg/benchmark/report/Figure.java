@@ -25,15 +25,15 @@ final class Figure {
         return withRange(spread, Figure::of);
     }
 
-    /** The same with three decimal places, so that a difference of one percent is visible. */
+    /** The same with two significant digits. */
     static String ratio(Spread spread) {
-        return withRange(spread, value -> String.format(Locale.ROOT, "%.3f", value));
+        return withRange(spread, Figure::factor);
     }
 
-    /** Returns a factor of at least 1 with two significant digits. */
+    /** Returns a factor with two significant digits. */
     static String factor(double value) {
-        double rounded = BigDecimal.valueOf(value).round(new MathContext(2)).doubleValue();
-        return String.format(Locale.ROOT, rounded >= ONE_DIGIT ? "%,.0f" : "%.1f", rounded);
+        BigDecimal rounded = BigDecimal.valueOf(value).round(new MathContext(2));
+        return rounded.setScale(rounded.scale() + 2 - rounded.precision()).toPlainString();
     }
 
     private static String withRange(Spread spread, Function<Double, String> format) {

@@ -13,46 +13,52 @@ public final class Page {
     private static final String RANGES = """
             A figure with a range is the median, minimum and maximum of up to %d tries. Any other figure comes from one try.""";
 
-    private static final String RATIOS = """
-            A ratio appears only if both systems have at least three tries, and their ranges do not overlap. The
-            comparison with 256 KB batches is unconfirmed: Kafka's rate varied by a factor of almost two, and a
-            repeat showed no clear difference.""";
-
-    private static final String CONDITIONS = """
-            The data file also lists the CPU use of JIT compilers, waiting systems and other processes during the
-            measurements.""";
-
     private static final String INTRODUCTION = """
-            Each system ran three brokers on the same machine. Records have 1 KB, and topics have 12 partitions with
-            three replicas, unless a row says otherwise. Thalweg syncs each write to disk, and the other systems do not.
-            NATS has no batches, so it appears only in some rows.""";
-
-    private static final List<String> WORKLOADS = List.of(
-            "*Mixed retention*: a tenth of the records go to a topic that keeps everything, and the rest to a topic"
-                    + " that keeps 100 MB per partition.",
-            "*Lagging consumer*: a consumer stays 3 s behind a saturated producer. CPU time includes the writes.",
-            "*Cold reads* follow a drop of the page cache. The test with 1,000 partitions has just written 500 KB to"
-                    + " each, in 16 KB batches, and reports the mean of five partitions.",
-            "The *write pause* is that of the slowest partition, at 1,000 records/s."
-                    + " [Availability](#availability) measures it in a separate run, with a different setup.");
-
+            Each system ran three brokers on the same machine. Records have 1 KB, and topics have 12 partitions
+            with three replicas, unless a row says otherwise. Thalweg syncs each write to disk, and Kafka does
+            not.""";
+    private static final String SINGLE = """
+            *Single writes* come from 200 producers with their own connections. Each writes to the partitions in
+            turn, and waits for each acknowledgement.""";
+    private static final String AT_REST = """
+            *Bytes at rest* are the growth of the data directories after a million records, each in its own batch,
+            in 24 partitions. They include indexes and journals, but not preallocated zeros. *Disk bytes* are all
+            bytes written to the device.""";
+    private static final String LARGE = """
+            The writes with zstd, without fsync (`durability=os`) and of 20 GB use 256 KB batches. During the 20
+            GB, retention keeps 200 MB per partition.""";
+    private static final String START = """
+            The *first minute* begins when new brokers have created their first topic. The client is also new, and
+            uses 16 KB batches.""";
+    private static final String READS = """
+            The cold read follows a write of 500 KB to each partition, in 16 KB batches, and a drop of the page
+            cache. Each try is the mean of five partitions. The same brokers have run the shorter write tests
+            before, which also affects their memory.""";
+    private static final String SCALE = """
+            Each try starts new brokers, creates topics of 1,000 partitions, and writes a record to each
+            partition. *Idle CPU* is the sum of the three brokers, without their JIT compilers. *Live heap* is
+            that of one broker after a full garbage collection. *Failover* lasts from `kill -9` of a broker that
+            does not lead the metadata until every partition has acknowledged a new record, with the default
+            timeouts of each system. *Restart* lasts from the start of that broker until all replicas are in sync.""";
+    private static final String DATA = """
+            [Every try](%1$s/results.tsv) and a [summary](%1$s/figures.tsv) are available as data, with the CPU
+            use of JIT compilers and other processes. This command repeats the run in a little over an hour, and
+            rewrites its tables and the chart. It resumes a stopped run, and `--minutes` limits its duration.""";
     private static final String KAFKA_CLIENT = """
-            Kafka's Java client ran against the [Kafka port](kafka.md) and against Kafka, in the same run as the
-            [benchmarks](#benchmarks). The idle consumer waits on 5,000 empty partitions with one replica each. Its
-            broker CPU time includes the cost of the idle brokers themselves.""";
-
+            Kafka's Java client ran against the [Kafka port](kafka.md) and against Kafka, with the method of the
+            [benchmarks](#benchmarks).""";
     private static final String TRANSACTIONS = """
             Each loop reads ten records of 100 bytes, writes them back, and commits them with their offsets. The
-            method is that of the [benchmarks](#benchmarks).
-            These figures do not show which system is faster: with one loop, Kafka was mostly waiting, possibly for
-            its retry back-offs, which were not tuned.""";
-
-    private static final String LISTENER = """
-            The next table compares Thalweg's [listener](listener.md) with Kafka's client on Kafka. In the first two
-            rows, the listener is limited to ten records per transaction. By default, it puts all finished records
-            into each transaction.
-            Single tries are too noisy to show the cost of exactly-once processing.""";
-
+            method is that of the [benchmarks](#benchmarks).""";
+    private static final String QUEUES = """
+            Workers acknowledge a backlog of 100-byte records in three partitions, as a [queue](queues.md) without
+            order, and do no other work. Thalweg's workers belong to one listener, and each of Kafka's is a share
+            consumer. The method is that of the [benchmarks](#benchmarks).""";
+    private static final String TLS = """
+            With three replicas, TLS encrypts or decrypts a written byte six times, and a read byte twice. Reads
+            with TLS cannot use `sendfile`. ACLs cost one lookup per batch. The JDK's TLS is slow until it is
+            JIT-compiled; [BoringSSL](client-security.md#tls) needs no warm-up. In this table, both systems use
+            mutual TLS on every connection. The [benchmarks](#benchmarks) have the same workloads in plaintext.""";
     private static final String README = """
             These figures compare Thalweg with Apache Kafka. Each system ran three brokers with three replicas on the
             same machine. With its defaults, Thalweg syncs a record to disk before it acknowledges it, whereas Kafka
@@ -76,21 +82,15 @@ public final class Page {
      */
     public void write(Path file, String caveat) throws IOException {
         String directory = String.valueOf(file.getFileName()).replace(".md", "");
-        Files.writeString(
-                Files.createDirectories(file.resolveSibling(directory)).resolve("figures.tsv"),
-                new Tables(results, scenarios).data());
-        PageSection.write(file, benchmarks(directory + "/figures.tsv", caveat));
-        PageSection.write(
-                file,
-                Markdown.blocks("## Kafka's client", Markdown.paragraph(KAFKA_CLIENT), table(PageTable.KAFKA_CLIENT)));
-        PageSection.write(
-                file,
-                Markdown.blocks(
-                        "## Transactions",
-                        Markdown.paragraph(TRANSACTIONS),
-                        table(PageTable.TRANSACTIONS),
-                        Markdown.paragraph(LISTENER),
-                        table(PageTable.LISTENER)));
+        Path data = Files.createDirectories(file.resolveSibling(directory));
+        Files.writeString(data.resolve("figures.tsv"), new Tables(results, scenarios).data());
+        Files.writeString(data.resolve("chart.svg"), Chart.svg(PageTable.CHART, results));
+        results.copyTo(data.resolve("results.tsv"));
+        PageSection.write(file, benchmarks(directory, caveat));
+        PageSection.write(file, section("## Kafka's client", KAFKA_CLIENT, PageTable.KAFKA_CLIENT));
+        PageSection.write(file, section("## Transactions", TRANSACTIONS, PageTable.TRANSACTIONS));
+        PageSection.write(file, section("## Queues", QUEUES, PageTable.QUEUES));
+        PageSection.write(file, section("## The cost of security", TLS, PageTable.TLS));
     }
 
     /** Replaces the performance section of the README with a summary of the page. */
@@ -100,35 +100,33 @@ public final class Page {
                 Markdown.blocks(
                         "## Performance",
                         Markdown.paragraph(README),
-                        table(PageTable.README),
-                        Markdown.paragraph(RATIOS),
+                        "![Wins and losses of Thalweg against Kafka](docs/performance/chart.svg)",
+                        PageTable.README.text(results),
+                        Markdown.paragraph(Ratio.RULE),
                         Markdown.paragraph(String.join(" ", notes(Note.MACHINE), tries(), README_LINK))));
     }
 
-    private String benchmarks(String figures, String caveat) {
+    private String benchmarks(String directory, String caveat) {
         List<String> method = new ArrayList<>(results.notes(Note.METHOD));
-        method.add(CONDITIONS);
         method.addAll(results.notes(Note.PROBLEM));
         return Markdown.blocks(
                 "## Benchmarks",
                 Markdown.paragraph(INTRODUCTION),
-                Markdown.paragraph(String.join(" ", notes(Note.MACHINE), notes(Note.DISK), tries(), caveat)),
-                Markdown.paragraph(RATIOS),
-                table(PageTable.HEADLINE),
-                "In the next table, saturated producers use 256 KB batches.",
-                table(PageTable.MORE),
-                Markdown.list(WORKLOADS),
-                Markdown.paragraph(
-                        "[All figures](" + figures + ") are also available as data. This command measures them in about"
-                                + " half an hour. It rewrites this section, [Kafka's client](#kafkas-client), [Transactions](#transactions)"
-                                + " and the summary in the README:"),
-                "```\ndeploy/benchmark/run.sh --published --report docs/performance.md\n```",
+                Markdown.paragraph(String.join(" ", notes(Note.MACHINE), notes(Note.DISK), caveat)),
+                Markdown.paragraph(tries() + " " + Ratio.RULE),
+                "### Writes",
+                PageTable.WRITES.text(results),
+                Markdown.list(List.of(SINGLE, AT_REST, LARGE, START)),
+                section("### Reads and memory", READS, PageTable.READS),
+                section("### Many partitions", SCALE, PageTable.SCALE),
                 "### Benchmark method",
+                Markdown.paragraph(DATA.formatted(directory)),
+                "```\ndeploy/benchmark/run.sh --published --results run.tsv --report docs/performance.md\n```",
                 Markdown.list(method));
     }
 
-    private String table(PageTable table) {
-        return table.text(results, Figure::of);
+    private String section(String heading, String text, PageTable table) {
+        return Markdown.blocks(heading, Markdown.paragraph(text), table.text(results));
     }
 
     private String notes(Note kind) {

@@ -1,174 +1,167 @@
 package io.thalweg.benchmark.report;
 
 import io.thalweg.benchmark.load.Metric;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * A table of the performance page or the README. Rows and columns without figures are omitted.
- *
- * @param columns the first is compared with Kafka
- */
-record PageTable(List<Column> columns, List<Row> rows) {
-    private static final Column THALWEG = new Column("Thalweg", "Thalweg");
-    private static final Column PORT = new Column("Thalweg", "Thalweg with Kafka's client");
-    private static final Column KAFKA = new Column("Kafka", "Kafka");
-    private static final Column NATS = new Column("NATS", "NATS");
-
-    /** A smaller factor is reported as no difference. */
-    private static final double MIN_FACTOR = 1.05;
-
-    private static final int MIN_TRIES = 3;
-
+/** A table of the performance page or the README. It omits the rows that the run did not reach. */
+record PageTable(List<Row> rows) {
+    private static final String SINGLE = "single-100b";
     private static final String SMALL = "produce-1kb-12p";
     private static final String LARGE = "large-1kb-12p";
     private static final String HOT = "consume-hot-1kb";
+    private static final String COLD = "consume-cold-1000p";
     private static final Metric RATE = Metric.RECORDS_PER_SECOND;
     private static final Metric COST = Metric.CPU_SECONDS_PER_GIGABYTE;
     private static final Metric EFFICIENCY = Metric.RECORDS_PER_CPU_SECOND;
 
-    /** Scenarios without a ratio, however clear one run is. The text of {@link Page} gives the reason for each. */
-    private static final Set<String> UNCONFIRMED = Set.of(LARGE, "transactions-1", "transactions-32");
-
+    private static final Row SINGLE_COST =
+            new Row("Single 100-byte writes, records per CPU second", SINGLE, EFFICIENCY);
     private static final Row SMALL_RATE = new Row("Writes with 16 KB batches, records/s", SMALL, RATE);
     private static final Row LARGE_RATE = new Row("Writes with 256 KB batches, records/s", LARGE, RATE);
     private static final Row LARGE_COST = new Row("Writes with 256 KB batches, CPU seconds per GB", LARGE, COST);
     private static final Row SUSTAINED = new Row("Writes, the last GB of 20, records/s", "day-20gb", Metric.LAST_PART);
+    private static final Row ZSTD = new Row("Writes with zstd, records/s", LARGE + "-zstd", RATE);
+    private static final Row UNSYNCED = new Row("Writes without fsync, records/s", LARGE + "-os", RATE);
+    private static final Row START = new Row("Writes in the first minute, records/s", "first-minute", RATE);
     private static final Row PACED_P50 =
             new Row("Writes at 1,000 records/s, median latency in ms", "latency-1000", Metric.ACK_P50);
     private static final Row PACED_P99 =
             new Row("Writes at 1,000 records/s, p99 latency in ms", "latency-1000", Metric.ACK_P99);
     private static final Row HOT_RATE = new Row("Cached reads, records/s", HOT, RATE);
     private static final Row HOT_COST = new Row("Cached reads, records per CPU second", HOT, EFFICIENCY);
+    private static final Row COLD_TIME =
+            new Row("Cold read of one among 1,000 partitions, ms", COLD, Metric.PARTITION_READ);
+    private static final Row MEMORY = new Row("Broker memory after cached reads, MB", HOT, Metric.BROKER_MEGABYTES);
+    private static final Row AT_REST =
+            new Row("Single 100-byte records, bytes at rest per replica", "stored-100b", Metric.STORED_BYTES);
 
-    static final PageTable README = new PageTable(
-            List.of(THALWEG, KAFKA), List.of(SMALL_RATE, LARGE_RATE, SUSTAINED, PACED_P50, PACED_P99, HOT_COST));
+    static final PageTable README = of(SINGLE_COST, SMALL_RATE, SUSTAINED, PACED_P50, HOT_COST, AT_REST);
 
-    static final PageTable HEADLINE = new PageTable(
-            List.of(THALWEG, KAFKA, NATS),
-            List.of(
-                    SMALL_RATE,
-                    new Row("Writes with 16 KB batches, CPU seconds per GB", SMALL, COST),
-                    LARGE_RATE,
-                    LARGE_COST,
-                    new Row("Writes with 256 KB batches, p99 latency in ms", LARGE, Metric.ACK_P99),
-                    new Row("Writes with 256 KB batches, disk bytes per byte and replica", LARGE, Metric.DISK_BYTES),
-                    new Row("Writes with 256 KB batches, broker memory in MB", LARGE, Metric.BROKER_MEGABYTES),
-                    PACED_P50,
-                    PACED_P99,
-                    HOT_RATE,
-                    HOT_COST));
+    static final PageTable CHART = of(
+            SINGLE_COST,
+            SMALL_RATE,
+            LARGE_RATE,
+            SUSTAINED,
+            ZSTD,
+            UNSYNCED,
+            START,
+            LARGE_RATE.withTls(),
+            PACED_P50,
+            PACED_P99,
+            HOT_COST,
+            HOT_COST.onPort(),
+            HOT_RATE.withTls(),
+            COLD_TIME,
+            MEMORY,
+            AT_REST);
 
-    static final PageTable MORE = new PageTable(
-            List.of(THALWEG, KAFKA),
-            List.of(
-                    new Row("Writes to one partition, records/s", "large-1kb-1p", RATE),
-                    new Row("Writes with zstd, records/s", LARGE + "-zstd", RATE),
-                    new Row("Writes without fsync, records/s", LARGE + "-os", RATE),
-                    new Row("Writes without fsync, CPU seconds per GB", LARGE + "-os", COST),
-                    new Row("Writes, the first GB of 20, records/s", "day-20gb", Metric.FIRST_PART),
-                    SUSTAINED,
-                    new Row("Mixed retention, records/s", "mixed-retention", RATE),
-                    new Row("Mixed retention, disk bytes per byte and replica", "mixed-retention", Metric.DISK_BYTES),
-                    new Row("Lagging consumer, records/s", "consume-behind", RATE),
-                    new Row("Lagging consumer, CPU seconds per GB", "consume-behind", COST),
-                    new Row("Cold reads, records/s", "consume-cold-1kb", RATE),
-                    new Row("Cold reads, records per CPU second", "consume-cold-1kb", EFFICIENCY),
-                    new Row("Cold read of one among 1,000 partitions, ms", "consume-cold-1000p", Metric.PARTITION_READ),
-                    new Row("Write pause after `kill -9` of a broker, ms", "kill-leader", Metric.WORST_GAP)));
+    static final PageTable WRITES = of(
+            new Row("Single 100-byte writes, records/s", SINGLE, RATE),
+            SINGLE_COST,
+            new Row("Single 100-byte writes, p99 latency in ms", SINGLE, Metric.ACK_P99),
+            new Row("Single 100-byte writes, disk bytes per byte and replica", SINGLE, Metric.DISK_BYTES),
+            AT_REST,
+            PACED_P50,
+            PACED_P99,
+            SMALL_RATE,
+            new Row("Writes with 16 KB batches, CPU seconds per GB", SMALL, COST),
+            LARGE_RATE,
+            LARGE_COST,
+            new Row("Writes with 256 KB batches, p99 latency in ms", LARGE, Metric.ACK_P99),
+            new Row("Writes with 256 KB batches, disk bytes per byte and replica", LARGE, Metric.DISK_BYTES),
+            ZSTD,
+            UNSYNCED,
+            new Row("Writes, the first GB of 20, records/s", "day-20gb", Metric.FIRST_PART),
+            SUSTAINED,
+            new Row("Writes, the slowest GB of 20, records/s", "day-20gb", Metric.SLOWEST_PART),
+            START,
+            new Row("Writes in the first minute, p99 latency in ms", "first-minute", Metric.ACK_P99));
 
-    static final PageTable KAFKA_CLIENT = new PageTable(
-            List.of(PORT, KAFKA),
-            List.of(
-                    SMALL_RATE,
-                    LARGE_RATE,
-                    LARGE_COST,
-                    HOT_RATE,
-                    HOT_COST,
-                    new Row("Idle consumer, broker CPU ms per second", "idle-consumer", Metric.BROKER_CPU_MILLIS),
-                    new Row("Idle consumer, client CPU ms per second", "idle-consumer", Metric.CLIENT_CPU_MILLIS),
-                    new Row("Idle consumer, network bytes per second", "idle-consumer", Metric.NETWORK_BYTES)));
+    static final PageTable READS = of(
+            HOT_RATE,
+            HOT_COST,
+            COLD_TIME,
+            MEMORY,
+            new Row("Broker memory with 1,000 partitions, MB", COLD, Metric.BROKER_MEGABYTES));
 
-    static final PageTable TRANSACTIONS = new PageTable(List.of(PORT, KAFKA), loops("Kafka's client"));
+    static final PageTable SCALE = new PageTable(
+            Stream.of("10,000", "50,000").flatMap(PageTable::scale).toList());
 
-    static final PageTable LISTENER = new PageTable(
-            List.of(THALWEG, KAFKA),
-            Stream.concat(
-                            loops("Listener").stream(),
-                            Stream.of(
-                                    new Row("Default listener, exactly once, records/s", "listener-exactly-once", RATE),
-                                    new Row(
-                                            "Default listener, at least once, records/s",
-                                            "listener-at-least-once",
-                                            RATE)))
-                    .toList());
+    static final PageTable TLS = of(LARGE_RATE.withTls(), LARGE_COST.withTls(), HOT_RATE.withTls(), HOT_COST.withTls());
 
-    /** @param system the title of the system in the results */
-    record Column(String heading, String system) {}
+    static final PageTable KAFKA_CLIENT =
+            of(LARGE_RATE.onPort(), LARGE_COST.onPort(), HOT_RATE.onPort(), HOT_COST.onPort());
 
-    record Row(String title, String scenario, Metric metric) {}
+    static final PageTable TRANSACTIONS = of(
+            new Row("1 loop, transactions/s", "transactions-1", Metric.TRANSACTIONS_PER_SECOND).onPort(),
+            new Row("32 loops, transactions/s", "transactions-32", Metric.TRANSACTIONS_PER_SECOND).onPort());
 
-    private static List<Row> loops(String client) {
-        return List.of(
-                new Row(client + ", 1 loop, transactions/s", "transactions-1", Metric.TRANSACTIONS_PER_SECOND),
-                new Row(client + ", 32 loops, transactions/s", "transactions-32", Metric.TRANSACTIONS_PER_SECOND));
+    static final PageTable QUEUES = of(
+            new Row("8 workers, records/s", "queue-8", RATE),
+            new Row("8 workers, records per CPU second", "queue-8", EFFICIENCY));
+
+    /** One figure of two systems, which {@code ours} and {@code theirs} name as in the results. */
+    record Row(String title, String scenario, Metric metric, String ours, String theirs) {
+        Row(String title, String scenario, Metric metric) {
+            this(title, scenario, metric, "Thalweg", "Kafka");
+        }
+
+        Row withTls() {
+            return new Row(title + " (TLS)", scenario, metric, ours + " with TLS", theirs + " with TLS");
+        }
+
+        Row onPort() {
+            return new Row(title + " (Kafka's client)", scenario, metric, ours + " with Kafka's client", theirs);
+        }
+
+        /** Returns a ratio that is above 1 if Thalweg is better. */
+        Optional<Ratio> advantage(Results results) {
+            return (metric.moreIsBetter()
+                            ? results.ratio(ours, theirs, scenario, metric)
+                            : results.ratio(theirs, ours, scenario, metric))
+                    .map(Ratio::new);
+        }
+
+        private String cell(Results results, String system) {
+            return results.spread(system, scenario, metric)
+                    .map(Figure::of)
+                    .or(() -> results.gap(system, scenario))
+                    .orElse("");
+        }
     }
 
-    /** Returns the table in Markdown, or a sentence if the first column has no figures. */
-    String text(Results results, Function<Spread, String> format) {
-        List<Row> measured = rows.stream()
-                .filter(row -> spread(results, columns.get(0), row).isPresent())
-                .toList();
-        if (measured.isEmpty()) {
-            return "The last run did not include these measurements.";
-        }
-        List<Column> shown = columns.stream()
-                .filter(column -> measured.stream()
-                        .anyMatch(row -> spread(results, column, row).isPresent()))
-                .toList();
-        List<String> head = new ArrayList<>(List.of("Measurement"));
-        shown.forEach(column -> head.add(column.heading));
-        head.add("Thalweg vs. Kafka");
-        StringBuilder table = new StringBuilder(Markdown.row(head) + "|---" + "|---:".repeat(shown.size()) + "|---|\n");
-        for (Row row : measured) {
-            List<String> cells = new ArrayList<>(List.of(row.title));
-            shown.forEach(
-                    column -> cells.add(spread(results, column, row).map(format).orElse("")));
-            cells.add(spread(results, columns.get(0), row)
-                    .flatMap(ours -> spread(results, KAFKA, row).map(theirs -> verdict(row, ours, theirs)))
-                    .orElse(""));
-            table.append(Markdown.row(cells));
-        }
-        return table.toString();
+    private static PageTable of(Row... rows) {
+        return new PageTable(List.of(rows));
     }
 
-    private static Optional<Spread> spread(Results results, Column column, Row row) {
-        return results.spread(column.system, row.scenario, row.metric);
+    private static Stream<Row> scale(String count) {
+        String scenario = "scale-" + count.replace(",", "") + "p";
+        return Stream.of(
+                new Row(count + " partitions, idle CPU ms per second", scenario, Metric.BROKER_CPU_MILLIS),
+                new Row(count + " partitions, live heap in MB", scenario, Metric.HEAP_MEGABYTES),
+                new Row(count + " partitions, broker memory in MB", scenario, Metric.BROKER_MEGABYTES),
+                new Row(count + " partitions, failover in s", scenario, Metric.FAILOVER),
+                new Row(count + " partitions, restart in s", scenario, Metric.REJOIN));
     }
 
-    /** Returns the ratio of the medians, or only its direction if the figures do not support a ratio. */
-    static String verdict(Row row, Spread ours, Spread theirs) {
-        if (ours.median() == 0 || theirs.median() == 0) {
-            return "";
+    /** Returns the table in Markdown, or a sentence if it has no rows. */
+    String text(Results results) {
+        StringBuilder body = new StringBuilder();
+        for (Row row : rows) {
+            String ours = row.cell(results, row.ours);
+            String theirs = row.cell(results, row.theirs);
+            if (!ours.isEmpty() || !theirs.isEmpty()) {
+                body.append(Markdown.row(List.of(
+                        row.title,
+                        ours,
+                        theirs,
+                        row.advantage(results).map(Ratio::verdict).orElse(""))));
+            }
         }
-        double factor = Math.max(ours.median() / theirs.median(), theirs.median() / ours.median());
-        if (factor < MIN_FACTOR) {
-            return "no clear difference";
-        }
-        if (UNCONFIRMED.contains(row.scenario)) {
-            return "unconfirmed";
-        }
-        String direction = row.metric.moreIsBetter() == (ours.median() > theirs.median()) ? "better" : "worse";
-        if (ours.count() < MIN_TRIES || theirs.count() < MIN_TRIES) {
-            return direction + ", but too few tries";
-        }
-        if (ours.overlaps(theirs)) {
-            return direction + ", but ranges overlap";
-        }
-        return Figure.factor(factor) + " times " + direction;
+        return body.isEmpty()
+                ? "The published run did not include these measurements."
+                : "| Measurement | Thalweg | Kafka | Thalweg vs. Kafka |\n|---|---:|---:|---|\n" + body;
     }
 }

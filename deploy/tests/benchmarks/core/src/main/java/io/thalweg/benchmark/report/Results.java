@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,6 +33,22 @@ public final class Results {
         METHOD,
         /** Something that went wrong. */
         PROBLEM
+    }
+
+    /** Why a measurement has no figure. */
+    public enum Gap {
+        FAILED("failed"),
+        NOT_RUN("not run");
+
+        private final String text;
+
+        Gap(String text) {
+            this.text = text;
+        }
+
+        private String prefix(String system, String scenario) {
+            return "`" + scenario + "` on " + system + ", " + text + ": ";
+        }
     }
 
     private final Path file;
@@ -84,6 +101,24 @@ public final class Results {
         if (notes(kind).add(line)) {
             append(NOTE + kind + "\t" + line + "\n");
         }
+    }
+
+    /** Notes that a try gave no figures, or only some. */
+    public void missing(String system, String scenario, Gap gap, String cause) throws IOException {
+        note(Note.PROBLEM, gap.prefix(system, scenario) + cause + ".");
+    }
+
+    /** Returns what a table shows instead of a missing figure, if the reason is known. */
+    Optional<String> gap(String system, String scenario) {
+        return Arrays.stream(Gap.values())
+                .filter(gap ->
+                        notes(Note.PROBLEM).stream().anyMatch(note -> note.startsWith(gap.prefix(system, scenario))))
+                .map(gap -> gap.text)
+                .findFirst();
+    }
+
+    void copyTo(Path target) throws IOException {
+        Files.writeString(target, Files.exists(file) ? Files.readString(file) : "");
     }
 
     /** Whether there is a note of this kind. */

@@ -27,8 +27,4 @@ record Spread(double median, double lowest, double highest, int count) {
         double median = sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
         return new Spread(median, sorted[0], sorted[sorted.length - 1], sorted.length);
     }
-
-    boolean overlaps(Spread other) {
-        return lowest <= other.highest && other.lowest <= highest;
-    }
 }

@@ -64,7 +64,7 @@ public final class Tables {
                 systems.forEach(system -> cells.add(
                         results.spread(system, name, metric).map(Figure::of).orElse("-")));
                 others.forEach(other -> cells.add(results.ratio(first, other, name, metric)
-                        .map(Figure::ratio)
+                        .map(pairs -> new Ratio(pairs).text())
                         .orElse("-")));
                 table.append(Markdown.row(cells));
             }

@@ -87,6 +87,12 @@ final class ThalwegDriver implements Driver {
     }
 
     @Override
+    public boolean isInSync(String topic) {
+        return client.admin().describeTopic(topic).join().partitions().stream()
+                .allMatch(partition -> partition.inSync().containsAll(partition.replicas()));
+    }
+
+    @Override
     public int controller() {
         return client.admin().describeCluster().join().metadataLeader();
     }

@@ -34,7 +34,7 @@ final class RunnerTest {
     @TempDir
     Path directory;
 
-    /** Appends the topic of each job to a file, and fails the jobs with zstd. */
+    /** Appends the topic of each job to a file, and fails the jobs with zstd or many partitions. */
     static final class RecordingLoad {
         private RecordingLoad() {}
 
@@ -44,7 +44,10 @@ final class RunnerTest {
                 String scenario = line.replaceAll(".*\ttopic=([^\t]*)-[0-9]+\t.*", "$1\n");
                 Files.writeString(Path.of(args[0]), scenario, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
                 System.out.println(LoadProcess.RESULT + " RECORDS_PER_SECOND 7");
-                System.out.println(scenario.contains("zstd") ? LoadProcess.FAILED : LoadProcess.DONE);
+                System.out.println(
+                        scenario.contains("zstd") || scenario.contains("scale")
+                                ? LoadProcess.FAILED
+                                : LoadProcess.DONE);
             }
         }
     }
@@ -100,12 +103,12 @@ final class RunnerTest {
         List<Step> plan =
                 Plan.of(catalogue, List.of(scenarios), List.of(new FakeSystem(directory.resolve("jobs"))), tries);
         try (Fleet fleet = new Fleet(site, false)) {
-            return new Runner(fleet, catalogue, new Timing(1, 0, 1), results, "").run(plan, () -> late);
+            return new Runner(fleet, catalogue, new Timing(3, 0, 1), results, "").run(plan, () -> late);
         }
     }
 
     @Test
-    void shouldWarmUpOnceSkipFinishedStepsAndContinueAfterAFailure() throws IOException, InterruptedException {
+    void shouldWarmUpUntilSteadySkipFinishedStepsAndContinueAfterAFailure() throws IOException, InterruptedException {
         Results results = new Results(directory.resolve("results.tsv"));
         results.add("Fake", 1, "large-1kb-1p", Map.of(Metric.RECORDS_PER_SECOND, 1.0));
 
@@ -114,7 +117,11 @@ final class RunnerTest {
 
         assertThat(Files.readAllLines(directory.resolve("jobs")))
                 .containsExactly(
-                        "latency-10000", "produce-1kb-12p", "large-1kb-12p", "produce-1kb-12p-zstd", "large-100b-1p");
+                        "produce-1kb-12p-zstd",
+                        "produce-1kb-12p-zstd",
+                        "large-100b-1p",
+                        "large-100b-1p",
+                        "large-100b-1p");
         assertThat(results.has("Fake", 1, "produce-1kb-12p-zstd")).isFalse();
         assertThat(results.median("Fake", "large-100b-1p", Metric.RECORDS_PER_SECOND))
                 .isEqualTo(7);
@@ -126,6 +133,24 @@ final class RunnerTest {
                 .isTrue();
 
         assertThat(Files.readAllLines(directory.resolve("jobs")))
-                .containsExactly("latency-10000", "kill-leader", "latency-10000", "kill-leader");
+                .containsExactly(
+                        "latency-10000",
+                        "latency-10000",
+                        "kill-leader",
+                        "latency-10000",
+                        "latency-10000",
+                        "kill-leader");
+    }
+
+    @Test
+    void shouldKeepTheEarlyFiguresOfAFailedLongStepAndSkipItsOtherTries() throws IOException, InterruptedException {
+        Results results = new Results(directory.resolve("results.tsv"));
+
+        assertThat(run(results, 3, false, "scale")).isFalse();
+
+        assertThat(Files.readAllLines(directory.resolve("jobs"))).containsExactly("scale-200p");
+        assertThat(results.has("Fake", 1, "scale-200p")).isTrue();
+        assertThat(Files.readString(directory.resolve("results.tsv")))
+                .contains("`scale-200p` on Fake, failed: the client reported an error.");
     }
 }

@@ -2,7 +2,11 @@ package io.thalweg.benchmark.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class DiskTest {
     @Test
@@ -18,5 +22,15 @@ final class DiskTest {
 
         assertThat(Disk.bytesWritten(stat)).isEqualTo(18_811_392L * 512);
         assertThat(Disk.bytesRead(stat)).isEqualTo(6_413_314L * 512);
+    }
+
+    @Test
+    void shouldCountNeitherPreallocatedSpaceNorASecondLink(@TempDir Path directory) throws IOException {
+        byte[] content = new byte[10_000];
+        content[600] = 1;
+        Files.createLink(directory.resolve("link"), Files.write(directory.resolve("journal"), content));
+        Files.writeString(directory.resolve("small"), "abc");
+
+        assertThat(StoredRun.usedBytes(directory)).isEqualTo(512 + 3);
     }
 }

@@ -5,16 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.benchmark.cluster.KafkaPortSystem;
 import io.thalweg.benchmark.cluster.KafkaSystem;
-import io.thalweg.benchmark.cluster.NatsSystem;
 import io.thalweg.benchmark.cluster.ThalwegSystem;
+import io.thalweg.benchmark.load.Metric;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class PlanTest {
     private final Catalogue catalogue = new Catalogue(true);
     private final ThalwegSystem thalweg = new ThalwegSystem();
     private final KafkaSystem kafka = new KafkaSystem("4");
-    private final KafkaPortSystem port = new KafkaPortSystem(thalweg, kafka, true);
+    private final KafkaPortSystem port = new KafkaPortSystem(thalweg, kafka);
 
     private List<String> names(String... wanted) {
         return catalogue.named(List.of(wanted)).stream().map(Scenario::name).toList();
@@ -50,7 +51,7 @@ final class PlanTest {
                 1);
 
         assertThat(steps)
-                .extracting(step -> catalogue.warmUps(step).get(3).name())
+                .extracting(step -> catalogue.warmUps(step).get(0).name())
                 .containsExactly("consume-hot-1kb", "transactions-32", "listener-exactly-once");
     }
 
@@ -62,15 +63,30 @@ final class PlanTest {
     }
 
     @Test
-    void shouldKeepEachClusterUntilTheLastPublishedSteps() {
-        List<Step> steps = Plan.published(catalogue, thalweg, kafka, port, new NatsSystem(), 3);
+    void shouldPublishThreeTriesOfEverythingAndRepeatTheExpensiveScenariosLast() {
+        List<Step> steps = Plan.published(new Catalogue(false), kafka, 3);
 
         assertThat(steps)
                 .doesNotHaveDuplicates()
-                .noneMatch(step -> step.scenario().section().needsNewBrokers());
+                .allMatch(step -> steps.containsAll(
+                        Plan.of(new Catalogue(false), List.of(step.scenario().name()), List.of(step.system()), 3)));
         assertThat(steps)
-                .filteredOn(step -> step.scenario().kind().killsBroker())
-                .isEqualTo(steps.subList(steps.size() - 2, steps.size()));
+                .extracting(Step::toString)
+                .containsSubsequence(
+                        "single-100b on Kafka, try 3",
+                        "scale-50000p on Thalweg, try 1",
+                        "scale-10000p on Kafka, try 2");
         assertThat(port.brokers()).isSameAs(thalweg.brokers());
+    }
+
+    @Test
+    void shouldWarmUpWhileTheRateRisesOrTheCompilersWork() {
+        SteadyState state = new SteadyState();
+
+        assertThat(state.add(Map.of(Metric.RECORDS_PER_SECOND, 100.0))).isFalse();
+        assertThat(state.add(Map.of(Metric.RECORDS_PER_SECOND, 100.0, Metric.COMPILER_CORES, 0.5)))
+                .isFalse();
+        assertThat(state.add(Map.of(Metric.RECORDS_PER_SECOND, 110.0))).isFalse();
+        assertThat(state.add(Map.of(Metric.RECORDS_PER_SECOND, 112.0))).isTrue();
     }
 }

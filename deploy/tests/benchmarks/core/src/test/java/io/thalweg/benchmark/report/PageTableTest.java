@@ -1,6 +1,7 @@
 package io.thalweg.benchmark.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.thalweg.benchmark.load.Metric;
 import java.io.IOException;
@@ -14,85 +15,59 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class PageTableTest {
     private static final Path HOME = Path.of("../../../..");
-    private static final PageTable.Row RATE = new PageTable.Row("", "any", Metric.RECORDS_PER_SECOND);
-    private static final Spread KAFKA = new Spread(100, 99, 101, 3);
 
-    @Test
-    void shouldGiveARatioWithTwoDigits() {
-        assertThat(PageTable.verdict(RATE, thrice(224), KAFKA)).isEqualTo("2.2 times better");
-        assertThat(PageTable.verdict(RATE, thrice(996), KAFKA)).isEqualTo("10 times better");
-        assertThat(PageTable.verdict(RATE, thrice(12_345), KAFKA)).isEqualTo("120 times better");
-        assertThat(PageTable.verdict(RATE, thrice(50), KAFKA)).isEqualTo("2.0 times worse");
-        assertThat(PageTable.verdict(new PageTable.Row("", "any", Metric.ACK_P99), thrice(50), KAFKA))
-                .isEqualTo("2.0 times better");
+    @TempDir
+    Path directory;
+
+    private static Ratio ratio(Double... pairs) {
+        return new Ratio(Spread.of(List.of(pairs)));
     }
 
     @Test
-    void shouldRequireThreeTriesOfBothSystems() {
-        Spread twice = new Spread(500, 499, 501, 2);
-
-        assertThat(PageTable.verdict(RATE, twice, KAFKA)).isEqualTo("better, but too few tries");
-        assertThat(PageTable.verdict(RATE, KAFKA, twice)).isEqualTo("worse, but too few tries");
+    void shouldGiveARatioWithTwoDigitsAndItsRange() {
+        assertThat(ratio(2.24, 9.96, 123.4).verdict()).isEqualTo("10 (2.2–120) times better");
+        assertThat(ratio(0.25, 0.5, 0.634).verdict()).isEqualTo("2.0 (1.6–4.0) times worse");
+        assertThat(ratio(0.25, 0.5, 0.634).text()).isEqualTo("0.50 (0.25–0.63)");
     }
 
     @Test
-    void shouldGiveNoRatioForRangesThatTouchOrMediansThatAreClose() {
-        assertThat(PageTable.verdict(RATE, new Spread(200, 101, 300, 3), KAFKA))
-                .isEqualTo("better, but ranges overlap");
-        assertThat(PageTable.verdict(RATE, new Spread(50, 40, 99, 3), KAFKA)).isEqualTo("worse, but ranges overlap");
-        assertThat(PageTable.verdict(RATE, thrice(104), KAFKA)).isEqualTo("no clear difference");
+    void shouldGiveNoRatioForTwoPairsOrARangeThatIncludesOne() {
+        assertThat(ratio(5.0, 5.0).verdict()).isEqualTo("too few tries");
+        assertThat(ratio(0.9, 2.0, 3.0).verdict()).isEqualTo("no clear difference");
+        assertThat(ratio(1.04, 2.0, 3.0).verdict()).isEqualTo("no clear difference");
+        assertThat(ratio(0.3, 0.5, 0.96).verdict()).isEqualTo("no clear difference");
     }
 
     @Test
-    void shouldGiveNoRatioForAnUnconfirmedScenario() {
-        for (String scenario : List.of("large-1kb-12p", "transactions-1", "transactions-32")) {
-            assertThat(PageTable.verdict(new PageTable.Row("", scenario, RATE.metric()), thrice(200), KAFKA))
-                    .isEqualTo("unconfirmed");
+    void shouldDrawALossAsLongAsAWin() throws IOException {
+        Results results = new Results(directory.resolve("results.tsv"));
+        for (int attempt = 1; attempt <= 3; attempt++) {
+            results.add("Thalweg", attempt, "latency-1000", Map.of(Metric.ACK_P50, 4.0, Metric.ACK_P99, 5.0));
+            results.add("Kafka", attempt, "latency-1000", Map.of(Metric.ACK_P50, 2.0, Metric.ACK_P99, 10.0));
         }
+
+        assertThat(Chart.svg(PageTable.CHART, results))
+                .containsSubsequence(
+                        "median latency", "times worse", "M530 64H480", "p99", "times better", "M530 88H580");
     }
 
     @Test
-    void shouldPublishOnlyTheVerdictsThatThePublishedFiguresSupport(@TempDir Path directory) throws IOException {
-        Page page = new Page(publishedResults(directory), List.of());
-
+    void shouldPublishOnlyWhatThePublishedTriesSupport() throws IOException {
+        Path tries = HOME.resolve("docs/performance/results.tsv");
+        assumeTrue(Files.exists(tries), "no tries are published");
+        Page page = new Page(new Results(tries), List.of());
         page.write(directory.resolve("page.md"), "");
         page.writeReadme(directory.resolve("README.md"));
 
-        assertThat(verdicts(HOME.resolve("docs/performance.md"))).isEqualTo(verdicts(directory.resolve("page.md")));
-        assertThat(verdicts(HOME.resolve("README.md")))
-                .isNotEmpty()
-                .isEqualTo(verdicts(directory.resolve("README.md")));
+        assertThat(tables(HOME.resolve("docs/performance.md"))).isEqualTo(tables(directory.resolve("page.md")));
+        assertThat(tables(HOME.resolve("README.md"))).isNotEmpty().isEqualTo(tables(directory.resolve("README.md")));
+        assertThat(tries.resolveSibling("chart.svg")).hasSameBinaryContentAs(directory.resolve("page/chart.svg"));
     }
 
-    private static Spread thrice(double value) {
-        return new Spread(value, value, value, 3);
-    }
-
-    /** Returns tries that have the count, minimum, maximum and median of each line of the data file. */
-    private static Results publishedResults(Path directory) throws IOException {
-        Results results = new Results(directory.resolve("results.tsv"));
-        List<String> lines = Files.readAllLines(HOME.resolve("docs/performance/figures.tsv"));
-        for (String line : lines.subList(1, lines.size())) {
-            String[] fields = line.split("\t", -1);
-            Metric metric = Arrays.stream(Metric.values())
-                    .filter(each -> each.title().equals(fields[2]))
-                    .findFirst()
-                    .orElseThrow();
-            for (int attempt = 1; attempt <= Integer.parseInt(fields[4]); attempt++) {
-                String value = fields[attempt <= 2 ? 5 + attempt : 5];
-                results.add(fields[3], attempt, fields[0], Map.of(metric, Double.parseDouble(value)));
-            }
-        }
-        return results;
-    }
-
-    /** Returns the first and last cell of each comparison. The data file is rounded, so other cells can differ. */
-    private static List<String> verdicts(Path page) throws IOException {
+    private static List<String> tables(Path page) throws IOException {
         return Arrays.stream(Files.readString(page).split("\n\n", -1))
                 .filter(block -> block.contains("| Thalweg vs. Kafka |"))
                 .flatMap(String::lines)
-                .map(row -> row.split("\\|", -1))
-                .map(cells -> cells[1] + cells[cells.length - 2])
                 .toList();
     }
 }

@@ -2,10 +2,7 @@ package io.thalweg.benchmark.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.thalweg.benchmark.cluster.KafkaPortSystem;
 import io.thalweg.benchmark.cluster.KafkaSystem;
-import io.thalweg.benchmark.cluster.NatsSystem;
-import io.thalweg.benchmark.cluster.ThalwegSystem;
 import io.thalweg.benchmark.load.Metric;
 import io.thalweg.benchmark.plan.Catalogue;
 import io.thalweg.benchmark.plan.Plan;
@@ -61,8 +58,9 @@ final class PageTest {
 
     @Test
     void shouldReplaceItsSectionsWithTheFiguresThatExist() throws IOException {
-        results.add("Kafka", 1, "kill-leader", Map.of(Metric.WORST_GAP, 900.0));
-        results.add("Thalweg", 1, "kill-leader", Map.of(Metric.WORST_GAP, 90.0));
+        results.missing("Kafka", "scale-50000p", Results.Gap.NOT_RUN, "too few files");
+        results.missing("Thalweg", "scale-50000p", Results.Gap.FAILED, "a timeout");
+        results.add("Thalweg", 1, "scale-50000p", Map.of(Metric.HEAP_MEGABYTES, 90.0));
         results.add(
                 "Thalweg",
                 1,
@@ -87,13 +85,12 @@ final class PageTest {
 
         assertThat(page())
                 .contains("Machine. Disk.", "- Method.", "- Problem.", "(page/figures.tsv)", "Kept.")
-                .contains("| Write pause after `kill -9` of a broker, ms | 90.0 | 900 | better, but too few tries |")
-                .contains(
-                        "| Cached reads, records per CPU second | 4.00 (3.00–5.00) | 5.00 | worse, but too few tries |")
-                .contains("| Cached reads, records/s | 101 | 100 | no clear difference |")
-                .contains("The last run did not include these measurements.")
+                .contains("live heap in MB | 90.0 | not run |  |", "restart in s | failed | not run |  |")
+                .contains("| Cached reads, records per CPU second | 4.00 (3.00–5.00) | 5.00 | too few tries |")
+                .contains("| Cached reads, records/s | 101 | 100 | too few tries |")
+                .contains("The published run did not include these measurements.")
                 .doesNotContain("Stale.", "| NATS |", "Writes with");
-        assertThat(Files.readAllLines(directory.resolve("page/figures.tsv"))).hasSize(1 + 7);
+        assertThat(Files.readAllLines(directory.resolve("page/figures.tsv"))).hasSize(1 + 6);
     }
 
     @Test
@@ -103,18 +100,17 @@ final class PageTest {
         String page = page();
 
         for (PageTable table : List.of(
-                PageTable.HEADLINE,
-                PageTable.MORE,
+                PageTable.WRITES,
+                PageTable.READS,
+                PageTable.SCALE,
+                PageTable.TLS,
                 PageTable.KAFKA_CLIENT,
                 PageTable.TRANSACTIONS,
-                PageTable.LISTENER)) {
-            assertThat(table.text(results, Figure::of))
-                    .hasLineCount(2 + table.rows().size());
-            assertThat(page).contains(table.text(results, Figure::of));
+                PageTable.QUEUES)) {
+            assertThat(table.text(results)).hasLineCount(2 + table.rows().size());
+            assertThat(page).contains(table.text(results));
         }
-        assertThat(page).contains("| Measurement | Thalweg | Kafka | NATS | Thalweg vs. Kafka |");
-        assertThat(page.lines().filter(line -> line.endsWith("|  |")))
-                .allMatch(line -> line.contains("Default listener"));
+        assertThat(page).doesNotContain("|  |", "too few tries");
         assertThat(page.lines().filter(line -> !line.startsWith("|"))).allMatch(line -> line.length() <= 100);
     }
 
@@ -128,17 +124,14 @@ final class PageTest {
         assertThat(page()).contains("| Writes with 16 KB batches, records/s | 2.00 (1.00–3.00) | 2.00 (1.00–3.00) |");
         assertThat(Files.readString(readme))
                 .contains("| Writes with 16 KB batches, records/s | 2.00 (1.00–3.00) | 2.00 (1.00–3.00) |")
-                .contains("| no clear difference |", "A ratio appears only if")
+                .contains("| no clear difference |", "three paired tries", "(docs/performance/chart.svg)")
                 .doesNotContain("Stale.")
                 .endsWith("\n\n## Limits\n");
     }
 
     /** Each step reports the number of its try for every figure of its section. */
     private void addPublishedPlan() throws IOException {
-        ThalwegSystem thalweg = new ThalwegSystem();
-        KafkaSystem kafka = new KafkaSystem("4");
-        KafkaPortSystem port = new KafkaPortSystem(thalweg, kafka, true);
-        for (Step step : Plan.published(catalogue, thalweg, kafka, port, new NatsSystem(), 3)) {
+        for (Step step : Plan.published(catalogue, new KafkaSystem("4"), 3)) {
             Map<Metric, Double> figures = new EnumMap<>(Metric.class);
             step.scenario().section().metrics().forEach(metric -> figures.put(metric, (double) step.attempt()));
             results.add(step.system().title(), step.attempt(), step.scenario().name(), figures);

@@ -46,7 +46,7 @@ final class TablesTest {
 
         assertThat(tables().text())
                 .contains("| Scenario | Figure | Thalweg | Kafka | Thalweg / Kafka |\n")
-                .contains("| records/s | 200 (100–300) | 40.0 (10.0–100) | 5.000 (3.000–10.000) |\n");
+                .contains("| records/s | 200 (100–300) | 40.0 (10.0–100) | 5.0 (3.0–10) |\n");
     }
 
     @Test

@@ -41,11 +41,14 @@ final class KafkaDriver implements Driver {
     private static final long ASK_MILLIS = 100;
 
     private final String bootstrap;
+    private final Map<String, Object> connection;
     private final Admin admin;
 
-    KafkaDriver(String bootstrap) {
+    KafkaDriver(String bootstrap, Map<String, Object> security) {
         this.bootstrap = bootstrap;
-        this.admin = Admin.create(Map.of("bootstrap.servers", bootstrap));
+        this.connection = new HashMap<>(security);
+        connection.put("bootstrap.servers", bootstrap);
+        this.admin = Admin.create(connection);
     }
 
     @Override
@@ -154,14 +157,20 @@ final class KafkaDriver implements Driver {
     }
 
     @Override
+    public boolean isInSync(String topic) {
+        return holds(() -> description(topic).partitions().stream()
+                .allMatch(partition ->
+                        partition.isr().size() == partition.replicas().size()));
+    }
+
+    @Override
     public int controller() {
         return get(admin.describeMetadataQuorum().quorumInfo()).leaderId();
     }
 
     @Override
     public LoadProducer producer(ProducerSpec spec) {
-        Map<String, Object> config = new HashMap<>();
-        config.put("bootstrap.servers", bootstrap);
+        Map<String, Object> config = new HashMap<>(connection);
         config.put("acks", "all");
         config.put("batch.size", spec.batchBytes());
         config.put("linger.ms", spec.lingerMillis());
@@ -174,8 +183,7 @@ final class KafkaDriver implements Driver {
 
     @Override
     public LoadConsumer consumer(String topic, List<Integer> indexes) {
-        Map<String, Object> config = new HashMap<>();
-        config.put("bootstrap.servers", bootstrap);
+        Map<String, Object> config = new HashMap<>(connection);
         config.put("max.poll.records", LoadConsumer.POLL_RECORDS);
         config.put("enable.auto.commit", false);
         config.put("auto.offset.reset", "earliest");

@@ -44,7 +44,14 @@ final class KafkaLoop implements LoadLoop {
                 "auto.offset.reset",
                 "earliest");
         Map<String, Object> writing = Map.of(
-                "bootstrap.servers", bootstrap, "transactional.id", spec.topic() + "-" + spec.index(), "linger.ms", 0);
+                "bootstrap.servers",
+                bootstrap,
+                "transactional.id",
+                spec.topic() + "-" + spec.index(),
+                "linger.ms",
+                0,
+                "retry.backoff.ms",
+                2);
         try (var consumer = new KafkaConsumer<>(reading, new ByteArrayDeserializer(), new ByteArrayDeserializer());
                 var producer = new KafkaProducer<>(writing, new ByteArraySerializer(), new ByteArraySerializer())) {
             consumer.assign(List.of(new TopicPartition(spec.topic(), spec.index())));
