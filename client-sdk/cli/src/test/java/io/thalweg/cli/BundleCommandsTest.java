@@ -45,6 +45,29 @@ final class BundleCommandsTest {
     }
 
     @Test
+    void shouldGiveEachBrokerItsOwnKafkaAddressesAndKeepThem() throws Exception {
+        String init = INIT + HOSTS + " --kafka --set listener.kafka.lan.bind=0.0.0.0:9093 --kafka-listener ";
+        String add = "cluster bundle --dir ~/c b4.example --add";
+        shell.run(init + "k1.example:9094").ended(2, "must begin with a name");
+        shell.run(init + "wan=k1.example:9094").ended(2, "3 in total");
+        shell.run(init + "wan=k:1,k:2,k:1").ended(2, "k:1 is used twice");
+        shell.run(INIT + HOSTS + " --set listener.kafka.wan.advertised=k:1").ended(2, "use --kafka-listener");
+
+        shell.ok(init + "wan=k1.example:9094,k2.example:9094,k3.example:9094");
+        shell.ok("cluster bundle --dir ~/c b2.example");
+        install("c/b2.example.zip").ended(0, "installed");
+
+        assertThat(written())
+                .containsEntry("listener.kafka.lan.advertised", "b2.example:9093")
+                .containsEntry("listener.kafka.wan.bind", "0.0.0.0:9094")
+                .containsEntry("listener.kafka.wan.advertised", "k2.example:9094");
+        shell.ok("cert check ~/host/etc/broker.crt --key ~/host/etc/broker.key --ca ~/c/ca.crt --host k2.example");
+        shell.run(add).ended(2, "--kafka-listener wan=HOST:PORT");
+        shell.run(add + " --kafka-listener wan=k3.example:9094").ended(2, "used twice");
+        shell.ok(add + " --kafka-listener wan=k4.example:9094");
+    }
+
+    @Test
     void shouldInstallASecuredBrokerThatTheProfileReaches() throws Exception {
         shell.ok(INIT + HOSTS + " --kafka --racks a,b,c --set listener.client.bind=0.0.0.0:8400");
 

@@ -29,6 +29,14 @@ final class BrokerSettings {
 
     private BrokerSettings() {}
 
+    static String advertisedKey(String listener) {
+        return "listener." + listener + ".advertised";
+    }
+
+    static String bindKey(String listener) {
+        return "listener." + listener + ".bind";
+    }
+
     /** The settings that name the files of a bundle, once it is installed in this directory. */
     static Map<String, String> securityFiles(Path directory) {
         return Map.of(

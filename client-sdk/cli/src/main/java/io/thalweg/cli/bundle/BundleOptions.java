@@ -1,5 +1,9 @@
 package io.thalweg.cli.bundle;
 
+import io.thalweg.broker.config.HostPort;
+import java.util.Map;
+import io.thalweg.broker.config.KafkaListenerKeys;
+import java.util.TreeMap;
 import io.thalweg.cli.bundle.ClusterPlan.Broker;
 import io.thalweg.cli.cert.HostConverter;
 import io.thalweg.cli.option.LifetimeConverter;
@@ -33,6 +37,36 @@ final class BundleOptions {
             converter = HostConverter.class,
             description = "another DNS name or IP address for the certificate, which later bundles keep; repeatable")
     private List<String> altNames = new ArrayList<>();
+
+    @Option(
+            names = "--kafka-listener",
+            paramLabel = "NAME=ADDRESSES",
+            description = "an additional Kafka listener, with the HOST:PORT that each broker advertises, separated by"
+                    + " commas; repeatable")
+    private List<String> kafkaListeners = new ArrayList<>();
+
+    /** The addresses that the broker at an index advertises, by listener, if the command has that many brokers. */
+    Map<String, HostPort> kafkaAddresses(int index, int brokers) {
+        Map<String, HostPort> addresses = new TreeMap<>();
+        for (String option : kafkaListeners) {
+            String[] parts = option.split("=", 2);
+            String listener = "kafka." + parts[0];
+            if (parts.length < 2 || KafkaListenerKeys.listenerOf(BrokerSettings.advertisedKey(listener)) == null) {
+                throw new IllegalArgumentException("--kafka-listener " + option + " must begin with a name of lowercase"
+                        + " letters and digits, as in external=k1.example.com:9094");
+            }
+            String[] listed = parts[1].split(",", -1);
+            HostPort address = listed.length == brokers ? HostPort.parse(listed[index].strip()) : null;
+            if (address == null || address.port() == 0 || address.isWildcard()) {
+                throw new IllegalArgumentException("--kafka-listener " + option
+                        + " must list one reachable HOST:PORT for each host, " + brokers + " in total");
+            }
+            if (addresses.put(listener, address) != null) {
+                throw new IllegalArgumentException("--kafka-listener names " + parts[0] + " twice");
+            }
+        }
+        return addresses;
+    }
 
     List<String> altNames() {
         return altNames;

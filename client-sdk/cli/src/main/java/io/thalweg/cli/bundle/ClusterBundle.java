@@ -66,6 +66,10 @@ final class ClusterBundle implements Callable<Integer> {
         if (id != null || !rack.isEmpty()) {
             throw new IllegalArgumentException("--id and --rack require --add");
         }
+        if (!options.kafkaAddresses(0, 1).isEmpty()) {
+            throw new IllegalArgumentException("--kafka-listener requires --add; for an installed broker, use"
+                    + " --alt-name and add the listener to its server.properties");
+        }
         return known.stream()
                 .filter(broker -> broker.host().equals(host))
                 .findFirst()
@@ -89,6 +93,17 @@ final class ClusterBundle implements Callable<Integer> {
         if (rack.isBlank() && known.stream().anyMatch(other -> !other.rack().isEmpty())) {
             throw new IllegalArgumentException("the other brokers have racks; specify this host's rack with --rack");
         }
-        return new Broker(newId, host, rack.strip());
+        Broker broker = new Broker(newId, host, rack.strip(), options.kafkaAddresses(0, 1));
+        for (Broker other : known) {
+            for (String listener : other.kafkaAddresses().keySet()) {
+                if (!broker.kafkaAddresses().containsKey(listener)) {
+                    throw new IllegalArgumentException(other.host() + " has listener." + listener
+                            + "; specify this host's address with --kafka-listener "
+                            + listener.substring(listener.indexOf('.') + 1) + "=HOST:PORT");
+                }
+            }
+        }
+        ClusterPlan.requireDistinctKafkaAddresses(Stream.concat(known.stream(), Stream.of(broker)).toList());
+        return broker;
     }
 }

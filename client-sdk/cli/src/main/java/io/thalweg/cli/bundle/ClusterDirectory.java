@@ -1,5 +1,7 @@
 package io.thalweg.cli.bundle;
 
+import java.util.TreeMap;
+import io.thalweg.broker.config.KafkaListenerKeys;
 import io.thalweg.broker.config.HostPort;
 import io.thalweg.broker.net.certificate.CertificateRequest;
 import io.thalweg.broker.net.certificate.IssuedCertificate;
@@ -29,7 +31,7 @@ import java.util.stream.Stream;
  * admin.secret            the secret of the user admin
  * admin.properties        a profile with relative paths
  * cluster.properties      the settings of all brokers
- * hosts/HOST.properties   the id, address and rack of each broker
+ * hosts/HOST.properties   the id, addresses and rack of each broker
  * cluster.names           further names for all certificates, one per line; optional
  * hosts/HOST.names        the same for one broker
  * HOST.zip                the bundles, which can be written again from the other files
@@ -129,15 +131,15 @@ record ClusterDirectory(Path path) {
                 Bundle.CA, read(Bundle.CA),
                 Bundle.ADMIN_SECRET, read(Bundle.ADMIN_SECRET),
                 Bundle.PROFILE, read(Bundle.PROFILE)));
+        Map<String, String> own = new TreeMap<>(Map.of(
+                BrokerSettings.BROKER_ID, Integer.toString(broker.id()),
+                BrokerSettings.CLIENT_ADVERTISED, plan.clientAddress(broker),
+                BrokerSettings.RACK, broker.rack()));
+        broker.kafkaAddresses().forEach((listener, address) -> own.put(BrokerSettings.advertisedKey(listener), address.toString()));
         // First, so that no bundle exists whose id could be given to another host.
         PrivateFiles.write(
                 path.resolve(HOSTS).resolve(fileName(broker) + SUFFIX),
-                BrokerSettings.text(
-                        "Read by `thalweg cluster bundle`.",
-                        Map.of(
-                                BrokerSettings.BROKER_ID, Integer.toString(broker.id()),
-                                BrokerSettings.CLIENT_ADVERTISED, plan.clientAddress(broker),
-                                BrokerSettings.RACK, broker.rack())));
+                BrokerSettings.text("Read by `thalweg cluster bundle`.", own));
         addNames(ownNames, altNames);
         bundle.write(bundle(broker));
     }
@@ -187,7 +189,16 @@ record ClusterDirectory(Path path) {
                     file + " lacks a valid broker.id or listener.client.advertised",
                     "copy both settings from the host's server.properties");
         }
-        return new Broker(Integer.parseInt(id), address.host(), settings.getOrDefault(BrokerSettings.RACK, ""));
+        Map<String, HostPort> kafka = new TreeMap<>();
+        for (String listener : KafkaListenerKeys.listenersOf(settings.keySet())) {
+            String key = BrokerSettings.advertisedKey(listener);
+            HostPort advertised = HostPort.parse(settings.getOrDefault(key, ""));
+            if (advertised == null) {
+                throw BrokerSettings.invalid(file + " lacks a valid " + key, "copy it from the host's server.properties");
+            }
+            kafka.put(listener, advertised);
+        }
+        return new Broker(Integer.parseInt(id), address.host(), settings.getOrDefault(BrokerSettings.RACK, ""), kafka);
     }
 
     private String read(String name) {

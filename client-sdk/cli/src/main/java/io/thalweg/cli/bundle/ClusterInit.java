@@ -77,6 +77,7 @@ final class ClusterInit implements Callable<Integer> {
         UUID clusterId = UUID.randomUUID();
         ClusterPlan plan = ClusterPlan.of(clusterId, hosts, chosen);
         List<Broker> brokers = brokers();
+        ClusterPlan.requireDistinctKafkaAddresses(brokers);
         ProfileFile profile = Invocation.of(command).profiles().named(profileName);
         ClusterDirectory directory = options.directory();
         directory.requireAbsent();
@@ -115,7 +116,7 @@ final class ClusterInit implements Callable<Integer> {
         }
         return IntStream.range(0, hosts.size())
                 .mapToObj(i -> new Broker(
-                        i + 1, hosts.get(i), racks.isEmpty() ? "" : racks.get(i).strip()))
+                        i + 1, hosts.get(i), racks.isEmpty() ? "" : racks.get(i).strip(), options.kafkaAddresses(i, hosts.size())))
                 .toList();
     }
 

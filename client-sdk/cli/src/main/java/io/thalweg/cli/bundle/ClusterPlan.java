@@ -1,5 +1,6 @@
 package io.thalweg.cli.bundle;
 
+import io.thalweg.broker.config.KafkaListenerKeys;
 import io.thalweg.broker.config.HostPort;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -30,8 +31,9 @@ record ClusterPlan(Map<String, String> shared) {
      * One broker.
      *
      * @param rack empty for none
+     * @param kafkaAddresses what its named Kafka listeners advertise, by listener
      */
-    record Broker(int id, String host, String rack) {}
+    record Broker(int id, String host, String rack, Map<String, HostPort> kafkaAddresses) {}
 
     ClusterPlan {
         shared = Map.copyOf(shared);
@@ -44,6 +46,9 @@ record ClusterPlan(Map<String, String> shared) {
         for (String key : chosen.keySet()) {
             if (GENERATED.contains(key) || files.contains(key)) {
                 throw new IllegalArgumentException("--set cannot change " + key + ", because this command sets it");
+            }
+            if (KafkaListenerKeys.listenerOf(key) != null && key.endsWith(".advertised")) {
+                throw new IllegalArgumentException("--set would give all brokers the same " + key + "; use --kafka-listener");
             }
         }
         Map<String, String> shared = new TreeMap<>(chosen);
@@ -76,15 +81,33 @@ record ClusterPlan(Map<String, String> shared) {
         }
     }
 
+    static void requireDistinctKafkaAddresses(List<Broker> brokers) {
+        Set<HostPort> seen = new HashSet<>();
+        for (Broker broker : brokers) {
+            for (HostPort address : broker.kafkaAddresses().values()) {
+                if (!seen.add(address)) {
+                    throw new IllegalArgumentException("the Kafka address " + address
+                            + " is used twice; each listener of each broker needs its own host or port");
+                }
+            }
+        }
+    }
+
     /** Returns the validated settings of the broker's bundle. */
     Map<String, String> settingsOf(Broker broker) {
         Map<String, String> settings = new TreeMap<>(shared);
         settings.put(BrokerSettings.BROKER_ID, Integer.toString(broker.id()));
         settings.put(BrokerSettings.CLIENT_ADVERTISED, clientAddress(broker));
         settings.put("listener.peer.advertised", address(broker, "peer", 7401));
-        if (!shared.getOrDefault(BrokerSettings.KAFKA_BIND, "").isEmpty()) {
-            settings.put("listener.kafka.advertised", address(broker, "kafka", 9092));
+        for (String listener : KafkaListenerKeys.listenersOf(shared.keySet())) {
+            if (!shared.getOrDefault(BrokerSettings.bindKey(listener), "").isEmpty()) {
+                settings.put(BrokerSettings.advertisedKey(listener), address(broker, listener, 9092));
+            }
         }
+        broker.kafkaAddresses().forEach((listener, address) -> {
+            settings.putIfAbsent(BrokerSettings.bindKey(listener), "0.0.0.0:" + address.port());
+            settings.put(BrokerSettings.advertisedKey(listener), address.toString());
+        });
         if (!broker.rack().isEmpty()) {
             settings.put(BrokerSettings.RACK, broker.rack());
         }
@@ -101,7 +124,7 @@ record ClusterPlan(Map<String, String> shared) {
     }
 
     private static int port(Map<String, String> settings, String listener, int defaultPort) {
-        String key = "listener." + listener + ".bind";
+        String key = BrokerSettings.bindKey(listener);
         String text = settings.get(key);
         if (text == null) {
             return defaultPort;
