@@ -1,7 +1,7 @@
 # One broker for development, without TLS or authentication: docs/operations/install.md#containers
 #   docker compose -f one-broker.yaml up --wait
 # From this machine:      127.0.0.1:7400, Kafka 127.0.0.1:9092, console http://127.0.0.1:7480/
-# From another service:   thalweg:7403
+# From another service:   thalweg:7403, Kafka thalweg:19092
 name: thalweg-one
 
 services:
@@ -13,6 +13,8 @@ services:
     environment:
       THALWEG_LISTENER_EXTERNAL_BIND: 0.0.0.0:7403
       THALWEG_LISTENER_EXTERNAL_ADVERTISED: thalweg:7403
+      THALWEG_LISTENER_KAFKA_INTERNAL_BIND: 0.0.0.0:19092
+      THALWEG_LISTENER_KAFKA_INTERNAL_ADVERTISED: thalweg:19092
     # Without 127.0.0.1, everyone on the network could read and delete the data.
     ports:
       - 127.0.0.1:7400:7400

@@ -1,7 +1,7 @@
 # Three brokers for development, without TLS or authentication: docs/operations/install.md#containers
 #   docker compose -f three-brokers.yaml up --wait
 # From this machine:      127.0.0.1:7400, 7500 and 7600, Kafka 127.0.0.1:9092 to 9094, console http://127.0.0.1:7480/
-# From another service:   broker-1:7400, broker-2:7400 and broker-3:7400
+# From another service:   broker-1:7400, broker-2:7400 and broker-3:7400, Kafka broker-1:19092 to broker-3:19092
 name: thalweg-three
 
 x-broker: &broker
@@ -28,6 +28,7 @@ x-environment: &environment
   THALWEG_DATA_DIR: /var/lib/thalweg
   THALWEG_LISTENER_EXTERNAL_BIND: 0.0.0.0:7403
   THALWEG_LISTENER_KAFKA_BIND: 0.0.0.0:9092
+  THALWEG_LISTENER_KAFKA_INTERNAL_BIND: 0.0.0.0:19092
   THALWEG_CONSOLE_CHANGES: anywhere
   THALWEG_SHUTDOWN_TIMEOUT: 10s
 
@@ -41,6 +42,7 @@ services:
       THALWEG_LISTENER_CLIENT_ADVERTISED: broker-1:7400
       THALWEG_LISTENER_EXTERNAL_ADVERTISED: 127.0.0.1:7400
       THALWEG_LISTENER_KAFKA_ADVERTISED: 127.0.0.1:9092
+      THALWEG_LISTENER_KAFKA_INTERNAL_ADVERTISED: broker-1:19092
     ports: ["127.0.0.1:7400:7403", "127.0.0.1:9092:9092", "127.0.0.1:7480:7480"]
     volumes: ["data-1:/var/lib/thalweg"]
 
@@ -52,6 +54,7 @@ services:
       THALWEG_LISTENER_CLIENT_ADVERTISED: broker-2:7400
       THALWEG_LISTENER_EXTERNAL_ADVERTISED: 127.0.0.1:7500
       THALWEG_LISTENER_KAFKA_ADVERTISED: 127.0.0.1:9093
+      THALWEG_LISTENER_KAFKA_INTERNAL_ADVERTISED: broker-2:19092
     ports: ["127.0.0.1:7500:7403", "127.0.0.1:9093:9092", "127.0.0.1:7580:7480"]
     volumes: ["data-2:/var/lib/thalweg"]
 
@@ -63,6 +66,7 @@ services:
       THALWEG_LISTENER_CLIENT_ADVERTISED: broker-3:7400
       THALWEG_LISTENER_EXTERNAL_ADVERTISED: 127.0.0.1:7600
       THALWEG_LISTENER_KAFKA_ADVERTISED: 127.0.0.1:9094
+      THALWEG_LISTENER_KAFKA_INTERNAL_ADVERTISED: broker-3:19092
     ports: ["127.0.0.1:7600:7403", "127.0.0.1:9094:9092", "127.0.0.1:7680:7480"]
     volumes: ["data-3:/var/lib/thalweg"]
 

@@ -126,7 +126,7 @@ external:
 kafka:
   # Opens the Kafka port at NAME.NAMESPACE.svc:9092.
   enabled: false
-  # Also exposes the port through `external`. All Kafka clients, including those inside Kubernetes, then use the external addresses.
+  # Also exposes the port through `external`. Clients inside Kubernetes then use a second listener, at NAME.NAMESPACE.svc:19092.
   external: false
 
 console:

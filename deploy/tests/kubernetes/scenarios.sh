@@ -110,6 +110,9 @@ scenario_external() {
   external='tls-routes'
   [ "$tool" = kustomize ] || external=load-balancers
   deploy
+  kafka_bootstrap=${kafka_bootstrap%:*}:19092
+  quietly kafka_client -L </dev/null
+  [ "$(grep -c 'broker [0-9] at .*\.svc:19092' "$work/output")" = 3 ] || fail "wrong internal Kafka addresses" "$(cat "$work/output")"
   bootstrap=$external_bootstrap kafka_bootstrap=$external_kafka_bootstrap
   quietly kafka_client -L </dev/null
   [ "$(grep -c "broker [0-9] at .*\.$domain:" "$work/output")" = 3 ] || fail "wrong Kafka addresses" "$(cat "$work/output")"

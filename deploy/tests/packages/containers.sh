@@ -106,6 +106,12 @@ use() {
   has_records timeout 120 kcat -b 127.0.0.1:9092 -t orders -C -e -q
 }
 
+# Runs the host's kcat in the network of another service, which cannot reach the published ports.
+neighbor_kcat() {
+  # shellcheck disable=SC2016 # The inner shell expands the arguments.
+  ip netns exec neighbor unshare --mount sh -c 'mount --bind hosts /etc/hosts && exec timeout 120 kcat "$@"' sh "$@"
+}
+
 has_records() { [ "$("$@" | sort -n)" = "$(seq 100)" ] || fail "$* did not print each record once"; }
 consume=(consume orders --from earliest --until-end --format '%v%n')
 
@@ -128,6 +134,8 @@ down
 step one-broker.yaml
 up "$(docker-compose -f "$checkout/deploy/compose/one-broker.yaml" config --format json)"
 use
+connect neighbor
+has_records neighbor_kcat -b thalweg:19092 -t orders -C -e -q
 stop thalweg
 start_all
 has_records inside thalweg thalweg -b thalweg:7403 "${consume[@]}"
@@ -138,6 +146,7 @@ project=$(docker-compose -f "$checkout/deploy/compose/three-brokers.yaml" config
 up "$project"
 await 60 thalweg cluster health
 use
+has_records neighbor_kcat -b broker-1:19092 -t orders -C -e -q
 stop broker-1
 has_records thalweg -b 127.0.0.1:7500 "${consume[@]}"
 start broker-1

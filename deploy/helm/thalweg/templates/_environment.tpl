@@ -95,6 +95,8 @@ listener.kafka.bind: 0.0.0.0:9092
 {{- if .Values.kafka.external }}
 {{- $host := eq .Values.external.type "tls-routes" | ternary "kafka" "broker" }}
 listener.kafka.advertised: {{ $host }}-$(THALWEG_BROKER_ID).$(EXTERNAL_DOMAIN):{{ include "thalweg.externalKafkaPort" . }}
+listener.kafka.internal.bind: 0.0.0.0:19092
+listener.kafka.internal.advertised: $(POD_NAME).$(SERVICE_NAME).$(POD_NAMESPACE).svc:19092
 {{- else }}
 listener.kafka.advertised: $(POD_NAME).$(SERVICE_NAME).$(POD_NAMESPACE).svc:9092
 {{- end }}

@@ -69,6 +69,12 @@
 {{- if .Values.kafka.enabled }}
 {{- $own = append $own "listener.kafka.bind" }}
 {{- end }}
+{{- if .Values.kafka.external }}
+{{- $own = append $own "listener.kafka.internal.bind" }}
+{{- if get .Values.settings "listener.kafka.security.protocol" | toString | upper | contains "PLAINTEXT" }}
+{{- fail "kafka.external would expose listener.kafka without TLS. For clients inside Kubernetes, set listener.kafka.internal.security.protocol instead." }}
+{{- end }}
+{{- end }}
 {{- range concat $own (list "listener.client.bind" "listener.client.advertised" "listener.peer.bind" "listener.peer.advertised") }}
 {{- if hasKey $.Values.settings . }}
 {{- fail (printf "The chart sets %s to match its pods and Services: remove it from settings." .) }}

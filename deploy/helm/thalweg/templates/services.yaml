@@ -14,6 +14,9 @@ spec:
     {{- if .Values.kafka.enabled }}
     - {name: kafka, port: 9092, targetPort: kafka, appProtocol: tcp}
     {{- end }}
+    {{- if .Values.kafka.external }}
+    - {name: kafka-internal, port: 19092, targetPort: kafka-internal, appProtocol: tcp}
+    {{- end }}
 ---
 apiVersion: v1
 kind: Service
@@ -31,4 +34,7 @@ spec:
     - {name: http, port: 7480, targetPort: http, appProtocol: http}
     {{- if .Values.kafka.enabled }}
     - {name: kafka, port: 9092, targetPort: kafka, appProtocol: tcp}
+    {{- end }}
+    {{- if .Values.kafka.external }}
+    - {name: kafka-internal, port: 19092, targetPort: kafka-internal, appProtocol: tcp}
     {{- end }}

@@ -100,6 +100,9 @@ spec:
             {{- if ne .Values.external.type "none" }}
             - {name: external, containerPort: 7403}
             {{- end }}
+            {{- if .Values.kafka.external }}
+            - {name: kafka-internal, containerPort: 19092}
+            {{- end }}
           startupProbe:
             httpGet: {path: /health/live, port: http{{ $scheme }}}
             {{- toYaml .Values.probes.startup | nindent 12 }}

@@ -27,8 +27,9 @@ spec:
             matchLabels: {thalweg-client: "true"}
       ports:
         - port: 7400
-        # The Kafka port. It is listed here, so that the order of the components kafka and network-policy does not matter.
+        # The Kafka ports. They are listed here, so that the order of the components kafka and network-policy does not matter.
         - port: 9092
+        - port: 19092
     # Prometheus. Probes need no rule, because policies never block traffic from the pod's own node.
     # This port also serves the console, so that namespace can read records unless ACLs are enforced.
     - from:

@@ -112,6 +112,14 @@ final class HelmChartTest {
         assertThat(comparable(chart)).containsExactlyInAnyOrderElementsOf(comparable(Kustomize.render(overlay)));
     }
 
+    @Test
+    void shouldNotExposeAKafkaListenerWithoutTls() {
+        assertThatThrownBy(() -> Helm.render("thalweg", "-f", CHART + "/values-production.yaml",
+                "--set=kafka.enabled=true,kafka.external=true,external.type=load-balancers,external.domain=x",
+                "--set=settings.listener\\.kafka\\.security\\.protocol=sasl_plaintext"))
+                .hasMessageContaining("without TLS");
+    }
+
     /** {@code helm upgrade --reuse-values} passes only the values that the installed chart had. */
     @Test
     void shouldUseTheDefaultsOfValuesThatAReleasedChartLacks() throws Exception {

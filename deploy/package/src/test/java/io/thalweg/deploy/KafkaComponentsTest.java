@@ -46,6 +46,7 @@ final class KafkaComponentsTest {
         assertThat(kafka(overlay).advertised()).hasToString("broker-2.log.example.com:9092");
         assertKafkaPort(overlay, "thalweg-broker-2");
         assertKafkaPort(overlay, "thalweg-bootstrap");
+        assertInternalListener(overlay);
     }
 
     @Test
@@ -58,6 +59,7 @@ final class KafkaComponentsTest {
         assertThat(route.at("/parentRefs/0/name").stringValue()).isEqualTo("public");
         assertThat(route.at("/rules/0/backendRefs/0/name").stringValue()).isEqualTo("a-thalweg-broker-2");
         assertThat(route.at("/rules/0/backendRefs/0/port").intValue()).isEqualTo(9092);
+        assertInternalListener(overlay);
         assertKafkaPort(overlay, "thalweg-broker-2");
     }
 
@@ -89,6 +91,20 @@ final class KafkaComponentsTest {
 
     private static ListenerSettings kafka(RenderedOverlay overlay) throws Exception {
         return overlay.settings(2).listeners().forKafkaClients().get(0).address();
+    }
+
+    private static void assertInternalListener(RenderedOverlay overlay) throws Exception {
+        ListenerSettings internal = overlay.settings(2).listeners().forKafkaClients().get(1).address();
+
+        assertThat(internal.advertised()).hasToString("a-thalweg-2.a-thalweg-headless.thalweg.svc:19092");
+        assertThat(overlay.object("Service", "thalweg").at("/spec/ports").values())
+                .filteredOn(port -> port.get("port").intValue() == 19092)
+                .map(port -> KubernetesManifests.port(overlay.container(), port.get("targetPort").stringValue()))
+                .containsExactly(internal.bind().port());
+        assertThat(overlay.object("Service", "thalweg-broker-2").toString()).doesNotContain("kafka-internal");
+        assertThat(overlay.object("NetworkPolicy", "thalweg").at("/spec/ingress").values())
+                .filteredOn(rule -> rule.get("ports").toString().contains("19092"))
+                .singleElement().asString().contains("thalweg-client");
     }
 
     private static void assertKafkaPort(RenderedOverlay overlay, String service) throws Exception {
