@@ -28,7 +28,8 @@ final class ForeignSettings {
                             + " listener.kafka.NAME.bind."),
             entry(
                     "listener\\.(security\\.protocol\\.map|name\\..*|kafka\\..*\\..*)|sasl\\.enabled\\.mechanisms",
-                    "The keys of a Kafka listener are listener.kafka.KEY or listener.kafka.NAME.KEY. NAME is a lowercase"
+                    "The keys of a Kafka listener are listener.kafka.KEY or listener.kafka.NAME.KEY. NAME is a"
+                            + " lowercase"
                             + " letter and up to 31 more letters or digits. KEY is one of "
                             + String.join(", ", KafkaListenerKeys.SUFFIXES) + "."),
             entry(

@@ -74,25 +74,30 @@ public final class KafkaListenerKeys {
                         "",
                         HostPort.ALLOWED,
                         named
-                                ? "The address of an additional Kafka listener, which can have any name and every key of listener.kafka."
+                                ? "The address of an additional Kafka listener, which can have any name and"
+                                        + " every key of listener.kafka."
                                 : "The address on which the broker listens for Kafka clients; disabled by default."),
                 new Setting(
                         key(listener, ADVERTISED),
                         "",
                         HostPort.ALLOWED,
                         named
-                                ? "The address advertised to clients of the additional listener; by default its bind address."
-                                : "The address advertised to Kafka clients; by default the bind address of the Kafka listener."),
+                                ? "The address advertised to clients of the additional listener; by default its"
+                                        + " bind address."
+                                : "The address advertised to Kafka clients; by default the bind address of the"
+                                        + " Kafka listener."),
                 new Setting(
                         key(listener, PROTOCOL),
                         "",
                         "PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL",
-                        "The only protocol that the listener accepts; by default TLS follows tls.mode, and SASL is optional."),
+                        "The only protocol that the listener accepts; by default TLS follows tls.mode, and SASL"
+                                + " is optional."),
                 new Setting(
                         key(listener, MECHANISMS),
                         "",
                         "a comma-separated list of PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER",
-                        "The SASL mechanisms that the listener offers; by default all, but only SCRAM with SASL_PLAINTEXT."),
+                        "The SASL mechanisms that the listener offers; by default all, but only SCRAM with"
+                                + " SASL_PLAINTEXT."),
                 new Setting(
                         key(listener, CERTIFICATE),
                         "",
@@ -107,6 +112,7 @@ public final class KafkaListenerKeys {
                         key(listener, CONNECTIONS),
                         "",
                         "a whole number from 1 to 1000000",
-                        "The listener's share of listener.client.connections; by default all client ports have equal shares."));
+                        "The listener's share of listener.client.connections; by default all client ports have"
+                                + " equal shares."));
     }
 }

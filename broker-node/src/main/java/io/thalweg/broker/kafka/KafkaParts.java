@@ -50,7 +50,7 @@ public record KafkaParts(
         LongSupplier nanos,
         Supplier<UUID> ids) {
 
-    /** The name under which brokers register the address of this port. */
+    /** The name of the default listener. Addresses in responses must follow {@link KafkaCall#listenerName}. */
     public static final String LISTENER = "kafka";
 
     /**

@@ -1,19 +1,19 @@
 package io.thalweg.deploy;
 
-import java.util.List;
-import java.util.UUID;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import org.junit.jupiter.params.provider.ValueSource;
-import io.thalweg.broker.config.ServerSettings;
-import java.util.HashMap;
-import java.nio.file.Files;
-import io.thalweg.broker.config.ListenerSettings;
-import io.thalweg.broker.config.DevDefaults;
-import java.util.Map;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.config.DevDefaults;
+import io.thalweg.broker.config.ListenerSettings;
+import io.thalweg.broker.config.ServerSettings;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Each broker of the Compose files serves Kafka clients on the host and in other containers. */
@@ -29,14 +29,20 @@ final class ComposeFilesTest {
             Stream.of(project.path("x-environment"), service.getValue().get("environment"))
                     .flatMap(node -> node.properties().stream())
                     .filter(variable -> !variable.getKey().equals("<<"))
-                    .forEach(variable -> environment.put(variable.getKey(), variable.getValue().asString()));
-            ServerSettings settings = service.getValue().path("command").toString().contains("--dev")
-                    ? new DevDefaults(new UUID(1, 1), Path.of("/data"), true).load(null, environment, List.of(), warning -> {})
-                    : ServerSettings.load(null, environment, List.of());
-            ListenerSettings host = settings.listeners().forKafkaClients().get(0).address();
-            ListenerSettings internal = settings.listeners().forKafkaClients().get(1).address();
+                    .forEach(variable -> environment.put(
+                            variable.getKey(), variable.getValue().asString()));
+            ServerSettings settings =
+                    service.getValue().path("command").toString().contains("--dev")
+                            ? new DevDefaults(new UUID(1, 1), Path.of("/data"), true)
+                                    .load(null, environment, List.of(), warning -> {})
+                            : ServerSettings.load(null, environment, List.of());
+            ListenerSettings host =
+                    settings.listeners().forKafkaClients().get(0).address();
+            ListenerSettings internal =
+                    settings.listeners().forKafkaClients().get(1).address();
 
-            assertThat(service.getValue().get("ports").toString()).contains(host.advertised() + ":" + host.bind().port());
+            assertThat(service.getValue().get("ports").toString())
+                    .contains(host.advertised() + ":" + host.bind().port());
             assertThat(internal.bind()).hasToString("0.0.0.0:19092");
             assertThat(internal.advertised()).hasToString(service.getKey() + ":19092");
         }

@@ -114,9 +114,13 @@ final class HelmChartTest {
 
     @Test
     void shouldNotExposeAKafkaListenerWithoutTls() {
-        assertThatThrownBy(() -> Helm.render("thalweg", "-f", CHART + "/values-production.yaml",
-                "--set=kafka.enabled=true,kafka.external=true,external.type=load-balancers,external.domain=x",
-                "--set=settings.listener\\.kafka\\.security\\.protocol=sasl_plaintext"))
+        assertThatThrownBy(() -> Helm.render(
+                        "thalweg",
+                        "-f",
+                        CHART + "/values-production.yaml",
+                        "--set=kafka.enabled=true,kafka.external=true,external.type=load-balancers",
+                        "--set=external.domain=log.example",
+                        "--set=settings.listener\\.kafka\\.security\\.protocol=sasl_plaintext"))
                 .hasMessageContaining("without TLS");
     }
 

@@ -94,17 +94,23 @@ final class KafkaComponentsTest {
     }
 
     private static void assertInternalListener(RenderedOverlay overlay) throws Exception {
-        ListenerSettings internal = overlay.settings(2).listeners().forKafkaClients().get(1).address();
+        ListenerSettings internal =
+                overlay.settings(2).listeners().forKafkaClients().get(1).address();
 
         assertThat(internal.advertised()).hasToString("a-thalweg-2.a-thalweg-headless.thalweg.svc:19092");
         assertThat(overlay.object("Service", "thalweg").at("/spec/ports").values())
                 .filteredOn(port -> port.get("port").intValue() == 19092)
-                .map(port -> KubernetesManifests.port(overlay.container(), port.get("targetPort").stringValue()))
+                .map(port -> KubernetesManifests.port(
+                        overlay.container(), port.get("targetPort").stringValue()))
                 .containsExactly(internal.bind().port());
         assertThat(overlay.object("Service", "thalweg-broker-2").toString()).doesNotContain("kafka-internal");
-        assertThat(overlay.object("NetworkPolicy", "thalweg").at("/spec/ingress").values())
+        assertThat(overlay.object("NetworkPolicy", "thalweg")
+                        .at("/spec/ingress")
+                        .values())
                 .filteredOn(rule -> rule.get("ports").toString().contains("19092"))
-                .singleElement().asString().contains("thalweg-client");
+                .singleElement()
+                .asString()
+                .contains("thalweg-client");
     }
 
     private static void assertKafkaPort(RenderedOverlay overlay, String service) throws Exception {

@@ -76,6 +76,7 @@ final class ClusterCheck {
             answers.forEach(answer -> ofBroker(answer, found));
             ofStalls(image, answers, metadataLeader, found.problems());
             ofImage(image, found.problems());
+            found.warnings().addAll(ListenerFindings.warnings(image));
             return found;
         });
     }

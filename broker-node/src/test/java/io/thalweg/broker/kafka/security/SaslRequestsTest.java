@@ -3,13 +3,17 @@ package io.thalweg.broker.kafka.security;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.kafka.KafkaListener;
 import io.thalweg.broker.security.audit.AuditEvent;
 import io.thalweg.broker.security.authentication.FailedLogins;
 import io.thalweg.broker.security.authentication.jwt.TestIssuer;
+import io.thalweg.broker.security.authentication.sasl.SaslMechanism;
 import io.thalweg.broker.security.authentication.scram.TestPassword;
 import io.thalweg.metadata.model.access.AccessMode;
 import io.thalweg.metadata.model.access.User;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -21,6 +25,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import thalweg.shaded.kafka.common.message.ProduceResponseData;
 import thalweg.shaded.kafka.common.protocol.ApiKeys;
@@ -30,7 +35,7 @@ final class SaslRequestsTest {
 
     private static final User ALICE = TestPassword.PENCIL.user("alice");
 
-    private final ScriptedPort port = new ScriptedPort();
+    private ScriptedPort port = new ScriptedPort();
 
     @BeforeEach
     void enforce() {
@@ -81,6 +86,59 @@ final class SaslRequestsTest {
         assertThat(port.connection.maxFrameBytes(ApiKeys.PRODUCE.id, (short) 3)).isEqualTo(100 << 20);
         assertThat(port.connection.maxFrameBytes(ApiKeys.HEARTBEAT.id, (short) 0))
                 .isEqualTo(16 << 20);
+    }
+
+    @ParameterizedTest
+    @EnumSource(AccessMode.class)
+    void shouldRequireAValidLoginOnASaslListenerInEveryMode(AccessMode mode) {
+        port.access.change(access -> access.mode(mode));
+        port.listener = new KafkaListener("kafka.a", List.of(SaslMechanism.OAUTHBEARER), true, false);
+
+        heartbeat();
+        assertThat(port.receive(new HeartbeatResponseData(), 0).errorCode())
+                .isEqualTo(Errors.GROUP_AUTHORIZATION_FAILED.code());
+        assertThat(port.connection.maxFrameBytes(ApiKeys.PRODUCE.id, (short) 3)).isEqualTo(1 << 10);
+        handshake("OAUTHBEARER", 1);
+        authenticate("n,,\1auth=Bearer wrong\1\1");
+        port.pass(FailedLogins.DELAY_MILLIS);
+
+        assertThat(outcome().errorCode()).isEqualTo(Errors.SASL_AUTHENTICATION_FAILED.code());
+        assertThat(port.served).isEmpty();
+    }
+
+    @Test
+    void shouldEnforceAccessOnAListenerWithoutSasl() {
+        port.listener = new KafkaListener("kafka.a", List.of(), false, false);
+
+        heartbeat();
+
+        assertThat(port.receive(new HeartbeatResponseData(), 0).errorCode())
+                .isEqualTo(Errors.GROUP_AUTHORIZATION_FAILED.code());
+        assertThat(handshake("PLAIN", 1).errorCode()).isEqualTo(Errors.ILLEGAL_SASL_STATE.code());
+        assertThat(port.served).isEmpty();
+    }
+
+    @Test
+    void shouldOfferOnlyTheMechanismsOfTheListener() {
+        port.listener = new KafkaListener("kafka.a", List.of(SaslMechanism.SCRAM_SHA_512), true, true);
+
+        SaslHandshakeResponseData response = handshake("PLAIN", 1);
+
+        assertThat(response.errorCode()).isEqualTo(Errors.UNSUPPORTED_SASL_MECHANISM.code());
+        assertThat(response.mechanisms()).containsExactly("SCRAM-SHA-512");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, NONE", "false, SASL_AUTHENTICATION_FAILED"})
+    void shouldAcceptARemoteLoginWithoutTlsOnlyIfTheListenerAllowsIt(boolean allowed, Errors expected) {
+        port = new ScriptedPort(InetSocketAddress.createUnresolved("client.example", 1));
+        enforce();
+        port.listener = new KafkaListener("kafka.a", List.of(SaslMechanism.PLAIN), true, allowed);
+
+        showPassword("pencil");
+        port.pass(FailedLogins.DELAY_MILLIS);
+
+        assertThat(outcome().errorCode()).isEqualTo(expected.code());
     }
 
     @Test

@@ -71,15 +71,20 @@ final class ScriptedPort implements KafkaTransport, AuthenticationListener, Requ
 
     KafkaListener listener = new KafkaListener("kafka", List.of(SaslMechanism.values()), false, false);
     boolean closed;
-    SocketAddress remote = new InetSocketAddress("127.0.0.1", 1);
     long nowMillis;
 
     private final Deque<Runnable> loop = new ArrayDeque<>();
     private final Deque<FutureTask<Void>> deadlines = new ArrayDeque<>();
     private final FailedLogins failures = new FailedLogins();
     private final OpenSessions sessions;
+    private final SocketAddress remote;
 
     ScriptedPort() {
+        this(new InetSocketAddress("127.0.0.1", 1));
+    }
+
+    ScriptedPort(SocketAddress remote) {
+        this.remote = remote;
         var parts = new AuthenticationParts(
                 () -> access.view.image().access(),
                 failures,

@@ -1,9 +1,7 @@
 package io.thalweg.cli.bundle;
 
 import io.thalweg.broker.config.HostPort;
-import java.util.Map;
 import io.thalweg.broker.config.KafkaListenerKeys;
-import java.util.TreeMap;
 import io.thalweg.cli.bundle.ClusterPlan.Broker;
 import io.thalweg.cli.cert.HostConverter;
 import io.thalweg.cli.option.LifetimeConverter;
@@ -13,6 +11,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import picocli.CommandLine.Option;
 
 /** The options and the output that {@code cluster init} and {@code cluster bundle} share. */

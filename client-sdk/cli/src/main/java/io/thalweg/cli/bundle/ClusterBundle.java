@@ -103,7 +103,8 @@ final class ClusterBundle implements Callable<Integer> {
                 }
             }
         }
-        ClusterPlan.requireDistinctKafkaAddresses(Stream.concat(known.stream(), Stream.of(broker)).toList());
+        ClusterPlan.requireDistinctKafkaAddresses(
+                Stream.concat(known.stream(), Stream.of(broker)).toList());
         return broker;
     }
 }

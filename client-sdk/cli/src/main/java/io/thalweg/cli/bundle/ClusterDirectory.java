@@ -1,8 +1,7 @@
 package io.thalweg.cli.bundle;
 
-import java.util.TreeMap;
-import io.thalweg.broker.config.KafkaListenerKeys;
 import io.thalweg.broker.config.HostPort;
+import io.thalweg.broker.config.KafkaListenerKeys;
 import io.thalweg.broker.net.certificate.CertificateRequest;
 import io.thalweg.broker.net.certificate.IssuedCertificate;
 import io.thalweg.cli.bundle.ClusterPlan.Broker;
@@ -20,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -135,7 +135,8 @@ record ClusterDirectory(Path path) {
                 BrokerSettings.BROKER_ID, Integer.toString(broker.id()),
                 BrokerSettings.CLIENT_ADVERTISED, plan.clientAddress(broker),
                 BrokerSettings.RACK, broker.rack()));
-        broker.kafkaAddresses().forEach((listener, address) -> own.put(BrokerSettings.advertisedKey(listener), address.toString()));
+        broker.kafkaAddresses()
+                .forEach((listener, address) -> own.put(BrokerSettings.advertisedKey(listener), address.toString()));
         // First, so that no bundle exists whose id could be given to another host.
         PrivateFiles.write(
                 path.resolve(HOSTS).resolve(fileName(broker) + SUFFIX),
@@ -194,7 +195,8 @@ record ClusterDirectory(Path path) {
             String key = BrokerSettings.advertisedKey(listener);
             HostPort advertised = HostPort.parse(settings.getOrDefault(key, ""));
             if (advertised == null) {
-                throw BrokerSettings.invalid(file + " lacks a valid " + key, "copy it from the host's server.properties");
+                throw BrokerSettings.invalid(
+                        file + " lacks a valid " + key, "copy it from the host's server.properties");
             }
             kafka.put(listener, advertised);
         }

@@ -116,7 +116,10 @@ final class ClusterInit implements Callable<Integer> {
         }
         return IntStream.range(0, hosts.size())
                 .mapToObj(i -> new Broker(
-                        i + 1, hosts.get(i), racks.isEmpty() ? "" : racks.get(i).strip(), options.kafkaAddresses(i, hosts.size())))
+                        i + 1,
+                        hosts.get(i),
+                        racks.isEmpty() ? "" : racks.get(i).strip(),
+                        options.kafkaAddresses(i, hosts.size())))
                 .toList();
     }
 

@@ -1,7 +1,7 @@
 package io.thalweg.cli.bundle;
 
-import io.thalweg.broker.config.KafkaListenerKeys;
 import io.thalweg.broker.config.HostPort;
+import io.thalweg.broker.config.KafkaListenerKeys;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -48,7 +48,8 @@ record ClusterPlan(Map<String, String> shared) {
                 throw new IllegalArgumentException("--set cannot change " + key + ", because this command sets it");
             }
             if (KafkaListenerKeys.listenerOf(key) != null && key.endsWith(".advertised")) {
-                throw new IllegalArgumentException("--set would give all brokers the same " + key + "; use --kafka-listener");
+                throw new IllegalArgumentException(
+                        "--set would give all brokers the same " + key + "; use --kafka-listener");
             }
         }
         Map<String, String> shared = new TreeMap<>(chosen);
