@@ -45,11 +45,9 @@ final class ClassicGroup {
     /** The barrier of a group that was empty stays shut until then; 0 for any other. */
     private long delayedUntilMillis;
 
-    /** @param generation the last one that a group of this name can have had */
-    ClassicGroup(GroupId id, int generation) {
+    ClassicGroup(GroupId id) {
         this.id = id;
         this.members = new ClassicMembers(id);
-        this.generation = generation;
     }
 
     void restore(ClassicRows.Head head) {

@@ -41,8 +41,6 @@ final class ClassicRows {
         void member(GroupId group, String member, MemberProfile profile);
 
         void assignment(GroupId group, String member, OpaqueBytes assignment);
-
-        void floor(int generation);
     }
 
     static boolean isClassic(byte[] key) {
@@ -91,12 +89,6 @@ final class ClassicRows {
                 assignment.size() == 0 ? null : RowFields.bytes(VERSION, out -> write(out, assignment)));
     }
 
-    /** The highest generation of the groups that were forgotten. */
-    static Row floor(int generation) {
-        return new Row(
-                new byte[] {RowKind.CLASSIC_FLOOR.code}, RowFields.bytes(VERSION, out -> out.writeInt(generation)));
-    }
-
     /** @throws IllegalArgumentException if the bytes are not a row of a known kind and version */
     static void decode(byte[] key, byte[] value, Reader reader) {
         try (var keyIn = new DataInputStream(new ByteArrayInputStream(key));
@@ -110,7 +102,8 @@ final class ClassicRows {
                 case CLASSIC_GROUP -> reader.group(readGroup(keyIn), readHead(in));
                 case CLASSIC_MEMBER -> reader.member(readGroup(keyIn), readMember(keyIn), readProfile(in));
                 case CLASSIC_ASSIGNMENT -> reader.assignment(readGroup(keyIn), readMember(keyIn), readBytes(in));
-                case CLASSIC_FLOOR -> reader.floor(in.readInt());
+                // Releases up to 0.3.0 started new groups above this generation.
+                case CLASSIC_FLOOR -> in.readInt();
                 default -> throw new IllegalArgumentException("unknown classic group row kind " + kind);
             }
         } catch (IOException e) {

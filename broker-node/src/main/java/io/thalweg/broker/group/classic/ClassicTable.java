@@ -18,13 +18,10 @@ import org.jspecify.annotations.Nullable;
 /** The classic groups of one shard by name. Rows may be restored in any order. */
 final class ClassicTable implements ClassicGroups, ClassicRows.Reader {
     private final Map<GroupId, ClassicGroup> groups = new TreeMap<>();
-    /** No forgotten group had a higher generation. New groups begin above it, so that none repeats. */
-    private int floor;
-
     /** The group, or an empty one that counts only once it is {@link #keep kept}. */
     ClassicGroup get(GroupId id) {
         ClassicGroup group = groups.get(id);
-        return group != null ? group : new ClassicGroup(id, floor);
+        return group != null ? group : new ClassicGroup(id);
     }
 
     ClassicGroup keep(ClassicGroup group) {
@@ -81,12 +78,7 @@ final class ClassicTable implements ClassicGroups, ClassicRows.Reader {
 
     @Override
     public List<Row> forget(GroupId id) {
-        ClassicGroup group = groups.remove(id);
-        if (group == null) {
-            return List.of();
-        }
-        floor = Math.max(floor, group.generation());
-        return List.of(ClassicRows.group(id, null), ClassicRows.floor(floor));
+        return groups.remove(id) == null ? List.of() : List.of(ClassicRows.group(id, null));
     }
 
     @Override
@@ -102,10 +94,5 @@ final class ClassicTable implements ClassicGroups, ClassicRows.Reader {
     @Override
     public void assignment(GroupId group, String member, OpaqueBytes assignment) {
         keep(get(group)).members().putAssignment(member, assignment);
-    }
-
-    @Override
-    public void floor(int generation) {
-        floor = generation;
     }
 }

@@ -112,7 +112,7 @@ final class ClassicFailoverTest {
     }
 
     @Test
-    void shouldNotRepeatTheGenerationsOfADeletedGroup() {
+    void shouldStartARecreatedGroupAtOneAndRejectItsFormerMembers() {
         coordinator.stable(List.of(ann));
         coordinator.leave(ann.identity());
         coordinator.keep(coordinator.shard().shard().onDelete(GROUP));
@@ -120,7 +120,17 @@ final class ClassicFailoverTest {
         coordinator.failOver();
 
         assertThat(coordinator.shard().shard().describe(GROUP)).isNull();
-        assertThat(coordinator.stable(List.of(bob)).get(0).generation).isEqualTo(3);
+        assertThat(coordinator.stable(List.of(bob)).get(0).generation).isEqualTo(1);
+        assertThat(ann.generation).isEqualTo(1);
+        assertThat(ann.commit(ORDERS_0, 5)).isEqualTo(ClassicError.UNKNOWN_MEMBER_ID);
+    }
+
+    @Test
+    void shouldIgnoreTheGenerationFloorOfAnEarlierRelease() {
+        coordinator.table.apply(List.of(ClassicRowsFuzzTest.FLOOR));
+        coordinator.failOver();
+
+        assertThat(coordinator.stable(List.of(ann)).get(0).generation).isEqualTo(1);
     }
 
     @Test
@@ -135,12 +145,13 @@ final class ClassicFailoverTest {
         coordinator.pass(SESSION_MILLIS);
 
         assertThat(coordinator.shard().shard().describeAll(group -> true, 10)).containsExactly(coordinator.group());
-        assertThat(coordinator.table.kinds()).as("offset, group, floor").containsExactly(2, 3, 6);
+        assertThat(coordinator.table.kinds()).as("offset, group").containsExactly(2, 3);
     }
 
     @Test
     void shouldBeginAgainAtOneAfterTheHighestGeneration() {
-        coordinator.table.apply(List.of(ClassicRows.floor(Integer.MAX_VALUE)));
+        var head = new ClassicRows.Head(ClassicState.EMPTY, Integer.MAX_VALUE, "consumer", "", "");
+        coordinator.table.apply(List.of(ClassicRows.group(GROUP, head)));
         coordinator.failOver();
 
         assertThat(coordinator.stable(List.of(ann)).get(0).generation).isEqualTo(1);

@@ -31,6 +31,9 @@ final class ClassicRowsFuzzTest implements FuzzRules {
     /** Reading a string makes room for the at most 65 535 bytes that its length announces before it has seen them. */
     private static final long MOST_ALLOCATED = 1 << 20;
 
+    /** The generation 9, in a row that only releases up to 0.3.0 write. */
+    static final Row FLOOR = new Row(new byte[] {6}, new byte[] {1, 0, 0, 0, 9});
+
     private static final List<Row> ROWS = List.of(
             ClassicRows.group(new GroupId("g"), new ClassicRows.Head(ClassicState.STABLE, 7, "t", "p", "m")),
             ClassicRows.member(
@@ -38,7 +41,7 @@ final class ClassicRowsFuzzTest implements FuzzRules {
                     "m",
                     new MemberProfile("i", "c", "h", 1, 2, List.of(new MemberProfile.Protocol("p", bytes("x"))))),
             ClassicRows.assignment(new GroupId("g"), "m", bytes("y")),
-            ClassicRows.floor(9));
+            FLOOR);
 
     @Test
     void shouldWriteRowsAsTheyAreStored() {

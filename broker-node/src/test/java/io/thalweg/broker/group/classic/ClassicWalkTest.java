@@ -1,5 +1,6 @@
 package io.thalweg.broker.group.classic;
 
+import io.thalweg.broker.coordinator.RowKind;
 import static io.thalweg.broker.group.classic.Coordinator.GROUP;
 import static io.thalweg.broker.group.classic.Coordinator.REBALANCE_MILLIS;
 import static io.thalweg.broker.group.classic.Coordinator.SESSION_MILLIS;
@@ -142,7 +143,7 @@ final class ClassicWalkTest {
         private void commit(int most) {
             for (int left = most; left > 0 && !uncommitted.isEmpty(); left--) {
                 ClassicDecision decision = uncommitted.remove();
-                table.apply(decision.rows());
+                store(decision);
                 decision.answers()
                         .forEach((ticket, answer) -> Objects.requireNonNull(waiting.remove(ticket), "a second answer")
                                 .accept(answer));
@@ -157,10 +158,17 @@ final class ClassicWalkTest {
             }
         }
 
+        private void store(ClassicDecision decision) {
+            table.apply(decision.rows());
+            if (decision.rows().stream().anyMatch(row -> row.key()[0] == RowKind.CLASSIC_GROUP.code && row.value() == null)) {
+                history.deleted();
+            }
+        }
+
         /** Of what is under way, some is committed without an answer, and the rest is lost. */
         private void failOver() {
             for (int left = random.nextInt(uncommitted.size() + 1); left > 0; left--) {
-                table.apply(uncommitted.remove().rows());
+                store(uncommitted.remove());
             }
             uncommitted.clear();
             waiting.clear();
@@ -196,7 +204,7 @@ final class ClassicWalkTest {
             work(SESSION_MILLIS + 1_000);
             append(shard.shard().onDelete(GROUP));
             commit(Integer.MAX_VALUE);
-            assertThat(table.kinds()).as("only the floor of generations").containsExactly(6);
+            assertThat(table.kinds()).isEmpty();
         }
 
         private ClassicDescription classic() {

@@ -42,7 +42,7 @@ final class GroupTypeTest {
         coordinator.failOver();
 
         assertThat(coordinator.group().consumerType()).isFalse();
-        assertThat(coordinator.classic().generation()).isGreaterThan(2);
+        assertThat(coordinator.classic().generation()).as("one join and one leave of a new group").isEqualTo(2);
     }
 
     @Test

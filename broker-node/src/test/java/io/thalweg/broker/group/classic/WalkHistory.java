@@ -20,6 +20,8 @@ final class WalkHistory {
     private final Map<Integer, Set<String>> peers = new HashMap<>();
     private final Map<Integer, Long> assignments = new HashMap<>();
     private final Set<String> out = new HashSet<>();
+    private final Set<String> members = new HashSet<>();
+    private int earlierGenerations;
     private int highest;
 
     /** A leader's assignment for one member. The stamp is that of its request. */
@@ -63,6 +65,17 @@ final class WalkHistory {
     void served(String memberId, int generation) {
         assertThat(generation).as("only the newest generation is served").isEqualTo(highest);
         assertThat(out).as("nobody comes back").doesNotContain(memberId);
+        members.add(memberId);
+    }
+
+    /** The group was deleted. Its generations may repeat, but none of its members may be served again. */
+    void deleted() {
+        out.addAll(members);
+        earlierGenerations += assignments.size();
+        protocols.clear();
+        peers.clear();
+        assignments.clear();
+        highest = 0;
     }
 
     /** The member left, or was told that it is unknown or fenced. */
@@ -71,6 +84,6 @@ final class WalkHistory {
     }
 
     int generations() {
-        return assignments.size();
+        return earlierGenerations + assignments.size();
     }
 }
