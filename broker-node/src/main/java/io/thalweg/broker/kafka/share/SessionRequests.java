@@ -49,17 +49,18 @@ final class SessionRequests {
         if (opens && !acknowledgements.isEmpty()) {
             throw Errors.INVALID_REQUEST.exception("The first request of a share session cannot acknowledge records.");
         }
-        ShareSessions.Slot slot = slot(call.connection());
-        ShareSession session = opens ? sessions.open(slot, member) : sessions.resume(slot, member, epoch);
+        String user = call.caller().actor().user();
+        ShareSession session =
+                opens ? sessions.open(slot(call.connection()), member, user) : sessions.resume(member, user, epoch);
         List<NamedPartition> named = named(request);
         boolean changes =
                 opens || !named.isEmpty() || !request.forgottenTopicsData().isEmpty();
-        if (changes && !sessions.update(slot, named, forgotten(request), readable::exists)) {
+        if (changes && !sessions.update(session, named, forgotten(request), readable::exists)) {
             return refuseSession(request);
         }
         // After the session has moved on, because clients count a request that fails for any other reason.
         validate(request);
-        var acknowledged = acknowledge(slot, session, epoch, acknowledgements, readable);
+        var acknowledged = acknowledge(session, epoch, acknowledgements, readable);
         var fetched = epoch == ShareSession.FINAL_EPOCH || request.maxRecords() <= 0
                 ? CompletableFuture.completedFuture(PendingShareFetch.Result.EMPTY)
                 : acquire(request, call, session, readable);
@@ -77,9 +78,8 @@ final class SessionRequests {
         if (epoch == ShareSession.INITIAL_EPOCH) {
             throw Errors.INVALID_SHARE_SESSION_EPOCH.exception("Only ShareFetch can open a share session.");
         }
-        ShareSessions.Slot slot = slot(call.connection());
-        ShareSession session = sessions.resume(slot, member, epoch);
-        return acknowledge(slot, session, epoch, acknowledgements(request, member), readable)
+        ShareSession session = sessions.resume(member, call.caller().actor().user(), epoch);
+        return acknowledge(session, epoch, acknowledgements(request, member), readable)
                 .thenApply(results -> ShareResponses.ofAcknowledge(results, readable)
                         .setAcquisitionLockTimeoutMs(session.lockMillis()));
     }
@@ -140,7 +140,6 @@ final class SessionRequests {
 
     /** Applies the acknowledgements of a request, and then closes the session if the request is its last. */
     private CompletableFuture<Map<NamedPartition, PartitionError>> acknowledge(
-            ShareSessions.Slot slot,
             ShareSession session,
             int epoch,
             Map<NamedPartition, PartitionAcknowledgements> acknowledgements,
@@ -157,7 +156,7 @@ final class SessionRequests {
         });
         var done = CompletableFuture.allOf(pending.values().toArray(CompletableFuture<?>[]::new));
         if (epoch == ShareSession.FINAL_EPOCH) {
-            done = done.thenCompose(acknowledged -> sessions.close(slot));
+            done = done.thenCompose(acknowledged -> sessions.close(session));
         }
         return done.thenApply(all -> {
             Map<NamedPartition, PartitionError> results = new LinkedHashMap<>();

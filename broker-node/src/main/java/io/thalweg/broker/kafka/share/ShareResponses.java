@@ -1,11 +1,13 @@
 package io.thalweg.broker.kafka.share;
 
 import io.thalweg.broker.kafka.KafkaIds;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import thalweg.shaded.kafka.common.Uuid;
 import thalweg.shaded.kafka.common.message.ShareAcknowledgeResponseData;
 import thalweg.shaded.kafka.common.message.ShareAcknowledgeResponseData.ShareAcknowledgeTopicResponse;
 import thalweg.shaded.kafka.common.message.ShareFetchResponseData;
@@ -13,7 +15,10 @@ import thalweg.shaded.kafka.common.message.ShareFetchResponseData.ShareFetchable
 import thalweg.shaded.kafka.common.protocol.Errors;
 import thalweg.shaded.kafka.common.record.internal.MemoryRecords;
 
-/** Builds the responses to ShareFetch and ShareAcknowledge, with the new leaders of partitions that have moved. */
+/**
+ * Builds the responses to ShareFetch and ShareAcknowledge, with the new leaders of partitions that have moved. Every
+ * other error names the leader -1. The field's default is broker 0, to which franz-go would move the partition.
+ */
 final class ShareResponses {
 
     private ShareResponses() {}
@@ -30,6 +35,7 @@ final class ShareResponses {
         partitions.addAll(acknowledged.keySet());
         partitions.addAll(listed);
         var response = new ShareFetchResponseData();
+        Map<Uuid, ShareFetchableTopicResponse> topics = new HashMap<>();
         for (NamedPartition partition : partitions) {
             PartitionError error = fetched.errors().getOrDefault(partition, PartitionError.NONE);
             PartitionError ackError = acknowledged.getOrDefault(partition, PartitionError.NONE);
@@ -44,13 +50,15 @@ final class ShareResponses {
             if (delivery != null) {
                 data.setRecords(delivery.buffers()).setAcquiredRecords(delivery.ranges());
             }
-            if (error.error() == Errors.NOT_LEADER_OR_FOLLOWER) {
-                nameLeader(response, data, readable.otherLeader(partition));
+            if (!error.isNone() || !ackError.isNone()) {
+                boolean moved = hasMoved(error) || hasMoved(ackError);
+                nameLeader(response, data, moved ? readable.otherLeader(partition) : null);
             }
-            ShareFetchableTopicResponse topic = response.responses().find(partition.topic());
+            ShareFetchableTopicResponse topic = topics.get(partition.topic());
             if (topic == null) {
                 topic = new ShareFetchableTopicResponse().setTopicId(partition.topic());
                 response.responses().add(topic);
+                topics.put(partition.topic(), topic);
             }
             topic.partitions().add(data);
         }
@@ -60,22 +68,28 @@ final class ShareResponses {
     static ShareAcknowledgeResponseData ofAcknowledge(
             Map<NamedPartition, PartitionError> acknowledged, ReadablePartitions readable) {
         var response = new ShareAcknowledgeResponseData();
+        Map<Uuid, ShareAcknowledgeTopicResponse> topics = new HashMap<>();
         acknowledged.forEach((partition, error) -> {
             var data = new ShareAcknowledgeResponseData.PartitionData()
                     .setPartitionIndex(partition.index())
                     .setErrorCode(error.code())
                     .setErrorMessage(error.message());
-            if (error.error() == Errors.NOT_LEADER_OR_FOLLOWER) {
-                nameLeader(response, data, readable.otherLeader(partition));
+            if (!error.isNone()) {
+                nameLeader(response, data, hasMoved(error) ? readable.otherLeader(partition) : null);
             }
-            ShareAcknowledgeTopicResponse topic = response.responses().find(partition.topic());
+            ShareAcknowledgeTopicResponse topic = topics.get(partition.topic());
             if (topic == null) {
                 topic = new ShareAcknowledgeTopicResponse().setTopicId(partition.topic());
                 response.responses().add(topic);
+                topics.put(partition.topic(), topic);
             }
             topic.partitions().add(data);
         });
         return response;
+    }
+
+    private static boolean hasMoved(PartitionError error) {
+        return error.error() == Errors.NOT_LEADER_OR_FOLLOWER;
     }
 
     private static void nameLeader(

@@ -17,10 +17,19 @@ final class ShareSession {
     static final int FINAL_EPOCH = -1;
 
     /** Identifies a consumer. */
-    record Member(GroupId group, String id) {}
+    record Member(GroupId group, String id) implements Comparable<Member> {
+        @Override
+        public int compareTo(Member other) {
+            int order = group.compareTo(other.group);
+            return order != 0 ? order : id.compareTo(other.id);
+        }
+    }
 
     private static final int SESSION_BYTES = 1024;
     private static final int PARTITION_BYTES = 120;
+
+    /** Kafka's default. franz-go logs a warning for each response with a lock duration of 0. */
+    private static final int DEFAULT_LOCK_MILLIS = 30_000;
 
     private final Member member;
 
@@ -36,7 +45,7 @@ final class ShareSession {
     private int epoch = INITIAL_EPOCH + 1;
 
     @GuardedBy("this")
-    private int lockMillis;
+    private int lockMillis = DEFAULT_LOCK_MILLIS;
 
     @GuardedBy("this")
     private int emptyFetches;
@@ -127,7 +136,7 @@ final class ShareSession {
         return emptyFetches;
     }
 
-    /** The group's lock duration at the last acquisition; 0 before the first. */
+    /** The group's lock duration at the last acquisition; the default before the first. */
     synchronized int lockMillis() {
         return lockMillis;
     }

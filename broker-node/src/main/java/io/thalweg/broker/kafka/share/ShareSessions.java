@@ -12,17 +12,19 @@ import org.jspecify.annotations.Nullable;
 import thalweg.shaded.kafka.common.protocol.Errors;
 
 /**
- * The share sessions of a broker. A session belongs to its connection and ends with it. A connection and a member each
- * have at most one session, so opening a session ends their earlier ones. Thread-safe.
+ * The share sessions of a broker. A session ends with the connection that opened it. Until then, the same user may
+ * continue it on any connection: franz-go fetches on one connection and acknowledges on another. A connection and a
+ * member each have at most one session, so opening a session ends their earlier ones. Thread-safe.
  */
 final class ShareSessions {
 
     /** About 8,700 partitions. Each fetch examines all partitions of its session. */
     private static final long MAX_SESSION_BYTES = 1 << 20;
 
-    /** The session of one connection. Guarded by the {@link ShareSessions}. */
+    /** The session that one connection has opened. Guarded by the {@link ShareSessions}. */
     static final class Slot {
         private @Nullable ShareSession session;
+        private String user = "";
         private long bytes;
         private boolean closed;
     }
@@ -39,7 +41,7 @@ final class ShareSessions {
     }
 
     /** Opens an empty session; {@link #update} must follow. */
-    synchronized ShareSession open(Slot slot, ShareSession.Member member) {
+    synchronized ShareSession open(Slot slot, ShareSession.Member member, String user) {
         if (slot.closed) {
             throw Errors.SHARE_SESSION_NOT_FOUND.exception();
         }
@@ -51,6 +53,7 @@ final class ShareSessions {
         }
         var session = new ShareSession(member);
         slot.session = session;
+        slot.user = user;
         slots.put(member, slot);
         return session;
     }
@@ -58,12 +61,14 @@ final class ShareSessions {
     /**
      * Finds the session of a request that does not open one.
      *
-     * @throws ApiException if there is none, or the request is out of sequence
+     * @throws ApiException if the user has none, or the request is out of sequence
      */
-    synchronized ShareSession resume(Slot slot, ShareSession.Member member, int epoch) {
-        ShareSession session = slot.session;
-        if (session == null || !session.member().equals(member)) {
-            throw Errors.SHARE_SESSION_NOT_FOUND.exception("This connection has no share session of the member.");
+    synchronized ShareSession resume(ShareSession.Member member, String user, int epoch) {
+        Slot slot = slots.get(member);
+        ShareSession session = slot != null && slot.user.equals(user) ? slot.session : null;
+        if (session == null) {
+            throw Errors.SHARE_SESSION_NOT_FOUND.exception(
+                    "The member has no share session of this user. Open one with a ShareFetch of epoch 0.");
         }
         if (epoch != ShareSession.FINAL_EPOCH && !session.advance(epoch)) {
             throw Errors.INVALID_SHARE_SESSION_EPOCH.exception();
@@ -71,11 +76,14 @@ final class ShareSessions {
         return session;
     }
 
-    /** Changes the partitions of the slot's session. Returns false, and ends the session, if there is no room. */
+    /** Changes the partitions of a session. Returns false if it has ended, or ends now for lack of room. */
     synchronized boolean update(
-            Slot slot, List<NamedPartition> added, List<NamedPartition> forgotten, Predicate<NamedPartition> exists) {
-        ShareSession session = slot.session;
-        if (session == null) {
+            ShareSession session,
+            List<NamedPartition> added,
+            List<NamedPartition> forgotten,
+            Predicate<NamedPartition> exists) {
+        Slot slot = slotOf(session);
+        if (slot == null) {
             return false;
         }
         session.update(added, forgotten, exists);
@@ -89,8 +97,16 @@ final class ShareSessions {
     }
 
     /** Ends the session at its consumer's request. The future completes when its records are available again. */
-    synchronized CompletableFuture<Void> close(Slot slot) {
-        return end(slot, true);
+    synchronized CompletableFuture<Void> close(ShareSession session) {
+        Slot slot = slotOf(session);
+        return slot == null ? CompletableFuture.allOf() : end(slot, true);
+    }
+
+    /** Returns null if the session has ended, even if its member has opened another. */
+    @GuardedBy("this")
+    private @Nullable Slot slotOf(ShareSession session) {
+        Slot slot = slots.get(session.member());
+        return slot != null && session.equals(slot.session) ? slot : null;
     }
 
     synchronized void onConnectionClosed(Slot slot) {

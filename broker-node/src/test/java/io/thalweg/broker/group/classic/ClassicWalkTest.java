@@ -1,11 +1,11 @@
 package io.thalweg.broker.group.classic;
 
-import io.thalweg.broker.coordinator.RowKind;
 import static io.thalweg.broker.group.classic.Coordinator.GROUP;
 import static io.thalweg.broker.group.classic.Coordinator.REBALANCE_MILLIS;
 import static io.thalweg.broker.group.classic.Coordinator.SESSION_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.coordinator.RowKind;
 import io.thalweg.broker.group.ClassicDescription;
 import io.thalweg.broker.group.ClassicState;
 import io.thalweg.broker.group.GroupDecision;
@@ -160,7 +160,8 @@ final class ClassicWalkTest {
 
         private void store(ClassicDecision decision) {
             table.apply(decision.rows());
-            if (decision.rows().stream().anyMatch(row -> row.key()[0] == RowKind.CLASSIC_GROUP.code && row.value() == null)) {
+            if (decision.rows().stream()
+                    .anyMatch(row -> row.key()[0] == RowKind.CLASSIC_GROUP.code && row.value() == null)) {
                 history.deleted();
             }
         }

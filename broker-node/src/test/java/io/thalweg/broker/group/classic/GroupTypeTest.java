@@ -42,7 +42,9 @@ final class GroupTypeTest {
         coordinator.failOver();
 
         assertThat(coordinator.group().consumerType()).isFalse();
-        assertThat(coordinator.classic().generation()).as("one join and one leave of a new group").isEqualTo(2);
+        assertThat(coordinator.classic().generation())
+                .as("one join and one leave of a new group")
+                .isEqualTo(2);
     }
 
     @Test

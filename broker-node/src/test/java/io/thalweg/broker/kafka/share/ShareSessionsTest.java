@@ -28,25 +28,26 @@ final class ShareSessionsTest {
     private final ShareSessions.Slot second = new ShareSessions.Slot();
 
     @Test
-    void shouldRequireConsecutiveEpochsOnTheSameConnection() {
+    void shouldRequireConsecutiveEpochsOfTheSameUser() {
         ShareSession session = open(first, "a");
 
-        assertThatThrownBy(() -> sessions.resume(first, member("a"), 2))
+        assertThatThrownBy(() -> sessions.resume(member("a"), "ann", 2))
                 .isInstanceOf(InvalidShareSessionEpochException.class);
-        assertThatThrownBy(() -> sessions.resume(first, member("b"), 1))
+        assertThatThrownBy(() -> sessions.resume(member("b"), "ann", 1))
                 .isInstanceOf(ShareSessionNotFoundException.class);
-        assertThatThrownBy(() -> sessions.resume(second, member("a"), 1))
+        assertThatThrownBy(() -> sessions.resume(member("a"), "bob", 1))
                 .isInstanceOf(ShareSessionNotFoundException.class);
-        assertThat(sessions.resume(first, member("a"), 1)).isSameAs(session);
-        assertThat(sessions.resume(first, member("a"), 2)).isSameAs(session);
+        assertThat(sessions.resume(member("a"), "ann", 1)).isSameAs(session);
+        assertThat(sessions.resume(member("a"), "ann", 2)).isSameAs(session);
     }
 
     @Test
     void shouldReleaseTheLocksOfAForgottenPartitionAtTheClose() {
-        open(first, "a").onAcquired(partition(0), ONE_RECORD);
-        sessions.update(first, List.of(partition(1)), List.of(partition(0)), any -> true);
+        ShareSession session = open(first, "a");
+        session.onAcquired(partition(0), ONE_RECORD);
+        sessions.update(session, List.of(partition(1)), List.of(partition(0)), any -> true);
 
-        sessions.close(first).join();
+        sessions.close(session).join();
 
         assertThat(leader.calls).containsExactly("close a in 0");
         assertThat(memory.heldBytes()).isZero();
@@ -60,7 +61,19 @@ final class ShareSessionsTest {
         sessions.onConnectionClosed(first);
 
         assertThat(leader.calls).containsExactly("lose a in 0");
-        assertThat(sessions.resume(second, member("a"), 1)).isNotNull();
+        assertThat(sessions.resume(member("a"), "ann", 1)).isNotNull();
+    }
+
+    @Test
+    void shouldNotLetALateRequestChangeTheNextSession() {
+        ShareSession old = open(first, "a");
+        ShareSession next = open(first, "a");
+
+        assertThat(sessions.update(old, List.of(partition(1)), List.of(), any -> true))
+                .isFalse();
+        sessions.close(old).join();
+
+        assertThat(sessions.resume(member("a"), "ann", 1)).isSameAs(next);
     }
 
     @Test
@@ -74,11 +87,11 @@ final class ShareSessionsTest {
 
     @Test
     void shouldEndASessionThatOutgrowsTheMemory() {
-        open(first, "a");
+        ShareSession session = open(first, "a");
         List<NamedPartition> many =
                 IntStream.range(0, 100).mapToObj(ShareSessionsTest::partition).toList();
 
-        assertThat(sessions.update(first, many, List.of(), any -> true)).isFalse();
+        assertThat(sessions.update(session, many, List.of(), any -> true)).isFalse();
         assertThat(memory.heldBytes()).isZero();
     }
 
@@ -88,7 +101,7 @@ final class ShareSessionsTest {
         for (int index = 0; index < 1_000; index++) {
             session.onAcquired(partition(index), ONE_RECORD);
 
-            assertThat(sessions.update(first, List.of(partition(index + 1)), List.of(partition(index)), any -> false))
+            assertThat(sessions.update(session, List.of(partition(index + 1)), List.of(partition(index)), any -> false))
                     .isTrue();
         }
     }
@@ -117,8 +130,8 @@ final class ShareSessionsTest {
     }
 
     private ShareSession open(ShareSessions.Slot slot, String member) {
-        ShareSession session = sessions.open(slot, member(member));
-        assertThat(sessions.update(slot, List.of(partition(0)), List.of(), any -> true))
+        ShareSession session = sessions.open(slot, member(member), "ann");
+        assertThat(sessions.update(session, List.of(partition(0)), List.of(), any -> true))
                 .isTrue();
         return session;
     }

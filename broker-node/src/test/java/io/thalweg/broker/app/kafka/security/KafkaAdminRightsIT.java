@@ -18,6 +18,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicCollection;
@@ -31,6 +32,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.PatternType;
@@ -162,6 +164,38 @@ final class KafkaAdminRightsIT {
                 assertThat(ApiWalk.ask(root, request, 1)).contains("salaries");
                 assertThat(ApiWalk.ask(clerk, request, 1)).doesNotContain("salaries");
             }
+        }
+    }
+
+    @Test
+    void shouldAcceptShareAcknowledgementsOnAnyConnectionOfTheSameUser() throws Exception {
+        var requests = new ShareRequests("mailers", "mails", create("mails"));
+        try (var producer = kafka.cluster.producer(SecuredKafka.plain("admin", TestUsers.ADMIN_SECRET));
+                RawKafka fetches = kafka.rawWith(TestUsers.ADMIN_SECRET);
+                RawKafka acks = kafka.rawWith(TestUsers.ADMIN_SECRET);
+                RawKafka other = kafka.rawWith(token("mailer", AclOperation.READ, ResourceType.GROUP, "mailers"))) {
+            producer.send(new ProducerRecord<>("mails", null)).get();
+            TestCluster.soon(() -> assertThat(ApiWalk.errors(ApiWalk.ask(acks, requests.reset(), 0)))
+                    .isEmpty());
+            assertThat(ApiWalk.errors(ApiWalk.ask(acks, requests.join(), 1))).isEmpty();
+            TestCluster.soon(
+                    () -> assertThat(ApiWalk.ask(fetches, requests.fetch(), 2)).contains("deliveryCount=1"));
+
+            var accept = (ShareAcknowledgeRequestData) requests.accept();
+            assertThat(ApiWalk.errors(ApiWalk.ask(other, accept, 2))).containsExactly(Errors.SHARE_SESSION_NOT_FOUND);
+            assertThat(ApiWalk.errors(ApiWalk.ask(acks, accept, 2))).isEmpty();
+
+            var partition =
+                    accept.topics().iterator().next().partitions().iterator().next();
+            partition.acknowledgementBatches().get(0).setFirstOffset(5).setLastOffset(5);
+            String last = ApiWalk.ask(acks, accept.setShareSessionEpoch(-1), 2);
+            assertThat(ApiWalk.errors(last)).containsExactly(Errors.INVALID_RECORD_STATE);
+            assertThat(last).contains("leaderId=-1");
+            assertThat(ApiWalk.errors(ApiWalk.ask(fetches, accept.setShareSessionEpoch(2), 2)))
+                    .containsExactly(Errors.SHARE_SESSION_NOT_FOUND);
+            assertThat(ApiWalk.ask(other, requests.fetch(), 2))
+                    .as("a fetch of a forbidden topic")
+                    .contains("leaderId=-1", "acquisitionLockTimeoutMs=30000");
         }
     }
 
