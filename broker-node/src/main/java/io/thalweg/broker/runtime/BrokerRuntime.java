@@ -1,5 +1,7 @@
 package io.thalweg.broker.runtime;
 
+import io.thalweg.metadata.image.ThrottledLinks;
+import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.broker.log.StoredLog;
 import io.thalweg.broker.producer.ProducerCache;
 import io.thalweg.broker.replication.message.Lane;
@@ -59,6 +61,7 @@ public final class BrokerRuntime implements AutoCloseable {
     /** A look at a log that is not due costs next to nothing, so the cleaner looks more often than retention. */
     private static final long CLEANER_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    private final BrokerId self;
     private final LoopGroup loops;
     private final Hosting hosting;
     private final ImageDispatcher images;
@@ -81,6 +84,7 @@ public final class BrokerRuntime implements AutoCloseable {
     private BrokerRuntime(
             RuntimeSettings settings, RuntimePorts ports, RuntimeCallbacks callbacks, List<StoredLog> recovered) {
         this.ports = ports;
+        this.self = settings.self();
         Consumer<Throwable> onFatal = callbacks.onFatal();
         hotReaders = Executors.newFixedThreadPool(HOT_READER_THREADS, named("thalweg-reader-", onFatal));
         bulkReader = Executors.newSingleThreadScheduledExecutor(named("thalweg-bulk-reader-", onFatal));
@@ -216,6 +220,9 @@ public final class BrokerRuntime implements AutoCloseable {
 
     /** The next image, in order; returns at once. */
     public void onImage(ClusterImage image, ImageChanges changes) {
+        if (!changes.empty()) {
+            senders.links().update(ThrottledLinks.from(self, image));
+        }
         images.onImage(image, changes);
     }
 

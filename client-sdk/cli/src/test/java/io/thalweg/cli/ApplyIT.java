@@ -109,12 +109,13 @@ final class ApplyIT {
 
     @Test
     void shouldResetSettingsOnlyWithPrune() {
-        shell.ok("topic create archive --config retention.ms=-1");
+        shell.ok("topic create archive --config retention.ms=-1 --config leader.replication.throttled.replicas=*");
         String file = "topics: [{name: archive, partitions: 2, config: {durability: os}}]\n...";
 
         apply(file, " --yes").ended(0, "partitions 1 -> 2, durability fsync -> os", "retention.ms of archive");
         apply(file, " --yes --prune settings").ended(0, "retention.ms -1 -> 7d");
         apply(file, " --yes --prune settings").ended(0, "no changes");
+        assertThat(shell.ok("topic describe archive").out()).contains("throttled.replicas");
     }
 
     @Test

@@ -91,6 +91,8 @@ final class RoundTripIT {
     private static final Map<String, String> LEFT_BEHIND = Map.of(
             "MEMBER CLASSIC_GROUP CLASSIC_MEMBER CLASSIC_ASSIGNMENT CLASSIC_FLOOR CONSUMER_TYPE SHARE_MEMBER",
             "members join again",
+            "ClusterImage.rates",
+            "they throttle reassignments between the brokers of the source",
             "TRANSACTIONAL_ID TRANSACTION PARTICIPANT PENDING_OFFSET ENDED_TRANSACTION",
             "a copy waits for open transactions, and has only their outcome",
             "ClusterImage.brokers ClusterImage.tombstones Topic.internal ImageCounters.featureLevel AccessImage.mode",
@@ -170,7 +172,7 @@ final class RoundTripIT {
     private void fillEveryKind(Path directory) {
         source.run("topic create all.settings" + (" " + TOPIC_SETTINGS).replace(" ", " --config "))
                 .ended(0);
-        source.run("topic create all --partitions 1").ended(0);
+        source.run("topic create all --partitions 1 --config leader.replication.throttled.replicas=0:1").ended(0);
         source.run("queue alter all --dead-letter-topic all.dead").ended(0);
         source.run("queue alter all" + (" " + QUEUE_SETTINGS).replace(" ", " --config "))
                 .ended(0);
@@ -302,6 +304,7 @@ final class RoundTripIT {
     }
 
     private void assertEqualState() {
+        assertThat(target.client().admin().describeTopic("all").join().config()).doesNotContainKey("leader.replication.throttled.replicas");
         COPIED.forEach((kinds, view) -> assertThat(view.apply(target))
                 .as(kinds)
                 .isEqualTo(view.apply(source))

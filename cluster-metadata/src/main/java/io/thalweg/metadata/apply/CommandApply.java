@@ -168,6 +168,11 @@ public final class CommandApply {
         }
 
         @Override
+        public CommandReply setBrokerRates(Command.SetBrokerRates command) {
+            return SetBrokerRatesHandler.handle(edit, command);
+        }
+
+        @Override
         public CommandReply changeAccess(Command.ChangeAccess command) {
             return ChangeAccessHandler.handle(edit, command);
         }

@@ -1,5 +1,6 @@
 package io.thalweg.metadata.codec;
 
+import io.thalweg.proto.v1.SetBrokerRates;
 import io.thalweg.metadata.codec.access.AccessReader;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.HandOffProposal;
@@ -50,6 +51,7 @@ final class CommandReader {
             case REPORT_SECURITY -> reportSecurity(message.getReportSecurity());
             case CHANGE_ACCESS -> AccessReader.command(message.getChangeAccess());
             case CONFIGURE_GROUP -> configureGroup(message.getConfigureGroup());
+            case SET_BROKER_RATES -> setBrokerRates(message.getSetBrokerRates());
             case CREATE_TOPIC -> createTopic(message.getCreateTopic());
             case ALTER_TOPIC -> alterTopic(message.getAlterTopic());
             case DELETE_TOPIC ->
@@ -202,6 +204,10 @@ final class CommandReader {
                 message.getForced(),
                 message.getReason(),
                 message.getChosen() == 0 ? null : new BrokerId(message.getChosen()));
+    }
+
+    private static Command setBrokerRates(SetBrokerRates message) {
+        return new Command.SetBrokerRates(message.getBrokerId(), message.getSetMap(), message.getUnsetList());
     }
 
     private static Command configureGroup(ConfigureGroup message) {

@@ -1,5 +1,6 @@
 package io.thalweg.metadata.codec;
 
+import io.thalweg.proto.v1.SetBrokerRates;
 import io.thalweg.metadata.codec.access.AccessWriter;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.HandOffProposal;
@@ -293,6 +294,11 @@ final class CommandWriter implements Command.Handler<io.thalweg.proto.v1.Command
                         .putAllSet(command.set())
                         .addAllUnset(command.unset()))
                 .build();
+    }
+
+    @Override
+    public io.thalweg.proto.v1.Command setBrokerRates(Command.SetBrokerRates command) {
+        return message().setSetBrokerRates(SetBrokerRates.newBuilder().setBrokerId(command.broker()).putAllSet(command.set()).addAllUnset(command.unset())).build();
     }
 
     /** Reads back as undecodable: a message without a command. */

@@ -84,6 +84,8 @@ public sealed interface Command {
 
         R configureGroup(ConfigureGroup command);
 
+        R setBrokerRates(SetBrokerRates command);
+
         R undecodable(Undecodable command);
     }
 
@@ -450,6 +452,20 @@ public sealed interface Command {
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.configureGroup(this);
+        }
+    }
+
+    /** Removes and then sets replication rates of a broker, or with id 0 the defaults of the cluster. */
+    record SetBrokerRates(int broker, Map<String, Long> set, List<String> unset) implements Command {
+
+        public SetBrokerRates {
+            set = Collections.unmodifiableMap(new TreeMap<>(set));
+            unset = List.copyOf(unset);
+        }
+
+        @Override
+        public <R> R dispatch(Handler<R> handler) {
+            return handler.setBrokerRates(this);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.thalweg.metadata.image;
 
+import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Holder;
@@ -30,6 +31,7 @@ public final class ClusterImage {
     private final UUID clusterId;
     private final ImageCounters counters;
     private final AccessImage access;
+    private final BrokerRates rates;
     final TreePMap<BrokerId, Broker> brokers;
     final TreePMap<TopicId, Topic> topics;
     final TreePMap<String, TopicId> topicNames;
@@ -43,6 +45,7 @@ public final class ClusterImage {
         this.clusterId = clusterId;
         this.counters = edit.counters();
         this.access = edit.access();
+        this.rates = edit.rates();
         this.brokers = edit.brokers;
         this.topics = edit.topics;
         this.topicNames = edit.topicNames;
@@ -57,6 +60,7 @@ public final class ClusterImage {
         this.clusterId = clusterId;
         this.counters = ImageCounters.INITIAL;
         this.access = AccessImage.EMPTY;
+        this.rates = BrokerRates.NONE;
         this.brokers = TreePMap.empty();
         this.topics = TreePMap.empty();
         this.topicNames = TreePMap.empty();
@@ -96,6 +100,10 @@ public final class ClusterImage {
 
     public @Nullable Broker broker(BrokerId id) {
         return brokers.get(id);
+    }
+
+    public BrokerRates rates() {
+        return rates;
     }
 
     public Collection<Broker> brokers() {
@@ -243,7 +251,7 @@ public final class ClusterImage {
                 && counters.equals(that.counters)
                 && digest() == that.digest()
                 && access.equals(that.access)
-                && brokers.equals(that.brokers)
+                && rates.equals(that.rates) && brokers.equals(that.brokers)
                 && topics.equals(that.topics)
                 && tombstones.equals(that.tombstones)
                 && groupSettings.equals(that.groupSettings)

@@ -1,5 +1,6 @@
 package io.thalweg.metadata.image;
 
+import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
@@ -185,6 +186,17 @@ final class EntityHash {
                         .add(setting.getValue())
                         .value())
                 .sum();
+    }
+
+    /** Zero without rates, as in releases that have none. */
+    static long of(BrokerRates rates) {
+        long sum = 0;
+        for (int broker : rates.byBroker().keySet()) {
+            EntityHash hash = new EntityHash(12).add(broker);
+            rates.of(broker).forEach((name, rate) -> hash.add(name).add(rate.longValue()));
+            sum += hash.value();
+        }
+        return sum;
     }
 
     static long of(Quota quota) {

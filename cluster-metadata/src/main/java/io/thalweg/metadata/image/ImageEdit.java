@@ -1,5 +1,6 @@
 package io.thalweg.metadata.image;
 
+import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Holder;
@@ -32,6 +33,7 @@ public final class ImageEdit {
     private final LeaderEpoch epoch;
     private ImageCounters counters;
     private AccessImage access;
+    private BrokerRates rates;
     TreePMap<BrokerId, Broker> brokers;
     TreePMap<TopicId, Topic> topics;
     TreePMap<String, TopicId> topicNames;
@@ -62,6 +64,7 @@ public final class ImageEdit {
         this.epoch = new LeaderEpoch(index);
         this.counters = base.counters();
         this.access = base.access();
+        this.rates = base.rates();
         this.brokers = base.brokers;
         this.topics = base.topics;
         this.topicNames = base.topicNames;
@@ -174,6 +177,19 @@ public final class ImageEdit {
         access = next;
     }
 
+    public BrokerRates rates() {
+        return rates;
+    }
+
+    /** Replaces the rates. Any broker may send to the affected one, so all are listed as changed. */
+    public void rates(BrokerRates next) {
+        if (!next.equals(rates)) {
+            digest += EntityHash.of(next) - EntityHash.of(rates);
+            rates = next;
+            changedBrokers.addAll(brokers.keySet());
+        }
+    }
+
     /** Adds or replaces a broker and lists it as changed. */
     public void put(Broker broker) {
         putQuietly(broker);
@@ -193,6 +209,7 @@ public final class ImageEdit {
     public void remove(Broker broker) {
         digest -= EntityHash.of(broker);
         brokers = brokers.minus(broker.id());
+        rates(rates.changed(broker.id().value(), Map.of(), BrokerRates.NAMES));
         known.remove(broker.id());
         electable.clear();
         changedBrokers.add(broker.id());

@@ -1,5 +1,6 @@
 package io.thalweg.metadata.apply;
 
+import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.HandOffProposal;
 import io.thalweg.metadata.command.HolderProposal;
@@ -106,6 +107,10 @@ public final class RandomCommands {
             return fault(image, partition);
         } else if (dice < 98) {
             return recover(image, partition);
+        }
+        if (image.index() % 5 == 0) {
+            return new Command.SetBrokerRates((int) (image.index() % 4),
+                    random.nextBoolean() ? Map.of(BrokerRates.LEADER, image.index()) : Map.of(), BrokerRates.NAMES);
         }
         if (image.index() % 3 != 0) {
             String key = GroupSetting.SESSION_TIMEOUT.key();

@@ -1,5 +1,7 @@
 package io.thalweg.broker.kafka.admin;
 
+import io.thalweg.metadata.model.BrokerRates;
+import io.thalweg.proto.v1.AlterBrokerRatesRequest;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaParts;
@@ -130,14 +132,7 @@ final class AlterConfigsApi {
             return CompletableFuture.completedFuture(null);
         }
         if (!wanted.resource().isTopic()) {
-            // Nothing is set, so deleting succeeds: Kafka's tool for reassignments removes its throttles in any case.
-            if (wanted.edits().stream().anyMatch(edit -> edit.operation() != DELETE)) {
-                throw Errors.INVALID_CONFIG.exception(
-                        "Broker settings can be changed only in the broker's configuration file. Set retention and"
-                                + " similar settings per topic, and throttle reassignments with `thalweg partition"
-                                + " reassign --throttle`.");
-            }
-            return CompletableFuture.completedFuture(null);
+            return alterBroker(wanted, validateOnly, call);
         }
         return parts.freshImages().next().thenCompose(image -> {
             try {
@@ -149,6 +144,33 @@ final class AlterConfigsApi {
                 return CompletableFuture.failedFuture(e);
             }
         });
+    }
+
+    /** Only rates are ever set, so deleting any other setting succeeds. */
+    private CompletableFuture<Void> alterBroker(Alteration wanted, boolean validateOnly, KafkaCall call) {
+        var request = AlterBrokerRatesRequest.newBuilder().setValidateOnly(validateOnly);
+        if (!wanted.resource().name().isEmpty()) {
+            wanted.resource().requireBroker(parts.self());
+            request.setBrokerId(parts.self().value());
+        }
+        Changes changes = Changes.of(wanted, Errors.INVALID_CONFIG);
+        changes.set().forEach((name, value) -> request.putSet(name, rate(name, value)));
+        BrokerRates.NAMES.stream()
+                .filter(name -> wanted.deletesOthers() ? !request.containsSet(name) : changes.unset().contains(name))
+                .forEach(request::addUnset);
+        return parts.nativeCalls().call(call, AdminServiceGrpc.getAlterBrokerRatesMethod(), request.build()).thenAccept(altered -> {});
+    }
+
+    private static long rate(String name, String value) {
+        if (!BrokerRates.NAMES.contains(name)) {
+            throw Errors.INVALID_CONFIG.exception("Apart from replication rates, broker settings can be changed only in"
+                    + " the broker's configuration file. Set retention and similar settings per topic.");
+        }
+        try {
+            return Long.parseLong(value.strip());
+        } catch (NumberFormatException e) {
+            throw Errors.INVALID_CONFIG.exception(name + " must be a number of bytes per second, not '" + value + "'.");
+        }
     }
 
     private void alterLoggers(Alteration wanted, boolean validateOnly, KafkaCall call) {

@@ -57,7 +57,8 @@ record ConfigResource(byte type, String name) implements Comparable<ConfigResour
     void require(Operation operation, KafkaCall call) throws RejectedException {
         if (type != TOPIC && type != BROKER && !isLogger()) {
             throw Errors.INVALID_REQUEST.exception(
-                    "Thalweg supports the settings of topics, brokers, loggers and groups, but not those of client metrics.");
+                    "Thalweg supports the settings of topics, brokers, loggers and groups, but not"
+ + " those of client metrics.");
         }
         call.caller().require(isTopic() ? Right.topic(operation, name) : Right.cluster(operation));
     }

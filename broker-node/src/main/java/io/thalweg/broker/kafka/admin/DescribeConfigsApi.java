@@ -1,5 +1,6 @@
 package io.thalweg.broker.kafka.admin;
 
+import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.broker.kafka.ApiTable;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaParts;
@@ -129,8 +130,7 @@ final class DescribeConfigsApi implements ApiTable.Handler<DescribeConfigsReques
             return loggers.describe();
         }
         if (resource.name().isEmpty()) {
-            // What was set for all brokers while they run.
-            return List.of();
+            return ShownConfigs.ofRates(image.rates(), BrokerRates.ALL_BROKERS);
         }
         Broker self = image.broker(parts.self());
         if (self == null || !self.id().toString().equals(resource.name())) {

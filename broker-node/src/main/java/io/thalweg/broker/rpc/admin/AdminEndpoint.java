@@ -1,5 +1,7 @@
 package io.thalweg.broker.rpc.admin;
 
+import io.thalweg.proto.v1.AlterBrokerRatesResponse;
+import io.thalweg.proto.v1.AlterBrokerRatesRequest;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.stub.StreamObserver;
@@ -95,6 +97,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     private final LocalPositions positions;
     private final DrainWait drains;
     private final Demotions demotions;
+    private final BrokerRateChanges rates;
     private final GroupSettingCalls groupSettings;
     private final PartitionRecovery recovery;
     private final LocalReplicas localReplicas;
@@ -149,6 +152,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         this.positions = new LocalPositions(view, partitions, hints, self);
         this.drains = new DrainWait(view);
         this.groupSettings = new GroupSettingCalls(images, proposals);
+        this.rates = new BrokerRateChanges(images, proposals);
         this.demotions = new Demotions(images, proposals, drains, log);
         this.recovery = new PartitionRecovery(images, proposals, new ReplicaCensus(replicas));
         this.localReplicas = new LocalReplicas(partitions);
@@ -262,6 +266,11 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     @Override
     public void listGroupSettings(ListGroupSettingsRequest request, StreamObserver<ListGroupSettingsResponse> client) {
         Replies.send(groupSettings.list(request.getPage(), Caller.current().visible(ResourceType.GROUP)), client);
+    }
+
+    @Override
+    public void alterBrokerRates(AlterBrokerRatesRequest request, StreamObserver<AlterBrokerRatesResponse> client) {
+        Replies.send(rates.alter(request), client);
     }
 
     @Override

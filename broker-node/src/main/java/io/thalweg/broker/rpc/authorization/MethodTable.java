@@ -265,6 +265,14 @@ final class MethodTable {
                 request -> broker(request.getBrokerId()).with("drain", request.getDrain()),
                 response -> 0);
         change(
+                AdminServiceGrpc.getAlterBrokerRatesMethod(),
+                (caller, request) -> caller.require(Right.cluster(Operation.ALTER_CONFIGS)),
+                request -> (request.getBrokerId() == 0 ? CLUSTER : broker(request.getBrokerId()))
+                        .with("config", request.getSetMap())
+                        .with("reset", request.getUnsetList())
+                        .unless(request.getValidateOnly()),
+                response -> response.getMetadataIndex());
+        change(
                 AdminServiceGrpc.getDemoteBrokerMethod(),
                 AdminRights::alterCluster,
                 request -> broker(request.getBrokerId()).with("demote", request.getDemote()),

@@ -1,5 +1,6 @@
 package io.thalweg.broker.runtime.partition;
 
+import io.thalweg.broker.runtime.sending.FollowerSenders;
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.log.StorageFault;
@@ -49,24 +50,26 @@ final class FollowerReads implements SendingPartition {
     void onImage(Turn turn, Partition now) {
         Map<BrokerId, ThrottledCopy> before = copies;
         Reassignment move = now.reassignment();
-        copies = move == null || move.throttle() == 0 ? Map.of() : copiesOf(now, move);
+        copies = move == null ? Map.of() : copiesOf(now, move);
         before.forEach((follower, copy) -> {
-            if (!copies.containsKey(follower)) {
+            if (!copy.equals(copies.get(follower))) {
                 copy.release(turn);
             }
         });
     }
 
     private Map<BrokerId, ThrottledCopy> copiesOf(Partition now, Reassignment move) {
-        MoveThrottle throttle = environment.senders().moves();
-        throttle.rate(move.throttle());
+        FollowerSenders senders = environment.senders();
+        if (move.throttle() != 0) {
+            senders.moves().rate(move.throttle());
+        }
         Map<BrokerId, ThrottledCopy> next = new HashMap<>();
         for (BrokerId follower : move.adding()) {
-            if (now.holder(follower) == null) {
-                next.put(
-                        follower,
-                        copies.getOrDefault(
-                                follower, new ThrottledCopy(throttle, partition.loop(), this::askForGrant)));
+            MoveThrottle throttle = move.throttle() != 0 ? senders.moves() : senders.links().of(now.uid(), follower);
+            if (throttle != null && now.holder(follower) == null) {
+                ThrottledCopy copy = copies.get(follower);
+                boolean unchanged = copy != null && copy.uses(throttle);
+                next.put(follower, unchanged ? copy : new ThrottledCopy(throttle, partition.loop(), this::askForGrant));
             }
         }
         return next;

@@ -12,6 +12,7 @@ public final class FollowerSenders {
     private final int maxGrantBytes;
     private final BulkThrottle throttle;
     private final MoveThrottle moves;
+    private final LinkThrottles links;
     private final Map<PeerStream, StreamSender> senders = new ConcurrentHashMap<>();
 
     /**
@@ -25,11 +26,17 @@ public final class FollowerSenders {
         this.maxGrantBytes = maxGrantBytes;
         this.throttle = throttle;
         this.moves = moves;
+        this.links = new LinkThrottles(moves::sibling);
     }
 
     /** What reads for throttled moves pass before they {@link #request} anything. */
     public MoveThrottle moves() {
         return moves;
+    }
+
+    /** The throttles of the moves that Kafka's replication rates limit. */
+    public LinkThrottles links() {
+        return links;
     }
 
     /** A follower connected; it has granted nothing yet. */

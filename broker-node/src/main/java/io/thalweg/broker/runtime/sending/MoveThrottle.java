@@ -36,6 +36,11 @@ public final class MoveThrottle {
         this.filledNanos = nanos.getAsLong();
     }
 
+    /** An independent throttle with the same read size, clock and timer. */
+    MoveThrottle sibling() {
+        return new MoveThrottle(readBytes, nanos, soon);
+    }
+
     /** The rate from now on. */
     public synchronized void rate(long next) {
         bytesPerSecond = next;

@@ -28,6 +28,10 @@ public final class ThrottledCopy {
         this.send = send;
     }
 
+    public boolean uses(MoveThrottle other) {
+        return throttle.equals(other);
+    }
+
     /** The follower needs batches. The request replaces one that waits. */
     public void request(Turn turn, SendRequest request) {
         if (held != null) {

@@ -121,6 +121,7 @@ final class AccessGateTest {
         "TOPIC, DELETE, DeleteTopic TrimPartition DescribeTopic",
         "TOPIC, ALTER_CONFIGS, AlterTopic",
         "GROUP, ALTER_CONFIGS, AlterGroupSettings",
+        "CLUSTER, ALTER_CONFIGS, AlterBrokerRates",
         "CLUSTER, CREATE, CreateTopic",
         "CLUSTER, DESCRIBE, DescribeCluster DescribeVoters ListReassignments",
         "CLUSTER, ALTER, DescribeCluster DescribeVoters ListReassignments DescribeReplicas DrainBroker ChangeVoters"

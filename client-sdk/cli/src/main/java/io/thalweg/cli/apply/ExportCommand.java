@@ -1,5 +1,7 @@
 package io.thalweg.cli.apply;
 
+import java.util.HashMap;
+import io.thalweg.metadata.model.ThrottledReplicas;
 import io.thalweg.cli.acl.RuleView;
 import io.thalweg.cli.apply.file.Declaration;
 import io.thalweg.cli.apply.file.DeclarationWriter;
@@ -61,7 +63,9 @@ public final class ExportCommand implements Callable<Integer> {
         var existing = new ExistingTopics(client);
         List<Declaration.Topic> topics = Workers.map(existing.names(), name -> {
             TopicDescription topic = existing.describe(name);
-            var spec = new NewTopic(name, topic.partitions().size(), existing.replicas(topic), topic.config());
+            Map<String, String> config = new HashMap<>(topic.config());
+            config.keySet().removeIf(ThrottledReplicas::isSetting);
+            var spec = new NewTopic(name, topic.partitions().size(), existing.replicas(topic), config);
             return new Declaration.Topic(0, spec, Map.of());
         });
         List<Declaration.Queue> queues = new ArrayList<>();

@@ -1,5 +1,6 @@
 package io.thalweg.cli.apply;
 
+import io.thalweg.metadata.model.ThrottledReplicas;
 import io.thalweg.cli.apply.file.Declaration;
 import io.thalweg.cli.apply.file.DeclarationWriter;
 import io.thalweg.cli.apply.file.Problems;
@@ -146,6 +147,8 @@ final class TopicChanges {
     private Set<String> resetSettings(Declaration.Topic topic, TopicDescription before) {
         Set<String> unlisted = new TreeSet<>(before.config().keySet());
         unlisted.removeAll(topic.spec().config().keySet());
+        // The tool that throttled a reassignment also removes the throttle.
+        unlisted.removeIf(ThrottledReplicas::isSetting);
         if (existing.replicas(before) == 1) {
             // The cluster has set it, because the default exceeds the replication factor.
             unlisted.remove(TopicConfig.MIN_INSYNC_REPLICAS);

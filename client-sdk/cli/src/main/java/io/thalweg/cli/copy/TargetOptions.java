@@ -43,6 +43,7 @@ public final class TargetOptions {
     /** The settings of a copy with so many replicas. */
     Map<String, String> settings(TopicShape source, int copies) {
         Map<String, String> settings = new HashMap<>(source.config());
+        settings.keySet().removeIf(TopicShape::isThrottle);
         if (Integer.parseInt(settings.getOrDefault(MIN_IN_SYNC, "2")) > copies) {
             settings.put(MIN_IN_SYNC, Integer.toString(copies));
         } else if (source.replicas() == 1 && copies > 1) {

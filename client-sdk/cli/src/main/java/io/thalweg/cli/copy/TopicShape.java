@@ -1,5 +1,6 @@
 package io.thalweg.cli.copy;
 
+import java.util.HashMap;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.TopicDescription;
 import io.thalweg.client.api.copy.LogName;
@@ -30,7 +31,14 @@ public record TopicShape(String name, UUID id, int partitions, int replicas, Map
                 .mapToInt(partition -> partition.replicas().size())
                 .min()
                 .orElse(1);
-        return new TopicShape(topic.name(), topic.topicId(), topic.partitions().size(), replicas, topic.config());
+        Map<String, String> config = new HashMap<>(topic.config());
+        config.keySet().removeIf(TopicShape::isThrottle);
+        return new TopicShape(topic.name(), topic.topicId(), topic.partitions().size(), replicas, config);
+    }
+
+    /** Kafka's lists of throttled replicas belong to a reassignment in one cluster, and are not copied. */
+    public static boolean isThrottle(String setting) {
+        return setting.endsWith(".replication.throttled.replicas");
     }
 
     public boolean isCompacted() {

@@ -1,5 +1,6 @@
 package io.thalweg.broker.kafka.admin.config;
 
+import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.broker.kafka.KafkaRelease;
 import io.thalweg.broker.kafka.NewTopics;
 import io.thalweg.broker.kafka.admin.config.ConfigKey.ValueType;
@@ -79,9 +80,9 @@ public final class ShownConfigs {
         return new ShownConfig(key, value, unset, value.equals(unset) ? Source.DEFAULT : Source.TOPIC, false);
     }
 
-    /** Who a broker is, and what new topics get. None of it can be changed through this port. */
+    /** Who a broker is, and what new topics get. Only its rates can be changed through this port. */
     public static List<ShownConfig> ofBroker(ClusterImage image, Broker broker, NewTopics newTopics) {
-        List<ShownConfig> shown = new ArrayList<>();
+        List<ShownConfig> shown = new ArrayList<>(ofRates(image.rates(), broker.id().value()));
         String id = broker.id().toString();
         shown.add(own("broker.id", ValueType.INT, id, "The broker's id."));
         shown.add(own("node.id", ValueType.INT, id, "The broker's id."));
@@ -121,6 +122,21 @@ public final class ShownConfigs {
         for (ConfigKey key : OURS) {
             ConfigKey renamed = new ConfigKey(key.brokerName(), key.brokerName(), key.type(), key.meaning());
             shown.add(ShownConfig.fixed(renamed, DEFAULTS.getOrDefault(key.name(), "")));
+        }
+        return shown;
+    }
+
+    /** The replication rates that were set for a broker, or that it inherits from the cluster. */
+    public static List<ShownConfig> ofRates(BrokerRates rates, int broker) {
+        List<ShownConfig> shown = new ArrayList<>();
+        for (String name : BrokerRates.NAMES) {
+            int owner = rates.of(broker).containsKey(name) ? broker : BrokerRates.ALL_BROKERS;
+            Long rate = rates.of(owner).get(name);
+            if (rate != null) {
+                String meaning = name.equals(BrokerRates.LOG_DIRS) ? NO_EFFECT : "The bytes per second for throttled replicas.";
+                Source source = owner == BrokerRates.ALL_BROKERS ? Source.DYNAMIC_DEFAULT : Source.DYNAMIC_BROKER;
+                shown.add(new ShownConfig(new ConfigKey(name, name, ValueType.LONG, meaning), rate.toString(), null, source, false));
+            }
         }
         return shown;
     }

@@ -1,5 +1,9 @@
 package io.thalweg.broker.app.kafka.security;
 
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import io.thalweg.metadata.model.BrokerRates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -82,6 +86,7 @@ final class AuditIT {
             RecoverPartition     | topic: "grpc" reason: "test"              | failed topic:grpc
             DrainBroker          | broker_id: 1                              | done broker:1 drain=false
             DemoteBroker         | broker_id: 1                              | done broker:1 demote=false
+            AlterBrokerRates     | broker_id: 1                              | done broker:1 config=[]
             DecommissionBroker   | broker_id: 9                              | failed broker:9
             ChangeVoters         | add_broker: 9                             | failed cluster
             FinaliseFeatureLevel | level: $LEVEL                             | done cluster level=
@@ -242,6 +247,20 @@ final class AuditIT {
                         "admin done KafkaIncrementalAlterConfigs group:tuned set={order=key} unset=[]",
                         "admin failed KafkaIncrementalAlterConfigs group:tuned INVALID_CONFIG set={order=size} unset=[]",
                         "admin done KafkaDeleteGroups group:tuned type=share");
+    }
+
+    @Test
+    void shouldAuditRatesAndLogLevels() throws Exception {
+        var rate = new AlterConfigOp(new ConfigEntry(BrokerRates.LEADER, "1000"), AlterConfigOp.OpType.SET);
+        var level = new AlterConfigOp(new ConfigEntry("kafka.log", ""), AlterConfigOp.OpType.DELETE);
+        newLines();
+
+        kafka.admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, ""), List.of(rate))).all().get();
+        kafka.admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER_LOGGER, "1"), List.of(level))).all().get();
+
+        assertThat(newLines()).containsExactly(
+                "admin done AlterBrokerRates cluster config=[" + BrokerRates.LEADER + "=1000] reset=[]",
+                "admin done KafkaIncrementalAlterConfigs broker:1 loggers={} reset=[kafka.log]");
     }
 
     @Test

@@ -64,6 +64,7 @@ final class KafkaAdminRightsIT {
         TopicPartition partition = new TopicPartition("orders", 0);
         ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, "orders");
         ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, "1");
+        ConfigResource loggers = new ConfigResource(ConfigResource.Type.BROKER_LOGGER, "1");
         var edit = List.of(new AlterConfigOp(new ConfigEntry("retention.ms", ""), AlterConfigOp.OpType.DELETE));
 
         try (Admin reader = user("reader", AclOperation.READ, ResourceType.TOPIC, "orders")) {
@@ -82,7 +83,8 @@ final class KafkaAdminRightsIT {
                     ClusterAuthorizationException.class,
                     reader.describeConfigs(List.of(broker)).all(),
                     reader.incrementalAlterConfigs(Map.of(broker, edit)).all(),
-                    reader.describeLogDirs(List.of(1)).allDescriptions(),
+reader.describeConfigs(List.of(loggers)).all(), reader.incrementalAlterConfigs(Map.of(loggers, edit)).all(), reader.describeMetadataQuorum().quorumInfo(),
+ reader.describeLogDirs(List.of(1)).allDescriptions(),
                     reader.listPartitionReassignments().reassignments(),
                     reader.alterPartitionReassignments(Map.of(partition, Optional.empty()))
                             .all(),

@@ -1,5 +1,6 @@
 package io.thalweg.cli.mirror.kafka;
 
+import io.thalweg.cli.copy.TopicShape;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -92,8 +93,7 @@ record KafkaSettings(Map<String, String> required, Map<String, String> optional,
                     || !entry.value().equals("1")) {
                 required.put(name, entry.value());
             }
-        } else if (!entry.isDefault() && !name.endsWith(".throttled.replicas")) {
-            // A list of throttled replicas names the brokers of the source.
+        } else if (!entry.isDefault() && !TopicShape.isThrottle(name)) {
             optional.put(name, entry.value());
         }
     }

@@ -66,6 +66,11 @@ final class KafkaSettingsTest {
         assertThat(settings.required()).isEqualTo(Map.of("retention.ms", "-1"));
     }
 
+    @Test
+    void shouldNotCopyTheThrottledReplicasOfTheSource() {
+        assertThat(of(entry("leader.replication.throttled.replicas", "0:1", DYNAMIC_TOPIC_CONFIG)).optional()).isEmpty();
+    }
+
     private static KafkaSettings of(ConfigEntry... entries) {
         return KafkaSettings.of(List.of(entries));
     }

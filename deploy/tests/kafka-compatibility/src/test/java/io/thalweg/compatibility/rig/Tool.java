@@ -12,9 +12,13 @@ public enum Tool {
     CONSOLE_SHARE_CONSUMER("consumer.ConsoleShareConsumer"),
     CONSUMER_GROUPS("consumer.group.ConsumerGroupCommand"),
     DELETE_RECORDS("DeleteRecordsCommand"),
+    FEATURES("FeatureCommand"),
     GET_OFFSETS("GetOffsetShell"),
+    METADATA_QUORUM("MetadataQuorumCommand"),
+    REASSIGN_PARTITIONS("reassign.ReassignPartitionsCommand"),
     SHARE_GROUPS("consumer.group.ShareGroupCommand"),
     TOPICS("TopicCommand"),
+    TRANSACTIONS("TransactionsCommand"),
     VERIFIABLE_CONSUMER("VerifiableConsumer"),
     VERIFIABLE_PRODUCER("VerifiableProducer"),
     VERIFIABLE_SHARE_CONSUMER("VerifiableShareConsumer");
