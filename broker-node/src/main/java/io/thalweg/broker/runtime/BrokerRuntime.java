@@ -1,7 +1,5 @@
 package io.thalweg.broker.runtime;
 
-import io.thalweg.metadata.image.ThrottledLinks;
-import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.broker.log.StoredLog;
 import io.thalweg.broker.producer.ProducerCache;
 import io.thalweg.broker.replication.message.Lane;
@@ -28,6 +26,8 @@ import io.thalweg.broker.runtime.sending.MoveThrottle;
 import io.thalweg.broker.runtime.tail.TailCache;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageChanges;
+import io.thalweg.metadata.image.ThrottledLinks;
+import io.thalweg.metadata.model.BrokerId;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

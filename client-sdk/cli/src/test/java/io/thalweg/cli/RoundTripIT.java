@@ -172,7 +172,8 @@ final class RoundTripIT {
     private void fillEveryKind(Path directory) {
         source.run("topic create all.settings" + (" " + TOPIC_SETTINGS).replace(" ", " --config "))
                 .ended(0);
-        source.run("topic create all --partitions 1 --config leader.replication.throttled.replicas=0:1").ended(0);
+        source.run("topic create all --partitions 1 --config leader.replication.throttled.replicas=0:1")
+                .ended(0);
         source.run("queue alter all --dead-letter-topic all.dead").ended(0);
         source.run("queue alter all" + (" " + QUEUE_SETTINGS).replace(" ", " --config "))
                 .ended(0);
@@ -304,7 +305,8 @@ final class RoundTripIT {
     }
 
     private void assertEqualState() {
-        assertThat(target.client().admin().describeTopic("all").join().config()).doesNotContainKey("leader.replication.throttled.replicas");
+        assertThat(target.client().admin().describeTopic("all").join().config())
+                .doesNotContainKey("leader.replication.throttled.replicas");
         COPIED.forEach((kinds, view) -> assertThat(view.apply(target))
                 .as(kinds)
                 .isEqualTo(view.apply(source))

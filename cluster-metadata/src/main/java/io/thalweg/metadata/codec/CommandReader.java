@@ -1,6 +1,5 @@
 package io.thalweg.metadata.codec;
 
-import io.thalweg.proto.v1.SetBrokerRates;
 import io.thalweg.metadata.codec.access.AccessReader;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.HandOffProposal;
@@ -16,6 +15,7 @@ import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.StorageSequences;
 import io.thalweg.proto.v1.ConfigureGroup;
 import io.thalweg.proto.v1.PartitionAssignment;
+import io.thalweg.proto.v1.SetBrokerRates;
 import java.util.HashSet;
 import java.util.List;
 

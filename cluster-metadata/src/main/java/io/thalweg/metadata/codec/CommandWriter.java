@@ -1,6 +1,5 @@
 package io.thalweg.metadata.codec;
 
-import io.thalweg.proto.v1.SetBrokerRates;
 import io.thalweg.metadata.codec.access.AccessWriter;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.HandOffProposal;
@@ -12,6 +11,7 @@ import io.thalweg.metadata.command.TrimProposal;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.proto.v1.ConfigureGroup;
 import io.thalweg.proto.v1.PartitionAssignment;
+import io.thalweg.proto.v1.SetBrokerRates;
 import java.util.List;
 
 /** One message per command. Proto names equal those of our records, so they are written in full here. */
@@ -298,7 +298,12 @@ final class CommandWriter implements Command.Handler<io.thalweg.proto.v1.Command
 
     @Override
     public io.thalweg.proto.v1.Command setBrokerRates(Command.SetBrokerRates command) {
-        return message().setSetBrokerRates(SetBrokerRates.newBuilder().setBrokerId(command.broker()).putAllSet(command.set()).addAllUnset(command.unset())).build();
+        return message()
+                .setSetBrokerRates(SetBrokerRates.newBuilder()
+                        .setBrokerId(command.broker())
+                        .putAllSet(command.set())
+                        .addAllUnset(command.unset()))
+                .build();
     }
 
     /** Reads back as undecodable: a message without a command. */

@@ -52,7 +52,8 @@ final class ImageReader {
         message.getGroupSettingsList()
                 .forEach(group -> edit.putGroupSettings(
                         group.getGroup(), GroupSetting.changed(Map.of(), group.getSetMap(), List.of())));
-        message.getBrokerRatesList().forEach(rates -> edit.rates(edit.rates().changed(rates.getBrokerId(), rates.getSetMap(), List.of())));
+        message.getBrokerRatesList()
+                .forEach(rates -> edit.rates(edit.rates().changed(rates.getBrokerId(), rates.getSetMap(), List.of())));
         if (message.hasAccess()) {
             edit.access(AccessReader.image(message.getAccess()));
         }

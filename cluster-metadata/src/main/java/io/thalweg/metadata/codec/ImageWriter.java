@@ -45,7 +45,10 @@ final class ImageWriter {
         image.groupSettings()
                 .forEach((group, settings) ->
                         message.addGroupSettingsBuilder().setGroup(group).putAllSet(settings));
-        image.rates().byBroker().forEach((id, rates) -> message.addBrokerRatesBuilder().setBrokerId(id).putAllSet(rates));
+        image.rates()
+                .byBroker()
+                .forEach((id, rates) ->
+                        message.addBrokerRatesBuilder().setBrokerId(id).putAllSet(rates));
         if (image.access().index() != 0) {
             message.setAccess(AccessWriter.image(image.access()));
         }

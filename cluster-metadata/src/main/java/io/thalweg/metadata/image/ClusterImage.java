@@ -1,8 +1,8 @@
 package io.thalweg.metadata.image;
 
-import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
@@ -251,7 +251,8 @@ public final class ClusterImage {
                 && counters.equals(that.counters)
                 && digest() == that.digest()
                 && access.equals(that.access)
-                && rates.equals(that.rates) && brokers.equals(that.brokers)
+                && rates.equals(that.rates)
+                && brokers.equals(that.brokers)
                 && topics.equals(that.topics)
                 && tombstones.equals(that.tombstones)
                 && groupSettings.equals(that.groupSettings)

@@ -1,9 +1,9 @@
 package io.thalweg.metadata.image;
 
-import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
+import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.model.BrokerRegistration;
 import io.thalweg.metadata.model.BrokerSecurity;
 import io.thalweg.metadata.model.Degradation;

@@ -1,8 +1,8 @@
 package io.thalweg.metadata.image;
 
-import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.LeaderEpoch;
 import io.thalweg.metadata.model.Partition;

@@ -1,17 +1,18 @@
 package io.thalweg.metadata.image;
 
-import io.thalweg.metadata.model.Topic;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.BrokerRates;
+import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.Reassignment;
-import io.thalweg.metadata.model.Partition;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.HashSet;
-import java.util.Set;
-import io.thalweg.metadata.model.BrokerId;
-import java.util.Objects;
 import io.thalweg.metadata.model.ThrottledReplicas;
-import io.thalweg.metadata.model.BrokerRates;
+import io.thalweg.metadata.model.Topic;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
 /**
  * How Kafka's replication rates limit what one leader sends to the new replicas of reassignments. Pure.
  *
@@ -31,7 +32,9 @@ public record ThrottledLinks(Map<PartitionUid, Set<BrokerId>> copies, Map<Broker
             image.topics().forEach(census::add);
         }
         Map<BrokerId, Long> rates = new HashMap<>();
-        census.copies.values().forEach(followers -> followers.forEach(each -> rates.computeIfAbsent(each, census::rateTo)));
+        census.copies
+                .values()
+                .forEach(followers -> followers.forEach(each -> rates.computeIfAbsent(each, census::rateTo)));
         return new ThrottledLinks(census.copies, rates);
     }
 
@@ -58,7 +61,8 @@ public record ThrottledLinks(Map<PartitionUid, Set<BrokerId>> copies, Map<Broker
             var leaders = ThrottledReplicas.of(topic.config(), ThrottledReplicas.LEADERS);
             var followers = ThrottledReplicas.of(topic.config(), ThrottledReplicas.FOLLOWERS);
             if (!leaders.isEmpty() || !followers.isEmpty()) {
-                topic.partitions().forEach(uid -> add(Objects.requireNonNull(image.partition(uid)), leaders, followers));
+                topic.partitions()
+                        .forEach(uid -> add(Objects.requireNonNull(image.partition(uid)), leaders, followers));
             }
         }
 
@@ -82,7 +86,8 @@ public record ThrottledLinks(Map<PartitionUid, Set<BrokerId>> copies, Map<Broker
                     receivers.add(follower);
                 }
                 if (leader.equals(self) && (byLeader || byFollower)) {
-                    copies.computeIfAbsent(partition.uid(), first -> new HashSet<>()).add(follower);
+                    copies.computeIfAbsent(partition.uid(), first -> new HashSet<>())
+                            .add(follower);
                 }
             }
         }

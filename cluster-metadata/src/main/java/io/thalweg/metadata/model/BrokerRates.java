@@ -1,9 +1,10 @@
 package io.thalweg.metadata.model;
 
-import java.util.List;
-import java.util.TreeMap;
-import java.util.Map;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
 /**
  * The broker settings that the metadata stores: Kafka's replication rates, in bytes per second. Immutable.
  *

@@ -1,6 +1,5 @@
 package io.thalweg.metadata.apply;
 
-import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.HandOffProposal;
 import io.thalweg.metadata.command.HolderProposal;
@@ -13,6 +12,7 @@ import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
+import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.GroupSetting;
 import io.thalweg.metadata.model.Holder;
@@ -109,8 +109,10 @@ public final class RandomCommands {
             return recover(image, partition);
         }
         if (image.index() % 5 == 0) {
-            return new Command.SetBrokerRates((int) (image.index() % 4),
-                    random.nextBoolean() ? Map.of(BrokerRates.LEADER, image.index()) : Map.of(), BrokerRates.NAMES);
+            return new Command.SetBrokerRates(
+                    (int) (image.index() % 4),
+                    random.nextBoolean() ? Map.of(BrokerRates.LEADER, image.index()) : Map.of(),
+                    BrokerRates.NAMES);
         }
         if (image.index() % 3 != 0) {
             String key = GroupSetting.SESSION_TIMEOUT.key();

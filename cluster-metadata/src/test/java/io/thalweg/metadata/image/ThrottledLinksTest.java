@@ -1,27 +1,28 @@
 package io.thalweg.metadata.image;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.metadata.apply.AccessFixture;
+import io.thalweg.metadata.apply.ClusterFixture;
+import io.thalweg.metadata.codec.ImageCodec;
+import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.command.ItemOutcome;
+import io.thalweg.metadata.command.RejectionReason;
+import io.thalweg.metadata.command.ReplicaMove;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionUid;
-import java.util.List;
-import java.util.UUID;
-import io.thalweg.metadata.model.TopicId;
-import io.thalweg.metadata.codec.ImageCodec;
-import java.util.HashMap;
-import io.thalweg.metadata.apply.AccessFixture;
-import io.thalweg.metadata.command.Command;
-import io.thalweg.metadata.command.RejectionReason;
-import java.util.Map;
-import org.junit.jupiter.api.Test;
-import io.thalweg.metadata.apply.ClusterFixture;
-import io.thalweg.metadata.model.BrokerId;
-import java.util.Objects;
-import io.thalweg.metadata.command.ReplicaMove;
-import java.util.stream.Collectors;
-import io.thalweg.metadata.command.ItemOutcome;
-import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.ThrottledReplicas;
-import io.thalweg.metadata.model.BrokerRates;
-import static org.assertj.core.api.Assertions.assertThat;
+import io.thalweg.metadata.model.TopicConfig;
+import io.thalweg.metadata.model.TopicId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 
 final class ThrottledLinksTest {
     private final ClusterFixture cluster = AccessFixture.withBrokers(4, FeatureLevel.KAFKA_RUNBOOKS);
@@ -92,12 +93,15 @@ final class ThrottledLinksTest {
     private static Command creation(String name, int broker, Map<String, String> settings) {
         Map<String, String> config = new HashMap<>(settings);
         config.put(TopicConfig.MIN_INSYNC_REPLICAS, "1");
-        return new Command.CreateTopic(new TopicId(new UUID(7, name.hashCode())), name, false, config, List.of(List.of(new BrokerId(broker))));
+        return new Command.CreateTopic(
+                new TopicId(new UUID(7, name.hashCode())), name, false, config, List.of(List.of(new BrokerId(broker))));
     }
 
     private void move(String name, int from, int to, String list, long throttle) {
-        cluster.accept(creation(name, from, Map.of(ThrottledReplicas.LEADERS, list, ThrottledReplicas.FOLLOWERS, list)));
-        PartitionUid uid = Objects.requireNonNull(cluster.image().topic(name)).partitions().get(0);
+        cluster.accept(
+                creation(name, from, Map.of(ThrottledReplicas.LEADERS, list, ThrottledReplicas.FOLLOWERS, list)));
+        PartitionUid uid =
+                Objects.requireNonNull(cluster.image().topic(name)).partitions().get(0);
         var move = new ReplicaMove(uid, cluster.partition(uid).version(), List.of(new BrokerId(to)), throttle);
         assertThat(cluster.accept(new Command.Reassign(List.of(move))).items()).containsOnly(ItemOutcome.ACCEPTED);
     }

@@ -1,7 +1,5 @@
 package io.thalweg.broker.kafka.admin;
 
-import io.thalweg.metadata.model.BrokerRates;
-import io.thalweg.proto.v1.AlterBrokerRatesRequest;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaParts;
@@ -11,9 +9,11 @@ import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.share.ShareSettingCatalogue;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.proto.v1.AdminServiceGrpc;
+import io.thalweg.proto.v1.AlterBrokerRatesRequest;
 import io.thalweg.proto.v1.AlterTopicRequest;
 import java.util.List;
 import java.util.Map;
@@ -156,9 +156,13 @@ final class AlterConfigsApi {
         Changes changes = Changes.of(wanted, Errors.INVALID_CONFIG);
         changes.set().forEach((name, value) -> request.putSet(name, rate(name, value)));
         BrokerRates.NAMES.stream()
-                .filter(name -> wanted.deletesOthers() ? !request.containsSet(name) : changes.unset().contains(name))
+                .filter(name -> wanted.deletesOthers()
+                        ? !request.containsSet(name)
+                        : changes.unset().contains(name))
                 .forEach(request::addUnset);
-        return parts.nativeCalls().call(call, AdminServiceGrpc.getAlterBrokerRatesMethod(), request.build()).thenAccept(altered -> {});
+        return parts.nativeCalls()
+                .call(call, AdminServiceGrpc.getAlterBrokerRatesMethod(), request.build())
+                .thenAccept(altered -> {});
     }
 
     private static long rate(String name, String value) {

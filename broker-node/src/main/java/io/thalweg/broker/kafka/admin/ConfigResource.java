@@ -58,7 +58,7 @@ record ConfigResource(byte type, String name) implements Comparable<ConfigResour
         if (type != TOPIC && type != BROKER && !isLogger()) {
             throw Errors.INVALID_REQUEST.exception(
                     "Thalweg supports the settings of topics, brokers, loggers and groups, but not"
- + " those of client metrics.");
+                            + " those of client metrics.");
         }
         call.caller().require(isTopic() ? Right.topic(operation, name) : Right.cluster(operation));
     }

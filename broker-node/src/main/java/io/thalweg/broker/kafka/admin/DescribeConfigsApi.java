@@ -1,6 +1,5 @@
 package io.thalweg.broker.kafka.admin;
 
-import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.broker.kafka.ApiTable;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaParts;
@@ -12,6 +11,7 @@ import io.thalweg.broker.kafka.group.GroupCalls;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
+import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicNames;
 import io.thalweg.metadata.model.access.Operation;

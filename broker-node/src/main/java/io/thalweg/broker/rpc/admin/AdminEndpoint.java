@@ -1,7 +1,5 @@
 package io.thalweg.broker.rpc.admin;
 
-import io.thalweg.proto.v1.AlterBrokerRatesResponse;
-import io.thalweg.proto.v1.AlterBrokerRatesRequest;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.stub.StreamObserver;
@@ -20,6 +18,8 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.access.ResourceType;
 import io.thalweg.proto.v1.AdminServiceGrpc;
+import io.thalweg.proto.v1.AlterBrokerRatesRequest;
+import io.thalweg.proto.v1.AlterBrokerRatesResponse;
 import io.thalweg.proto.v1.AlterGroupSettingsRequest;
 import io.thalweg.proto.v1.AlterGroupSettingsResponse;
 import io.thalweg.proto.v1.AlterTopicRequest;

@@ -1,6 +1,5 @@
 package io.thalweg.broker.runtime.partition;
 
-import io.thalweg.broker.runtime.sending.FollowerSenders;
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.log.StorageFault;
@@ -11,6 +10,7 @@ import io.thalweg.broker.replication.message.Lane;
 import io.thalweg.broker.replication.message.LeaderMessage;
 import io.thalweg.broker.runtime.loop.PartitionLoop;
 import io.thalweg.broker.runtime.loop.Turn;
+import io.thalweg.broker.runtime.sending.FollowerSenders;
 import io.thalweg.broker.runtime.sending.MoveThrottle;
 import io.thalweg.broker.runtime.sending.SendGrant;
 import io.thalweg.broker.runtime.sending.SendRequest;
@@ -65,7 +65,8 @@ final class FollowerReads implements SendingPartition {
         }
         Map<BrokerId, ThrottledCopy> next = new HashMap<>();
         for (BrokerId follower : move.adding()) {
-            MoveThrottle throttle = move.throttle() != 0 ? senders.moves() : senders.links().of(now.uid(), follower);
+            MoveThrottle throttle =
+                    move.throttle() != 0 ? senders.moves() : senders.links().of(now.uid(), follower);
             if (throttle != null && now.holder(follower) == null) {
                 ThrottledCopy copy = copies.get(follower);
                 boolean unchanged = copy != null && copy.uses(throttle);

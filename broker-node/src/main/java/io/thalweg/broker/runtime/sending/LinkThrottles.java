@@ -1,14 +1,15 @@
 package io.thalweg.broker.runtime.sending;
 
-import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.image.ThrottledLinks;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.BrokerRates;
+import io.thalweg.metadata.model.PartitionUid;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import io.thalweg.metadata.model.BrokerId;
-import io.thalweg.metadata.model.BrokerRates;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
 /** Enforces {@link ThrottledLinks} with one {@link MoveThrottle} per follower. Thread-safe. */
 public final class LinkThrottles {
     private final Supplier<MoveThrottle> factory;
@@ -21,9 +22,12 @@ public final class LinkThrottles {
 
     /** Must be called by one thread at a time, before the partitions receive the image that the links come from. */
     public void update(ThrottledLinks links) {
-        links.bytesPerSecond().keySet().forEach(follower -> throttles.computeIfAbsent(follower, first -> factory.get()));
+        links.bytesPerSecond()
+                .keySet()
+                .forEach(follower -> throttles.computeIfAbsent(follower, first -> factory.get()));
         // A throttle that is no longer needed admits its waiting reads.
-        throttles.forEach((follower, throttle) -> throttle.rate(links.bytesPerSecond().getOrDefault(follower, BrokerRates.UNLIMITED)));
+        throttles.forEach((follower, throttle) ->
+                throttle.rate(links.bytesPerSecond().getOrDefault(follower, BrokerRates.UNLIMITED)));
         copies = links.copies();
     }
 

@@ -1,39 +1,40 @@
 package io.thalweg.broker.app.kafka;
 
-import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.ConfigEntry;
-import java.util.Map;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.Admin;
-import io.thalweg.proto.v1.AdminServiceGrpc;
-import org.slf4j.Logger;
-import org.junit.jupiter.api.BeforeAll;
-import io.thalweg.metadata.model.BrokerRates;
-import java.util.List;
-import org.junit.jupiter.api.io.TempDir;
-import org.apache.kafka.clients.admin.NewPartitionReassignment;
-import io.thalweg.broker.app.TestCluster;
-import org.junit.jupiter.api.Test;
-import java.util.Objects;
-import org.slf4j.LoggerFactory;
-import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import java.nio.file.Path;
-import io.thalweg.proto.v1.ChangeVotersRequest;
-import io.thalweg.metadata.model.ThrottledReplicas;
-import org.apache.kafka.common.TopicPartition;
-import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.TestInstance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.apache.kafka.clients.admin.AlterConfigsOptions;
+
+import io.thalweg.broker.app.TestCluster;
+import io.thalweg.metadata.model.BrokerRates;
+import io.thalweg.metadata.model.ThrottledReplicas;
+import io.thalweg.proto.v1.AdminServiceGrpc;
+import io.thalweg.proto.v1.ChangeVotersRequest;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.AbortTransactionSpec;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.clients.admin.AlterConfigsOptions;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeProducersOptions;
-import org.apache.kafka.clients.admin.QuorumInfo;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ProducerState;
+import org.apache.kafka.clients.admin.QuorumInfo;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The requests of Kafka's operator tools. {@code RunbooksIT} runs the tools themselves. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -50,7 +51,9 @@ final class KafkaRunbooksIT {
         cluster = KafkaCluster.start(directory, 3);
         admin = cluster.admin();
         TestCluster.soon(() -> assertThat(admin.describeCluster().nodes().get()).hasSize(3));
-        AdminServiceGrpc.newBlockingStub(cluster.brokers().channel(1)).changeVoters(ChangeVotersRequest.newBuilder().setRemoveBroker(3).build());
+        AdminServiceGrpc.newBlockingStub(cluster.brokers().channel(1))
+                .changeVoters(
+                        ChangeVotersRequest.newBuilder().setRemoveBroker(3).build());
     }
 
     @AfterAll
@@ -66,27 +69,37 @@ final class KafkaRunbooksIT {
         create(new NewTopic("moved", Map.of(0, List.of(1), 1, List.of(1))));
         try (var producer = cluster.producer()) {
             for (int i = 0; i < 24; i++) {
-                producer.send(new ProducerRecord<>("moved", i < 8 ? 0 : 1, "", "x".repeat(500_000))).get();
+                producer.send(new ProducerRecord<>("moved", i < 8 ? 0 : 1, "", "x".repeat(500_000)))
+                        .get();
             }
         }
         alter(new ConfigResource(ConfigResource.Type.TOPIC, "moved"), OpType.APPEND, ThrottledReplicas.LEADERS, "0:1");
         alter(BROKER, OpType.SET, BrokerRates.LEADER, "1");
-        assertThat(config(BROKER).get(BrokerRates.LEADER).source()).isEqualTo(ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG);
+        assertThat(config(BROKER).get(BrokerRates.LEADER).source())
+                .isEqualTo(ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG);
 
         for (TopicPartition partition : List.of(slow, free)) {
-            admin.alterPartitionReassignments(Map.of(partition, Optional.of(new NewPartitionReassignment(List.of(2))))).all().get();
+            admin.alterPartitionReassignments(Map.of(partition, Optional.of(new NewPartitionReassignment(List.of(2)))))
+                    .all()
+                    .get();
         }
 
-        TestCluster.soon(() -> assertThat(admin.listPartitionReassignments().reassignments().get()).containsOnlyKeys(slow));
+        TestCluster.soon(() -> assertThat(
+                        admin.listPartitionReassignments().reassignments().get())
+                .containsOnlyKeys(slow));
         alter(BROKER, OpType.DELETE, BrokerRates.LEADER, "");
-        TestCluster.soon(() -> assertThat(admin.listPartitionReassignments().reassignments().get()).isEmpty());
+        TestCluster.soon(() -> assertThat(
+                        admin.listPartitionReassignments().reassignments().get())
+                .isEmpty());
         assertThat(config(BROKER).get(BrokerRates.LEADER)).isNull();
     }
 
     @Test
     void shouldStoreNoRateThatIsInvalidOrOnlyValidated() throws Exception {
         var edit = new AlterConfigOp(new ConfigEntry(BrokerRates.FOLLOWER, "5"), OpType.SET);
-        admin.incrementalAlterConfigs(Map.of(BROKER, List.of(edit)), new AlterConfigsOptions().validateOnly(true)).all().get();
+        admin.incrementalAlterConfigs(Map.of(BROKER, List.of(edit)), new AlterConfigsOptions().validateOnly(true))
+                .all()
+                .get();
 
         assertRejected(BROKER, BrokerRates.FOLLOWER, "fast", "bytes per second");
         assertRejected(BROKER, BrokerRates.FOLLOWER, "-1", "at least 0");
@@ -101,8 +114,12 @@ final class KafkaRunbooksIT {
             assertThat(quorum.leaderId()).isIn(1, 2);
             assertThat(quorum.leaderEpoch()).isPositive();
             assertThat(quorum.nodes()).containsOnlyKeys(1, 2);
-            assertThat(quorum.voters()).map(QuorumInfo.ReplicaState::logEndOffset).containsOnly(quorum.highWatermark());
-            assertThat(quorum.observers()).map(QuorumInfo.ReplicaState::replicaId).containsExactly(3);
+            assertThat(quorum.voters())
+                    .map(QuorumInfo.ReplicaState::logEndOffset)
+                    .containsOnly(quorum.highWatermark());
+            assertThat(quorum.observers())
+                    .map(QuorumInfo.ReplicaState::replicaId)
+                    .containsExactly(3);
             assertThat(quorum.observers().get(0).logEndOffset()).isEqualTo(quorum.highWatermark());
         });
     }
@@ -114,13 +131,19 @@ final class KafkaRunbooksIT {
         try (var producer = cluster.producer("transactional.id", "stuck")) {
             producer.initTransactions();
             producer.beginTransaction();
-            long offset = producer.send(new ProducerRecord<>("open", "value")).get().offset();
+            long offset =
+                    producer.send(new ProducerRecord<>("open", "value")).get().offset();
 
-            TestCluster.soon(() -> assertThat(openOn(1, partition)).map(state -> state.currentTransactionStartOffset().orElseThrow()).containsExactly(offset));
+            TestCluster.soon(() -> assertThat(openOn(1, partition))
+                    .map(state -> state.currentTransactionStartOffset().orElseThrow())
+                    .containsExactly(offset));
             assertThatThrownBy(() -> openOn(3, partition)).hasMessageContaining("NotLeaderOrFollower");
 
             ProducerState open = openOn(2, partition).get(0);
-            admin.abortTransaction(new AbortTransactionSpec(partition, open.producerId(), (short) open.producerEpoch(), 0)).all().get();
+            admin.abortTransaction(
+                            new AbortTransactionSpec(partition, open.producerId(), (short) open.producerEpoch(), 0))
+                    .all()
+                    .get();
             TestCluster.soon(() -> assertThat(openOn(1, partition)).isEmpty());
         }
     }
@@ -154,7 +177,8 @@ final class KafkaRunbooksIT {
     @Test
     void shouldReportAVersionInBothWays() throws Exception {
         assertThat(config(BROKER).get("inter.broker.protocol.version").value()).isEqualTo("4.2-IV1");
-        assertThat(admin.describeFeatures().featureMetadata().get().finalizedFeatures()).containsKeys("metadata.version", "group.version");
+        assertThat(admin.describeFeatures().featureMetadata().get().finalizedFeatures())
+                .containsKeys("metadata.version", "group.version");
     }
 
     @Test
@@ -163,7 +187,10 @@ final class KafkaRunbooksIT {
 
         create(new NewTopic("exported", 1, (short) 1).configs(Map.of(name, "3600000")));
 
-        assertThat(config(new ConfigResource(ConfigResource.Type.TOPIC, "exported")).get(name).value()).isEqualTo("3600000");
+        assertThat(config(new ConfigResource(ConfigResource.Type.TOPIC, "exported"))
+                        .get(name)
+                        .value())
+                .isEqualTo("3600000");
     }
 
     private void create(NewTopic topic) throws Exception {
@@ -183,10 +210,12 @@ final class KafkaRunbooksIT {
     }
 
     private void assertRejected(ConfigResource resource, String name, String value, String why) {
-        assertThatThrownBy(() -> alter(resource, OpType.SET, name, value)).hasMessageContainingAll("InvalidConfiguration", why);
+        assertThatThrownBy(() -> alter(resource, OpType.SET, name, value))
+                .hasMessageContainingAll("InvalidConfiguration", why);
     }
 
     private Config config(ConfigResource resource) throws Exception {
-        return Objects.requireNonNull(admin.describeConfigs(List.of(resource)).all().get().get(resource));
+        return Objects.requireNonNull(
+                admin.describeConfigs(List.of(resource)).all().get().get(resource));
     }
 }

@@ -1,7 +1,5 @@
 package io.thalweg.cli.apply;
 
-import java.util.HashMap;
-import io.thalweg.metadata.model.ThrottledReplicas;
 import io.thalweg.cli.acl.RuleView;
 import io.thalweg.cli.apply.file.Declaration;
 import io.thalweg.cli.apply.file.DeclarationWriter;
@@ -18,7 +16,9 @@ import io.thalweg.client.api.access.UserDescription;
 import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.admin.TopicDescription;
+import io.thalweg.metadata.model.ThrottledReplicas;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

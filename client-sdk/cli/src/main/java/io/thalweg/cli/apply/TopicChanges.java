@@ -1,6 +1,5 @@
 package io.thalweg.cli.apply;
 
-import io.thalweg.metadata.model.ThrottledReplicas;
 import io.thalweg.cli.apply.file.Declaration;
 import io.thalweg.cli.apply.file.DeclarationWriter;
 import io.thalweg.cli.apply.file.Problems;
@@ -13,6 +12,7 @@ import io.thalweg.client.api.admin.CreatedTopic;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.admin.TopicAlteration;
 import io.thalweg.client.api.admin.TopicDescription;
+import io.thalweg.metadata.model.ThrottledReplicas;
 import io.thalweg.metadata.model.TopicConfig;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,11 +1,11 @@
 package io.thalweg.cli.copy;
 
-import java.util.HashMap;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.TopicDescription;
 import io.thalweg.client.api.copy.LogName;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

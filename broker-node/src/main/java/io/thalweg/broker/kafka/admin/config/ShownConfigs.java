@@ -1,12 +1,12 @@
 package io.thalweg.broker.kafka.admin.config;
 
-import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.broker.kafka.KafkaRelease;
 import io.thalweg.broker.kafka.NewTopics;
 import io.thalweg.broker.kafka.admin.config.ConfigKey.ValueType;
 import io.thalweg.broker.kafka.admin.config.ShownConfig.Source;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
+import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.model.InertSettings;
 import io.thalweg.metadata.model.ThrottledReplicas;
 import io.thalweg.metadata.model.TopicConfig;
@@ -82,7 +82,8 @@ public final class ShownConfigs {
 
     /** Who a broker is, and what new topics get. Only its rates can be changed through this port. */
     public static List<ShownConfig> ofBroker(ClusterImage image, Broker broker, NewTopics newTopics) {
-        List<ShownConfig> shown = new ArrayList<>(ofRates(image.rates(), broker.id().value()));
+        List<ShownConfig> shown =
+                new ArrayList<>(ofRates(image.rates(), broker.id().value()));
         String id = broker.id().toString();
         shown.add(own("broker.id", ValueType.INT, id, "The broker's id."));
         shown.add(own("node.id", ValueType.INT, id, "The broker's id."));
@@ -133,9 +134,11 @@ public final class ShownConfigs {
             int owner = rates.of(broker).containsKey(name) ? broker : BrokerRates.ALL_BROKERS;
             Long rate = rates.of(owner).get(name);
             if (rate != null) {
-                String meaning = name.equals(BrokerRates.LOG_DIRS) ? NO_EFFECT : "The bytes per second for throttled replicas.";
+                String meaning =
+                        name.equals(BrokerRates.LOG_DIRS) ? NO_EFFECT : "The bytes per second for throttled replicas.";
                 Source source = owner == BrokerRates.ALL_BROKERS ? Source.DYNAMIC_DEFAULT : Source.DYNAMIC_BROKER;
-                shown.add(new ShownConfig(new ConfigKey(name, name, ValueType.LONG, meaning), rate.toString(), null, source, false));
+                shown.add(new ShownConfig(
+                        new ConfigKey(name, name, ValueType.LONG, meaning), rate.toString(), null, source, false));
             }
         }
         return shown;

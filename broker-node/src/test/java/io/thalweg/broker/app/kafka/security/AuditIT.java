@@ -1,9 +1,5 @@
 package io.thalweg.broker.app.kafka.security;
 
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import io.thalweg.metadata.model.BrokerRates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -21,6 +17,7 @@ import io.grpc.stub.ClientCalls;
 import io.thalweg.broker.app.TestCluster;
 import io.thalweg.broker.app.kafka.RawKafka;
 import io.thalweg.broker.security.authentication.TestUsers;
+import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.proto.v1.CreateUserRequest;
 import io.thalweg.proto.v1.FetchServiceGrpc;
@@ -35,12 +32,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -255,12 +255,20 @@ final class AuditIT {
         var level = new AlterConfigOp(new ConfigEntry("kafka.log", ""), AlterConfigOp.OpType.DELETE);
         newLines();
 
-        kafka.admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, ""), List.of(rate))).all().get();
-        kafka.admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER_LOGGER, "1"), List.of(level))).all().get();
+        kafka.admin
+                .incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, ""), List.of(rate)))
+                .all()
+                .get();
+        kafka.admin
+                .incrementalAlterConfigs(
+                        Map.of(new ConfigResource(ConfigResource.Type.BROKER_LOGGER, "1"), List.of(level)))
+                .all()
+                .get();
 
-        assertThat(newLines()).containsExactly(
-                "admin done AlterBrokerRates cluster config=[" + BrokerRates.LEADER + "=1000] reset=[]",
-                "admin done KafkaIncrementalAlterConfigs broker:1 loggers={} reset=[kafka.log]");
+        assertThat(newLines())
+                .containsExactly(
+                        "admin done AlterBrokerRates cluster config=[" + BrokerRates.LEADER + "=1000] reset=[]",
+                        "admin done KafkaIncrementalAlterConfigs broker:1 loggers={} reset=[kafka.log]");
     }
 
     @Test

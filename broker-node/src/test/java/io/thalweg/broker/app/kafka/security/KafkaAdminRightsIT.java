@@ -83,8 +83,10 @@ final class KafkaAdminRightsIT {
                     ClusterAuthorizationException.class,
                     reader.describeConfigs(List.of(broker)).all(),
                     reader.incrementalAlterConfigs(Map.of(broker, edit)).all(),
-reader.describeConfigs(List.of(loggers)).all(), reader.incrementalAlterConfigs(Map.of(loggers, edit)).all(), reader.describeMetadataQuorum().quorumInfo(),
- reader.describeLogDirs(List.of(1)).allDescriptions(),
+                    reader.describeConfigs(List.of(loggers)).all(),
+                    reader.incrementalAlterConfigs(Map.of(loggers, edit)).all(),
+                    reader.describeMetadataQuorum().quorumInfo(),
+                    reader.describeLogDirs(List.of(1)).allDescriptions(),
                     reader.listPartitionReassignments().reassignments(),
                     reader.alterPartitionReassignments(Map.of(partition, Optional.empty()))
                             .all(),

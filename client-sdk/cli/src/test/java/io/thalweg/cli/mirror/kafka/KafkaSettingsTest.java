@@ -68,7 +68,9 @@ final class KafkaSettingsTest {
 
     @Test
     void shouldNotCopyTheThrottledReplicasOfTheSource() {
-        assertThat(of(entry("leader.replication.throttled.replicas", "0:1", DYNAMIC_TOPIC_CONFIG)).optional()).isEmpty();
+        assertThat(of(entry("leader.replication.throttled.replicas", "0:1", DYNAMIC_TOPIC_CONFIG))
+                        .optional())
+                .isEmpty();
     }
 
     private static KafkaSettings of(ConfigEntry... entries) {
