@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The sending half of a direct stream. Messages are encoded by the event loop and only as fast as the connection takes
- * them, so what waits for a slow peer costs no direct memory. Thread-safe.
+ * them, so what waits for a slow peer costs no direct memory. On an idle connection without TLS, the sender writes a
+ * small message itself. Thread-safe.
  */
 final class Outgoing {
     /** For the last frame to leave before the connection is closed. */
@@ -35,6 +36,7 @@ final class Outgoing {
     private final AtomicLong waitingBytes = new AtomicLong();
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final UnsentFiles files = new UnsentFiles(this::schedule);
+    private final InlineWriter inline = new InlineWriter(this::schedule);
     private volatile long readyBelow = 32 << 10;
     private volatile @Nullable ChannelHandlerContext connection;
     private volatile boolean over;
@@ -55,16 +57,28 @@ final class Outgoing {
 
     /** Sends a message, which knows its length. */
     void send(InputStream message) {
-        long length = length(message);
+        int length = length(message);
+        if (sendInline(message, length)) {
+            return;
+        }
         waitingBytes.addAndGet(length);
         LongConsumer unsent = unsentBytes;
         if (unsent != null) {
-            unsent.accept(length + StreamPort.MESSAGE_OVERHEAD_BYTES);
+            unsent.accept((long) length + StreamPort.MESSAGE_OVERHEAD_BYTES);
         }
         if (message instanceof FileMessage fromFiles) {
             files.add(fromFiles.payload());
         }
         add(message);
+    }
+
+    private boolean sendInline(InputStream message, int length) {
+        ChannelHandlerContext open = connection;
+        return open != null
+                && waiting.isEmpty()
+                && !open.executor().inEventLoop()
+                && !(message instanceof FileMessage)
+                && inline.trySend(message, length, open.executor().ticker().nanoTime());
     }
 
     void send(MessageLite control) {
@@ -153,7 +167,7 @@ final class Outgoing {
     void write() {
         scheduled.set(false);
         ChannelHandlerContext open = connection;
-        if (open == null || last) {
+        if (open == null || last || !inline.enter(open)) {
             return;
         }
         int frames = 0;
@@ -170,6 +184,7 @@ final class Outgoing {
         if (frames > 0) {
             flush(open, bytes / frames);
         }
+        inline.leave(open.channel(), tls == null && !last);
         files.watch(open);
         boolean isFull = waitingBytes.get() >= readyBelow;
         boolean hasRoomAgain = wasFull && !isFull;
