@@ -22,7 +22,7 @@ final class MethodNotes {
                         + " threads, which write the page cache to disk. Memory is the resident size of the largest broker.",
                 "The systems take turns, in reverse order in every second try. Both kinds of client use the same"
                         + " Thalweg cluster. Before each turn, the harness syncs the disk and waits briefly for all"
-                        + " processes to be idle.",
+                        + " processes to be idle. A short measurement that fails is listed here, and repeated once.",
                 "Before its first try, a system runs the workload, or a similar one, in rounds of at least "
                         + timing.round(1).seconds() + " s until " + SteadyState.RULE + ". The limit is "
                         + timing.warmUp() + " s, and this list names each warm-up that reached it. If the harness"

@@ -57,7 +57,7 @@ public final class KafkaSystem implements SystemUnderTest, BrokerSetup {
                         + " Transactions retry after 2 ms, in the broker (`add.partitions.to.txn.retry.backoff.ms`)"
                         + " and in Kafka's producer (`retry.backoff.ms`).",
                 "Kafka's size at rest is measured at once and with a tenth of the records, because Kafka does not"
-                        + " rewrite them.");
+                        + " rewrite them. Its live heap includes the log cleaner's buffer of 128 MiB.");
     }
 
     @Override

@@ -47,6 +47,10 @@ final class ProduceRun {
         Usage begin = processes.usage();
         senders.restartMeter();
         Map<Metric, Double> results = awaitEnd(senders);
+        // A cold system may need longer than a short warm-up round for its first acknowledgement.
+        for (int second = 0; second < MINUTE && senders.acknowledged() == 0; second++) {
+            TimeUnit.SECONDS.sleep(1);
+        }
         Meter all = senders.meter();
         results.putAll(Throughput.of(all.records(), workload.records().bytes(), processes.since(begin)));
         results.put(Metric.ACK_P50, all.millis(50));
