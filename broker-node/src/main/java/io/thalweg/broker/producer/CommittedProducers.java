@@ -66,7 +66,7 @@ final class CommittedProducers {
 
     private Optional<ProducerState> read(ProducerStore.Reader source, long producerId) {
         return Optional.ofNullable(source.value(table, ProducerRow.key(producerId)))
-                .map(value -> ProducerRow.decodeValue(ByteBuffer.wrap(value)));
+                .map(ProducerRow::decodeStored);
     }
 
     /** Sets a row, or removes it if the state is null. */
@@ -80,7 +80,7 @@ final class CommittedProducers {
         NavigableMap<Long, ProducerState> rows = new TreeMap<>();
         if (reader != null) {
             reader.scan(table, ProducerRow.key(from), (key, value) -> {
-                rows.put(ByteBuffer.wrap(key).getLong(), ProducerRow.decodeValue(ByteBuffer.wrap(value)));
+                rows.put(ByteBuffer.wrap(key).getLong(), ProducerRow.decodeStored(value));
                 return rows.size() <= maxRows;
             });
         }
@@ -121,7 +121,7 @@ final class CommittedProducers {
             if (!entry.getValue().taken()) {
                 long producerId = entry.getKey();
                 Optional<ProducerState> row = entry.getValue().row();
-                into.add((row.isEmpty() ? ProducerRow.remove(producerId) : ProducerRow.put(producerId, row.get()))
+                into.add((row.isEmpty() ? ProducerRow.remove(producerId) : ProducerRow.stored(producerId, row.get()))
                         .in(table));
                 entry.setValue(new Change(row, true));
                 writing = true;

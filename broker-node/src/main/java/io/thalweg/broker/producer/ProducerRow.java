@@ -1,5 +1,6 @@
 package io.thalweg.broker.producer;
 
+import java.util.Arrays;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,11 +13,16 @@ import org.jspecify.annotations.Nullable;
  * append time (8), oldest first. A producer with transactions has format 2: each batch ends with its transaction number
  * (8), and the row with the highest ended number (8) and the append time of that marker (8).
  *
+ * <p>Replicas exchange these two formats, and older versions stored them. Since data directory format 5, the store
+ * gets format (1) = 3, epoch (4), the ended number (8) and its time (8), and then the {@link RecentBatches}.
+ *
  * <p>The arrays are handed out as they are and must not be changed.
  */
 public final class ProducerRow {
     private static final byte FORMAT = 1;
     private static final byte TRANSACTIONAL_FORMAT = 2;
+    private static final byte STORED_FORMAT = 3;
+    private static final int STORED_HEAD_BYTES = 21;
     private static final int HEAD_BYTES = 6;
     private static final int BATCH_BYTES = 36;
 
@@ -61,6 +67,27 @@ public final class ProducerRow {
         return value;
     }
 
+    /** The row for the store. */
+    static ProducerRow stored(long producerId, ProducerState state) {
+        byte[] batches = state.encodedBatches();
+        ByteBuffer value = ByteBuffer.allocate(STORED_HEAD_BYTES + batches.length)
+                .put(STORED_FORMAT).putInt(state.epoch()).putLong(state.ended().number()).putLong(state.ended().appendTimeMillis()).put(batches);
+        return new ProducerRow(key(producerId), value.array());
+    }
+
+    /** Decodes a stored value of any format. */
+    static ProducerState decodeStored(byte[] value) {
+        ByteBuffer row = ByteBuffer.wrap(value);
+        if (row.get() != STORED_FORMAT) {
+            return decodeValue(row.rewind());
+        }
+        int epoch = row.getInt();
+        ProducerState.Ended ended = new ProducerState.Ended(row.getLong(), row.getLong());
+        byte[] batches = Arrays.copyOfRange(value, STORED_HEAD_BYTES, value.length);
+        return new ProducerState(epoch, RecentBatches.decode(epoch, batches), ended);
+    }
+
+    /** The row for another replica. */
     static ProducerRow put(long producerId, ProducerState state) {
         ProducerState.Ended ended = state.ended();
         boolean transactional =
@@ -112,7 +139,7 @@ public final class ProducerRow {
     }
 
     /** As {@link #decode}, for the part after the key. */
-    static ProducerState decodeValue(ByteBuffer joined) {
+    private static ProducerState decodeValue(ByteBuffer joined) {
         byte format = joined.get();
         int epoch = joined.getInt();
         int count = joined.get();

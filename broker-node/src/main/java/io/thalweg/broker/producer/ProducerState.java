@@ -24,7 +24,12 @@ record ProducerState(int epoch, List<SequencedBatch> batches, Ended ended) {
         if ((batches.isEmpty() && ended.number() <= 0) || batches.size() > REMEMBERED) {
             throw new IllegalArgumentException(batches.size() + " remembered batches");
         }
-        batches = List.copyOf(batches);
+        batches = RecentBatches.of(epoch, batches);
+    }
+
+    /** The batches in their stored form. */
+    byte[] encodedBatches() {
+        return RecentBatches.of(epoch, batches).encoded();
     }
 
     static ProducerState first(SequencedBatch batch) {
@@ -73,8 +78,6 @@ record ProducerState(int epoch, List<SequencedBatch> batches, Ended ended) {
         if (batch.producerEpoch() != epoch || !continues) {
             return new ProducerState(batch.producerEpoch(), List.of(batch), ended);
         }
-        List<SequencedBatch> next = new ArrayList<>(batches);
-        next.add(batch);
-        return new ProducerState(epoch, next.subList(Math.max(0, next.size() - REMEMBERED), next.size()), ended);
+        return new ProducerState(epoch, RecentBatches.of(epoch, batches).with(batch), ended);
     }
 }

@@ -1,5 +1,7 @@
 package io.thalweg.broker.producer;
 
+import java.util.Objects;
+import java.nio.ByteBuffer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.record.BatchBuilder;
@@ -96,7 +98,9 @@ final class ProducerTableTest {
         table.committed(4);
         ProducerTable loaded = new ProducerTable();
 
-        loaded.replace(table.takeDirtyRows().stream().map(ProducerRow::joined).toList());
+        loaded.replace(table.takeDirtyRows().stream()
+                .map(row -> ProducerRow.put(ByteBuffer.wrap(row.key()).getLong(), ProducerRow.decodeStored(Objects.requireNonNull(row.value()))))
+                .map(ProducerRow::joined).toList());
 
         assertThat(loaded.check(batch(0, 2, 2))).isEqualTo(table.check(batch(0, 2, 2)));
         assertThat(loaded.check(batch(0, 4, 1))).isInstanceOf(ProducerCheck.Next.class);
