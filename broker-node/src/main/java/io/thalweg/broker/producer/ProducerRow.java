@@ -1,8 +1,8 @@
 package io.thalweg.broker.producer;
 
-import java.util.Arrays;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +71,11 @@ public final class ProducerRow {
     static ProducerRow stored(long producerId, ProducerState state) {
         byte[] batches = state.encodedBatches();
         ByteBuffer value = ByteBuffer.allocate(STORED_HEAD_BYTES + batches.length)
-                .put(STORED_FORMAT).putInt(state.epoch()).putLong(state.ended().number()).putLong(state.ended().appendTimeMillis()).put(batches);
+                .put(STORED_FORMAT)
+                .putInt(state.epoch())
+                .putLong(state.ended().number())
+                .putLong(state.ended().appendTimeMillis())
+                .put(batches);
         return new ProducerRow(key(producerId), value.array());
     }
 

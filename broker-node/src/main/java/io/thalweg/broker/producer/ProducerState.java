@@ -1,6 +1,5 @@
 package io.thalweg.broker.producer;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,11 @@
 package io.thalweg.broker.producer;
 
-import java.util.Arrays;
 import java.nio.ByteBuffer;
+import java.util.AbstractList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
-import java.util.AbstractList;
 
 /**
  * The last batches of one producer epoch, oldest first, as an immutable list. The list is stored again with each batch,
@@ -82,7 +82,9 @@ final class RecentBatches extends AbstractList<SequencedBatch> {
     /** Takes constant time only for the last batch. */
     @Override
     public SequencedBatch get(int index) {
-        return Objects.checkIndex(index, size) == size - 1 ? last : first(index + 1).get(index);
+        return Objects.checkIndex(index, size) == size - 1
+                ? last
+                : first(index + 1).get(index);
     }
 
     @Override

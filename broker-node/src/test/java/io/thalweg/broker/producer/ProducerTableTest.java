@@ -1,7 +1,5 @@
 package io.thalweg.broker.producer;
 
-import java.util.Objects;
-import java.nio.ByteBuffer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.record.BatchBuilder;
@@ -10,8 +8,10 @@ import io.thalweg.broker.record.ControlRecords;
 import io.thalweg.broker.record.KafkaLibrary;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.codec.compression.Codec;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 final class ProducerTableTest {
@@ -99,8 +99,11 @@ final class ProducerTableTest {
         ProducerTable loaded = new ProducerTable();
 
         loaded.replace(table.takeDirtyRows().stream()
-                .map(row -> ProducerRow.put(ByteBuffer.wrap(row.key()).getLong(), ProducerRow.decodeStored(Objects.requireNonNull(row.value()))))
-                .map(ProducerRow::joined).toList());
+                .map(row -> ProducerRow.put(
+                        ByteBuffer.wrap(row.key()).getLong(),
+                        ProducerRow.decodeStored(Objects.requireNonNull(row.value()))))
+                .map(ProducerRow::joined)
+                .toList());
 
         assertThat(loaded.check(batch(0, 2, 2))).isEqualTo(table.check(batch(0, 2, 2)));
         assertThat(loaded.check(batch(0, 4, 1))).isInstanceOf(ProducerCheck.Next.class);

@@ -11,15 +11,13 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/**
- * The rows of one write, in direct memory that is used again for the next. Each row is copied here once; {@link #key}
- * and {@link #value} then show where it lies, for a database that takes direct buffers. For one thread.
- */
+/** The rows of one write, in direct memory that is used again for the next. For one thread. */
 public final class Frame {
     private static final int PAGE_BYTES = DirectWrites.PAGE_BYTES;
     private static final int LARGEST = 1 << 30;
     private static final int RESERVED_BATCHES = 16;
 
+    private final byte[] packed = new byte[RowReader.PACKED_HEADER_BYTES + 2 * PackedBytes.MAX_PACKED_BYTES];
     private final CRC32C crc = new CRC32C();
     private final SumOfParts block = new SumOfParts();
 
@@ -34,8 +32,6 @@ public final class Frame {
     private int skew;
 
     private ByteBuffer bytes;
-    private ByteBuffer key;
-    private ByteBuffer value;
 
     /** Of each batch in a block: where that begins in the frame, and the length of the batch. */
     private int[] batches = new int[2 * RESERVED_BATCHES];
@@ -50,8 +46,6 @@ public final class Frame {
     public Frame(int reservedBytes) {
         memory = allocate(Math.max(reservedBytes, 2 * FrameHeader.BYTES));
         bytes = view();
-        key = bytes.duplicate();
-        value = bytes.duplicate();
         clear();
     }
 
@@ -67,8 +61,6 @@ public final class Frame {
     public void clear(long place) {
         skew = (int) (place % PAGE_BYTES);
         bytes = view();
-        key = bytes.duplicate();
-        value = bytes.duplicate();
         clear();
     }
 
@@ -85,6 +77,22 @@ public final class Frame {
     public void put(int family, byte[] rowKey, byte[] rowValue) {
         begin(RowKind.PUT, family, rowKey.length, rowValue.length);
         bytes.put(rowKey).put(rowValue);
+    }
+
+    /** Sets a row, and stores it without its zeros if it is short. */
+    public void putPacked(int family, byte[] rowKey, byte[] rowValue) {
+        if (Math.max(rowKey.length, rowValue.length) > PackedBytes.MAX_PLAIN_BYTES) {
+            put(family, rowKey, rowValue);
+            return;
+        }
+        packed[0] = RowKind.PUT_PACKED.code();
+        packed[1] = (byte) family;
+        packed[2] = (byte) rowKey.length;
+        packed[3] = (byte) rowValue.length;
+        int keyEnd = PackedBytes.pack(rowKey, packed, RowReader.PACKED_HEADER_BYTES);
+        int length = PackedBytes.pack(rowValue, packed, keyEnd);
+        reserve(length);
+        bytes.put(packed, 0, length);
     }
 
     /** Sets a row; what lies between position and limit is taken, and both are left as they are. */
@@ -171,16 +179,6 @@ public final class Frame {
         bytes.put(from).put(toExclusive);
     }
 
-    /** The key of the last row, in this frame's memory; good until the next row. */
-    public ByteBuffer key() {
-        return key;
-    }
-
-    /** The value of the last row, likewise. */
-    public ByteBuffer value() {
-        return value;
-    }
-
     /** Bytes of the whole frame so far. */
     public int bytes() {
         return bytes.position();
@@ -213,10 +211,7 @@ public final class Frame {
     private int begin(RowKind kind, int family, int keyBytes, int valueBytes) {
         reserve((long) RowReader.HEADER_BYTES + keyBytes + valueBytes);
         beginRow(kind, family, keyBytes, valueBytes);
-        int at = bytes.position();
-        key.limit(at + keyBytes).position(at);
-        value.limit(at + keyBytes + valueBytes).position(at + keyBytes);
-        return at;
+        return bytes.position();
     }
 
     private void beginRow(RowKind kind, int family, int keyBytes, int valueBytes) {
@@ -233,7 +228,5 @@ public final class Frame {
         }
         memory = allocate((int) Math.min(LARGEST, Math.max(needed, 2L * bytes.capacity())));
         bytes = view().put(bytes.flip());
-        key = bytes.duplicate();
-        value = bytes.duplicate();
     }
 }

@@ -9,7 +9,9 @@ enum RowKind {
     /** From the key to the value, exclusive. */
     DELETE_RANGE(3),
     /** Like {@link #PUT}, of a batch, in a form that makes it a block of a table. */
-    PUT_BATCH(4);
+    PUT_BATCH(4),
+    /** Like {@link #PUT}, with lengths of one byte, and key and value as {@link PackedBytes}. Since format 5. */
+    PUT_PACKED(5);
 
     private static final RowKind[] ALL = values();
 

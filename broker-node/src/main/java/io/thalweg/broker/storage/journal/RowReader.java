@@ -6,14 +6,15 @@ import java.nio.ByteBuffer;
 
 /**
  * Takes the payload of a frame apart: per row its kind (1), family (1), length of key and value (4 each), then both; a
- * batch as {@link BatchBlock}.
+ * batch as {@link BatchBlock}. {@link RowKind#PUT_PACKED} has a shorter form.
  */
 public final class RowReader {
     static final int HEADER_BYTES = 2 + 2 * Integer.BYTES;
+    static final int PACKED_HEADER_BYTES = 4;
 
     private RowReader() {}
 
-    /** What is to be done with each row. The buffers are views of the payload. */
+    /** What is to be done with each row. The buffers are valid only during the call. */
     public interface Handler<E extends Exception> {
         void put(int family, ByteBuffer key, ByteBuffer value) throws E;
 
@@ -34,6 +35,10 @@ public final class RowReader {
         int at = payload.position();
         int end = payload.limit();
         while (at < end) {
+            if (payload.get(at) == RowKind.PUT_PACKED.code()) {
+                at = readPacked(payload, at, handler);
+                continue;
+            }
             RowKind kind = end - at < HEADER_BYTES ? null : RowKind.ofCode(payload.get(at));
             if (kind == null) {
                 throw noRow(at);
@@ -52,12 +57,28 @@ public final class RowReader {
             ByteBuffer value = payload.slice(isBatch ? at + BatchBlock.valueAt(valueBytes) : at + keyBytes, valueBytes);
             at = (int) rowEnd;
             switch (kind) {
-                case PUT -> handler.put(family, key, value);
+                case PUT, PUT_PACKED -> handler.put(family, key, value);
                 case DELETE -> handler.delete(family, key);
                 case DELETE_RANGE -> handler.deleteRange(family, key, value);
                 case PUT_BATCH -> handler.putBatch(family, key, value);
             }
         }
+    }
+
+    /** Returns where the row ends. */
+    private static <E extends Exception> int readPacked(ByteBuffer payload, int at, Handler<E> handler) throws E {
+        if (payload.limit() - at < PACKED_HEADER_BYTES) {
+            throw noRow(at);
+        }
+        ByteBuffer row = payload.duplicate().position(at + 1);
+        int family = row.get() & 0xff;
+        byte[] key = new byte[row.get() & 0xff];
+        byte[] value = new byte[row.get() & 0xff];
+        if (!PackedBytes.unpack(row, key) || !PackedBytes.unpack(row, value)) {
+            throw noRow(at);
+        }
+        handler.put(family, ByteBuffer.wrap(key), ByteBuffer.wrap(value));
+        return row.position();
     }
 
     private static StorageFault noRow(int at) {

@@ -20,8 +20,6 @@ final class ChangeWriter implements LogChange.Handler, AutoCloseable {
     private final Rows rows;
     private final IndexTrimmer trimmer;
     private final TimeMarkWriter timeMarks;
-    private final ByteBuffer key = ByteBuffer.allocate(IndexEntry.KEY_BYTES);
-    private final ByteBuffer indexValue = ByteBuffer.allocate(IndexEntry.VALUE_BYTES);
 
     /** The logs whose stored index rows this write has changed, with the lowest offset of such a row. */
     private final Map<LogId, Long> rewrittenFrom = new HashMap<>();
@@ -101,10 +99,9 @@ final class ChangeWriter implements LogChange.Handler, AutoCloseable {
         long position = nextPosition++;
         IndexEntry entry = IndexEntry.of(change.batch(), position, after.end());
         rows.putBatch(position, change.batch(), change.cached());
-        key.clear().putInt(log.partitionUid()).putLong(entry.baseOffset()).flip();
-        indexValue.clear();
+        ByteBuffer indexValue = ByteBuffer.allocate(IndexEntry.VALUE_BYTES);
         entry.writeValue(indexValue);
-        rows.put(Family.INDEX, key, indexValue.flip());
+        rows.put(Family.INDEX, IndexEntry.key(log, entry.baseOffset()), indexValue.array());
         timeMarks.appended(log, entry, after.state().logStart());
         appendedBytes += entry.length();
         if (before != null && before.epochs() != after.epochs()) {
@@ -176,7 +173,7 @@ final class ChangeWriter implements LogChange.Handler, AutoCloseable {
                 Family.STATE,
                 StateRows.tableKey(
                         change.log(), change.key().table(), change.key().key()),
-                change.value());
+                change.value().clone());
     }
 
     @Override

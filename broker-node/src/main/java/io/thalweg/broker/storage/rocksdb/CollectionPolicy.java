@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  *   <li>Erasure: during a sweep, every table with a dead batch is copied.
  *   <li>Small files: eight tables below 4 MiB have a similar size.
  *   <li>Sorting: 16 tables, or fewer if the broker is idle, have batches below 8 KiB of at least 16 logs that live an
- *       hour or more.
+ *       hour or more. The number of logs does not matter if frames take a quarter of the table.
  *   <li>Short runs: 512 MiB of tables have runs below 64 KiB that small jobs wrote.
  * </ul>
  *
@@ -46,6 +46,11 @@ final class CollectionPolicy {
 
     private static final int JOB_TABLES = 16;
     private static final int URGENT_JOB_BATCHES = 250_000;
+
+    /** The copier holds the indexes of its tables, with up to 16 bytes for each batch. */
+    private static final int JOB_BATCHES = 2_000_000;
+
+    private static final double MAX_FRAMING = 0.25;
     private static final int JOBS_IN_SPARE = 4;
 
     private static final int SMALL_TABLES_IN_ONE = 16;
@@ -108,14 +113,14 @@ final class CollectionPolicy {
         }
         boolean urgent = garbage > byDisk || garbage > 2 * byLive;
         List<TableUsage> sources = fit(chosen, space);
-        return new Job(urgent ? limitBatches(sources) : sources, urgent);
+        return new Job(urgent ? limitBatches(sources, URGENT_JOB_BATCHES) : sources, urgent);
     }
 
     /** A job frees its sources only at its end, and reads each batch of a journal table separately. */
-    private static List<TableUsage> limitBatches(List<TableUsage> tables) {
+    private static List<TableUsage> limitBatches(List<TableUsage> tables, int maxBatches) {
         long batches = 0;
         int taken = 0;
-        while (taken < tables.size() && batches < URGENT_JOB_BATCHES) {
+        while (taken < tables.size() && batches < maxBatches) {
             DataTable table = tables.get(taken++).table();
             batches += table.hasRuns() ? 0 : table.last() - table.first() + 1;
         }
@@ -150,7 +155,8 @@ final class CollectionPolicy {
             return Job.NONE;
         }
         List<TableUsage> mixed = tables.stream()
-                .filter(table -> table.longLived() && !table.expiring() && table.liveExtents() >= SCATTERED_LOGS)
+                .filter(table -> table.longLived() && !table.expiring())
+                .filter(table -> table.liveExtents() >= SCATTERED_LOGS || hasMuchFraming(table))
                 .toList();
         List<TableUsage> scattered =
                 mixed.stream().filter(CollectionPolicy::hasSmallBatches).toList();
@@ -159,6 +165,12 @@ final class CollectionPolicy {
         }
         Job again = toCopy(mixed.stream().filter(this::hasShortRuns).toList(), space);
         return again.liveBytes() >= 2 * WELL_SORTED_TABLES * tableBytes ? again : Job.NONE;
+    }
+
+    private static boolean hasMuchFraming(TableUsage usage) {
+        return !usage.table().hasRuns()
+                && (double) usage.header().listedBytes()
+                        < (1 - MAX_FRAMING) * (double) usage.table().bytes();
     }
 
     private static boolean hasSmallBatches(TableUsage usage) {
@@ -189,7 +201,7 @@ final class CollectionPolicy {
                 bytes = total;
             }
         }
-        return taken;
+        return limitBatches(taken, JOB_BATCHES);
     }
 
     private static long live(List<TableUsage> tables) {

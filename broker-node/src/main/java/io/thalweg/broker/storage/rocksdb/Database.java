@@ -34,6 +34,7 @@ final class Database implements AutoCloseable {
     private final RocksFiles files;
     private final WriteOptions unlogged = new WriteOptions().setDisableWAL(true);
     private final DatabaseJournal journal;
+    private final PendingRows pending;
     private final TableIngester ingester;
     private final JournalReplay.Outcome replayed;
     private long nextPosition;
@@ -48,6 +49,7 @@ final class Database implements AutoCloseable {
         RunTableWriter.removeLeftover(directory);
         RocksEvents events = new RocksEvents();
         files = RocksFiles.open(directory, settings, events);
+        pending = new PendingRows(files, unlogged, settings);
         ingester = new TableIngester(files, DatabaseJournal.folderIn(directory));
         journal = new DatabaseJournal(directory, files, ingester, settings, direct, faults);
         events.beforeFlush = journal::syncBeforeFlush;
@@ -83,8 +85,18 @@ final class Database implements AutoCloseable {
         }
     }
 
+    /** Returns RocksDB with the rows of all earlier writes. Call it again for each read of rows. */
     RocksDB rocks() {
+        applyPendingRows();
         return files.rocks();
+    }
+
+    private void applyPendingRows() {
+        try {
+            pending.apply();
+        } catch (RocksDBException e) {
+            throw fail("write failed", e);
+        }
     }
 
     ColumnFamilyHandle handle(Family family) {
@@ -132,8 +144,7 @@ final class Database implements AutoCloseable {
     void write(Rows rows) {
         failIfFaulty();
         try {
-            long sequence = journal.append(rows.frame());
-            files.rocks().write(unlogged, rows.batch(sequence));
+            pending.add(rows, journal.append(rows.frame()));
         } catch (IOException | RocksDBException e) {
             throw fail("write failed", e);
         }
@@ -164,6 +175,7 @@ final class Database implements AutoCloseable {
 
     /** Returns when the rows of all earlier writes are in tables, and the journal has released what it can. */
     void flushRows() {
+        applyPendingRows();
         ingestFullFiles();
         try {
             journal.flushRows();
@@ -180,6 +192,7 @@ final class Database implements AutoCloseable {
      * @return whether the rows were flushed
      */
     boolean prepareToDeleteTables() {
+        applyPendingRows();
         boolean hasRoom = freeBytes() > writeBufferBytes();
         if (hasRoom) {
             flushRows();
@@ -255,6 +268,7 @@ final class Database implements AutoCloseable {
             throw fail("closing the journal", e);
         } finally {
             ingester.close();
+            pending.close();
             unlogged.close();
             Natives.closeInReverse(files.natives());
         }

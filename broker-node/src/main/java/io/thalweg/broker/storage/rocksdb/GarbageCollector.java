@@ -21,8 +21,8 @@ import java.util.function.LongSupplier;
  * passes (less often above two million extents). On a full disk and for erasure, any deletion is enough.
  */
 final class GarbageCollector implements AutoCloseable {
-    /** The copier reads every batch of its tables, so it pays to load their indexes: up to 1 MiB for each. */
-    private static final int MAX_BLOCKS = 1 << 17;
+    /** The copier reads every batch of its tables, so it pays to load their indexes: up to 2 MiB for each. */
+    private static final int MAX_BLOCKS = 1 << 18;
 
     /** A store that was written less than this part of a table between two passes counts as idle. */
     private static final int IDLE_PART_OF_TABLE = 64;

@@ -4,6 +4,7 @@ import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import org.rocksdb.AbstractEventListener;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.Cache;
@@ -22,6 +23,7 @@ import org.rocksdb.WriteBufferManager;
  *   <li>Compression is off, because producers compress batches.
  *   <li>All families are flushed together. {@code data} uses its write buffers only in a replay.
  *   <li>Write buffers are separate from the block cache, so that they evict no blocks.
+ *   <li>A write buffer remembers where it inserted the last row of each log, which saves a search for the next one.
  *   <li>The block cache is small, because batches are cached in the tails and the page cache.
  *   <li>{@code index} and {@code state} have a two-level block index, so a lookup reads 4 KiB blocks in a table of any
  *       size. Their small base level and file size bound the deleted rows, and the free space that a compaction needs.
@@ -57,6 +59,7 @@ final class RocksOptions implements AutoCloseable {
     private final ColumnFamilyOptions data;
     private final ColumnFamilyOptions runs;
     private final ColumnFamilyOptions index;
+    private final ColumnFamilyOptions state;
 
     RocksOptions(StorageSettings settings, AbstractEventListener listener) {
         Cache cache = own(new LRUCache(settings.blockCacheBytes(), CACHE_SHARD_BITS));
@@ -81,13 +84,23 @@ final class RocksOptions implements AutoCloseable {
                 .setStatsPersistPeriodSec(0);
         int count = settings.writeBuffers();
         // Only the collector rewrites batches. The positions of runs even name places in their files.
-        data = family(table(cache, DATA_BLOCK_BYTES), count)
+        data = family(new ColumnFamilyOptions(), table(cache, DATA_BLOCK_BYTES), count)
                 .setWriteBufferSize(settings.dataWriteBufferBytes())
                 .setDisableAutoCompactions(true);
-        runs = family(table(cache, DATA_BLOCK_BYTES), count).setDisableAutoCompactions(true);
+        runs = family(new ColumnFamilyOptions(), table(cache, DATA_BLOCK_BYTES), count)
+                .setDisableAutoCompactions(true);
         BlockBasedTableConfig partitioned =
                 table(cache, INDEX_BLOCK_BYTES).setIndexType(IndexType.kTwoLevelIndexSearch);
-        index = family(partitioned, count)
+        index = rows(settings, partitioned, Integer.BYTES);
+        state = rows(settings, partitioned, StateRows.tablePrefixBytes());
+    }
+
+    /** @param prefixBytes the start of a key that identifies its log, and in the state family its table */
+    private ColumnFamilyOptions rows(StorageSettings settings, BlockBasedTableConfig table, int prefixBytes) {
+        // The Java API has no setter for this option.
+        Properties hints = new Properties();
+        hints.setProperty("memtable_insert_with_hint_prefix_extractor", "rocksdb.CappedPrefix." + prefixBytes);
+        return family(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(hints), table, settings.writeBuffers())
                 .setWriteBufferSize(settings.indexWriteBufferBytes())
                 .setTargetFileSizeBase(settings.indexWriteBufferBytes())
                 .setMaxBytesForLevelBase(INDEX_BUFFERS_IN_BASE_LEVEL * settings.indexWriteBufferBytes());
@@ -108,7 +121,8 @@ final class RocksOptions implements AutoCloseable {
         return switch (family) {
             case DATA -> data;
             case RUNS -> runs;
-            case INDEX, STATE -> index;
+            case INDEX -> index;
+            case STATE -> state;
         };
     }
 
@@ -121,8 +135,8 @@ final class RocksOptions implements AutoCloseable {
     }
 
     /** @param buffers the same for all: they are flushed together, so the one with the fewest would stop the writer */
-    private ColumnFamilyOptions family(BlockBasedTableConfig table, int buffers) {
-        return own(new ColumnFamilyOptions())
+    private ColumnFamilyOptions family(ColumnFamilyOptions options, BlockBasedTableConfig table, int buffers) {
+        return own(options)
                 .setMaxWriteBufferNumber(buffers)
                 .setMemtableMaxRangeDeletions(MAX_RANGE_DELETIONS)
                 .setCompressionType(CompressionType.NO_COMPRESSION)

@@ -56,7 +56,7 @@ final class RowReplay implements JournalReplay.Visitor, RowReader.Handler<RocksD
     @Override
     public void put(int family, ByteBuffer key, ByteBuffer value) throws RocksDBException {
         if (!onlyBatches) {
-            batch.put(handle(family), key, value);
+            batch.put(handle(family), bytes(key), bytes(value));
         }
     }
 

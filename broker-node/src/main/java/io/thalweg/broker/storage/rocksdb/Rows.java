@@ -1,44 +1,36 @@
 package io.thalweg.broker.storage.rocksdb;
 
-import io.thalweg.broker.log.StorageFault;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.storage.journal.Frame;
-import java.nio.ByteBuffer;
-import org.rocksdb.RocksDBException;
-import org.rocksdb.WriteBatch;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * The rows of one write, in a frame of the journal and, but for batches, in a write batch of RocksDB's. RocksDB takes
- * them from the frame, so that they are brought into direct memory once. Reused for every write; for one thread.
+ * The rows of one write, as a frame of the journal and, except for batches, as changes for RocksDB. Arrays are kept
+ * beyond the write, and must not be changed. Reused for every write; for one thread.
  */
 final class Rows implements AutoCloseable {
+    private static final byte[] NO_VALUE = {};
+
     private final Database database;
     private final Frame frame;
-    private final WriteBatch batch;
-    private final AppliedSequence applied = new AppliedSequence();
+    private final List<RowChange> changes = new ArrayList<>();
 
-    /** @param reservedBytes memory at first, in both places; it grows with the largest write */
+    /** @param reservedBytes memory at first; it grows with the largest write */
     Rows(Database database, int reservedBytes) {
         this.database = database;
         frame = new Frame(reservedBytes);
-        batch = new WriteBatch(reservedBytes);
     }
 
     /** Forgets the write before. */
     void clear() {
         frame.clear(database.nextFramePlace());
-        batch.clear();
+        changes.clear();
     }
 
     void put(Family family, byte[] key, byte[] value) {
-        frame.put(family.code(), key, value);
-        putLast(family);
-    }
-
-    /** The same with what lies between position and limit, which stay as they are. */
-    void put(Family family, ByteBuffer key, ByteBuffer value) {
-        frame.put(family.code(), key, value);
-        putLast(family);
+        frame.putPacked(family.code(), key, value);
+        changes.add(new RowChange(RowChange.Kind.PUT, family, key, value));
     }
 
     /** Sets the batch at a position. It goes into the journal alone, which becomes a table of RocksDB's. */
@@ -49,30 +41,14 @@ final class Rows implements AutoCloseable {
         }
     }
 
-    private void putLast(Family family) {
-        try {
-            batch.put(database.handle(family), frame.key(), frame.value());
-        } catch (RocksDBException e) {
-            throw building(e);
-        }
-    }
-
     void delete(Family family, byte[] key) {
         frame.delete(family.code(), key);
-        try {
-            batch.delete(database.handle(family), frame.key());
-        } catch (RocksDBException e) {
-            throw building(e);
-        }
+        changes.add(new RowChange(RowChange.Kind.DELETE, family, key, NO_VALUE));
     }
 
     void deleteRange(Family family, byte[] from, byte[] toExclusive) {
         frame.deleteRange(family.code(), from, toExclusive);
-        try {
-            batch.deleteRange(database.handle(family), from, toExclusive);
-        } catch (RocksDBException e) {
-            throw building(e);
-        }
+        changes.add(new RowChange(RowChange.Kind.DELETE_RANGE, family, from, toExclusive));
     }
 
     /** The rows for the journal. */
@@ -80,18 +56,13 @@ final class Rows implements AutoCloseable {
         return frame;
     }
 
-    /** The rows for RocksDB, with the sequence of the frame that holds them. */
-    WriteBatch batch(long frameSequence) throws RocksDBException {
-        applied.set(batch, database.state(), frameSequence);
-        return batch;
-    }
-
-    private static StorageFault building(RocksDBException e) {
-        return new StorageFault("building a write batch failed: " + e.getMessage(), e);
+    /** The rows for RocksDB, in order. */
+    List<RowChange> changes() {
+        return changes;
     }
 
     @Override
     public void close() {
-        batch.close();
+        changes.clear();
     }
 }

@@ -28,6 +28,7 @@ final class JournalFrameFuzzTest implements FuzzRules {
     public List<byte[]> seeds() throws IOException {
         Frame frame = new Frame(16);
         frame.put(2, new byte[] {1, 2, 3}, new byte[300]);
+        frame.putPacked(3, new byte[] {0, 1}, new byte[] {0, 0, 7, 0, 0, 0, 0, -1, 0, 2});
         frame.delete(1, new byte[] {4});
         frame.deleteRange(3, new byte[] {5}, new byte[] {6, 7});
         frame.putBatch(2, 1, ByteBuffer.allocate(200), SummedEnd.NONE);
@@ -135,7 +136,11 @@ final class JournalFrameFuzzTest implements FuzzRules {
 
         @Override
         public void put(int family, ByteBuffer key, ByteBuffer value) {
-            row.put(family, key, value);
+            if (expected[at] == RowKind.PUT_PACKED.code()) {
+                row.putPacked(family, bytes(key), bytes(value));
+            } else {
+                row.put(family, key, value);
+            }
             compare(Integer.MAX_VALUE);
         }
 

@@ -34,8 +34,6 @@ final class JournalTest {
         try (Journal journal = begin(1)) {
             frame.put(1, bytes("key"), bytes("value"));
             frame.put(2, ByteBuffer.wrap(bytes("..k.."), 2, 1), ByteBuffer.wrap(new byte[70_000]));
-            assertThat(frame.key()).isEqualTo(ByteBuffer.wrap(bytes("k")));
-            assertThat(frame.value().remaining()).isEqualTo(70_000);
             journal.append(frame);
             frame.clear();
             frame.delete(3, bytes("gone"));

@@ -84,7 +84,7 @@ final class NumberedTopic {
 
     /** What the manual's formula counts for a written record. */
     int writtenBytesPerRecord() {
-        return small ? SMALL_BATCH_BYTES + 1_024 : VALUE_BYTES;
+        return small ? SMALL_BATCH_BYTES + 512 : VALUE_BYTES;
     }
 
     ProducerRecord<Long, byte[]> next() {
