@@ -1,7 +1,6 @@
 package io.thalweg.broker.kafka.fetch;
 
 import io.thalweg.broker.kafka.KafkaIds;
-import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.kafka.fetch.SessionPartition.TopicKey;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
@@ -26,10 +25,6 @@ final class FetchResponse {
     private final String listener;
     private @Nullable TopicKey lastTopic;
     private List<PartitionData> lastPartitions = new ArrayList<>();
-
-    FetchResponse(int sessionId, short version) {
-        this(sessionId, version, KafkaParts.LISTENER);
-    }
 
     FetchResponse(int sessionId, short version, String listener) {
         this.data = new FetchResponseData().setSessionId(sessionId);

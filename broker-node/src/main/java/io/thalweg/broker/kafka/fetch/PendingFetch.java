@@ -277,7 +277,7 @@ final class PendingFetch {
 
     /** Builds the response, and records in the session what the client has been told. */
     private FetchResponseData respond() {
-        FetchResponse response = new FetchResponse(use.id(), call.version());
+        FetchResponse response = new FetchResponse(use.id(), call.version(), call.listenerName());
         List<SessionPartition> served = new ArrayList<>();
         for (PartitionFetch partition : partitions.values()) {
             SessionPartition wanted = partition.wanted();
