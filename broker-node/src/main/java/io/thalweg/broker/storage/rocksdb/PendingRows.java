@@ -17,7 +17,7 @@ import org.rocksdb.WriteOptions;
  * last value of each state row.
  *
  * <p>RocksDB always has exactly the rows up to some frame, because {@link #apply} is atomic and includes the {@link
- * AppliedSequence}. After a crash, pending rows are replayed like any unflushed rows. Readers call {@link #apply} first.
+ * AppliedSequence}. After a crash, pending rows are replayed like any unflushed rows. Readers apply them first.
  */
 final class PendingRows implements AutoCloseable {
     /** Applying this many takes about a millisecond. */
