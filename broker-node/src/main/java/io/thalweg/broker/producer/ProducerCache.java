@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 public final class ProducerCache {
     // Estimated heap sizes. That of a row includes its key and map entry.
     private static final int ROW_BYTES = 200;
-    private static final int BATCH_BYTES = 68;
+    private static final int BATCH_LIST_BYTES = 96;
 
     /** Odd, so that its multiples are distinct. */
     private static final long OWNER_SPREAD = 0x9e3779b97f4a7c15L;
@@ -54,8 +54,7 @@ public final class ProducerCache {
     }
 
     private static int bytesOf(Optional<ProducerState> row) {
-        return ROW_BYTES
-                + (row.isEmpty() ? 0 : BATCH_BYTES * row.get().batches().size());
+        return ROW_BYTES + (row.isEmpty() ? 0 : BATCH_LIST_BYTES + row.get().encodedBatches().length);
     }
 
     private void evict() {
