@@ -41,7 +41,7 @@ final class UserUsage {
         KnownQuota last = known;
         if (last == null || last.accessIndex() != now.index()) {
             Quota own = now.quota(user);
-            Quota applying = own != null || anonymous ? own : now.quota(UserNames.EVERYONE);
+            Quota applying = own != null ? own : now.quota(UserNames.EVERYONE);
             last = new KnownQuota(now.index(), applying != null ? applying : Quota.none(UserNames.EVERYONE));
             known = last;
         }
@@ -59,7 +59,8 @@ final class UserUsage {
             return null;
         }
         // A user's own quota replaces the entire quota of the default user.
-        boolean skipsDefault = anonymous || image.quota(user) != null;
+// Anonymous clients count as a user only while the cluster has no others.
+        boolean skipsDefault = (anonymous && !image.isUnsecured()) || image.quota(user) != null;
         for (String name : List.of(user, UserNames.EVERYONE, "")) {
             for (String id : List.of(clientId.isEmpty() ? Quota.EACH_CLIENT : clientId, Quota.EACH_CLIENT, "")) {
                 boolean skipped = skipsDefault && id.isEmpty() && name.equals(UserNames.EVERYONE);

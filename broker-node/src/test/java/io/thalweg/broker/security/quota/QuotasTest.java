@@ -102,6 +102,13 @@ final class QuotasTest {
         assertThat(waitAfter("admin", "web", 1_000)).isZero();
     }
 
+@Test
+void shouldApplyTheDefaultUserToAClusterWithoutLogins() {
+access.change(edit -> edit.mode(AccessMode.OPEN));
+
+assertThat(waitAfter("", 2_000)).isEqualTo(2 * SECOND);
+}
+
     @Test
     void shouldBoundTheBucketsOfClientIds() {
         access.change(edit -> edit.put(new Quota("", "*", 1_000, 0, 0)).put(new Quota("", "named", 1_000, 0, 0)));
