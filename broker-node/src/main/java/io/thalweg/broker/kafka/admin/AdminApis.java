@@ -1,5 +1,6 @@
 package io.thalweg.broker.kafka.admin;
 
+import java.time.Duration;
 import io.thalweg.broker.kafka.ApiTable;
 import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.kafka.NewTopics;
@@ -33,13 +34,13 @@ public final class AdminApis {
             NewTopics newTopics,
             ShareGroups shareGroups,
             ShareAudit audit,
-            LoggerConfigs loggers) {
+            LoggerConfigs loggers, Duration sessionTimeout) {
         table.add(ApiKeys.CREATE_TOPICS, 2, 7, CreateTopicsRequestData.class, new CreateTopicsApi(parts, newTopics));
         table.add(ApiKeys.DELETE_TOPICS, 1, 6, DeleteTopicsRequestData.class, new DeleteTopicsApi(parts));
         table.add(ApiKeys.CREATE_PARTITIONS, 0, 3, CreatePartitionsRequestData.class, new CreatePartitionsApi(parts));
         table.add(ApiKeys.DELETE_RECORDS, 0, 2, DeleteRecordsRequestData.class, new DeleteRecordsApi(parts));
 
-        GroupConfigs groups = new GroupConfigs(parts, shareGroups, audit);
+        GroupConfigs groups = new GroupConfigs(parts, shareGroups, audit, sessionTimeout);
         AlterConfigsApi configs = new AlterConfigsApi(parts, groups, loggers);
         table.add(
                 ApiKeys.DESCRIBE_CONFIGS,

@@ -44,11 +44,11 @@ final class GroupConfigs {
     private final ShareAudit audit;
     private final Duration sessionTimeout;
 
-    GroupConfigs(KafkaParts parts, ShareGroups groups, ShareAudit audit) {
+    GroupConfigs(KafkaParts parts, ShareGroups groups, ShareAudit audit, Duration sessionTimeout) {
         this.parts = parts;
         this.groups = groups;
         this.audit = audit;
-        this.sessionTimeout = Duration.ofSeconds(45);
+        this.sessionTimeout = sessionTimeout;
     }
 
     /** As in Kafka, a group that does not exist has the defaults. Fails with one of Kafka's exceptions. */
