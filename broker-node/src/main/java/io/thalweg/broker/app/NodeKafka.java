@@ -56,7 +56,8 @@ final class NodeKafka {
         ProduceApis.addTo(table, parts);
         FetchApis.addTo(table, parts, fetchSessions(metrics));
         var loggers = new LoggerConfigs(logLevels(), security.authorization().audit());
-        AdminApis.addTo(table, parts, newTopics, shares.groups(), shareAudit, loggers, settings.consumerSessionTimeout());
+        AdminApis.addTo(
+                table, parts, newTopics, shares.groups(), shareAudit, loggers, settings.consumerSessionTimeout());
         ClassicApis.addTo(table, parts);
         var shareGroups = new ShareGroupDirectory(parts, shares.groups(), shareAudit);
         GroupApis.addTo(table, parts, shareGroups, settings.consumerSessionTimeout());

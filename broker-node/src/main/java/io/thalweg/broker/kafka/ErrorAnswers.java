@@ -10,6 +10,15 @@ import thalweg.shaded.kafka.common.message.DescribeAclsRequestData;
 import thalweg.shaded.kafka.common.message.DescribeAclsResponseData;
 import thalweg.shaded.kafka.common.message.DescribeUserScramCredentialsRequestData;
 import thalweg.shaded.kafka.common.message.DescribeUserScramCredentialsResponseData;
+import thalweg.shaded.kafka.common.message.ListOffsetsRequestData;
+import thalweg.shaded.kafka.common.message.ListOffsetsResponseData;
+import thalweg.shaded.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
+import thalweg.shaded.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
+import thalweg.shaded.kafka.common.message.WriteTxnMarkersRequestData;
+import thalweg.shaded.kafka.common.message.WriteTxnMarkersResponseData;
+import thalweg.shaded.kafka.common.message.WriteTxnMarkersResponseData.WritableTxnMarkerPartitionResult;
+import thalweg.shaded.kafka.common.message.WriteTxnMarkersResponseData.WritableTxnMarkerResult;
+import thalweg.shaded.kafka.common.message.WriteTxnMarkersResponseData.WritableTxnMarkerTopicResult;
 import thalweg.shaded.kafka.common.protocol.ApiKeys;
 import thalweg.shaded.kafka.common.protocol.ApiMessage;
 import thalweg.shaded.kafka.common.protocol.Errors;
@@ -48,12 +57,51 @@ final class ErrorAnswers {
             return new DeleteAclsResponseData()
                     .setFilterResults(Collections.nCopies(acls.filters().size(), result));
         }
+        // The library takes quadratic time for these two if the hash codes of their topics are equal.
+        if (request instanceof ListOffsetsRequestData offsets) {
+            return listOffsets(offsets, code);
+        }
+        if (request instanceof WriteTxnMarkersRequestData markers) {
+            return writeMarkers(markers, code);
+        }
         // The library knows the shape of each API's errors, but only for requests that it has parsed itself.
         AbstractRequest parsed = AbstractRequest.parseRequest(
                         ApiKeys.forId(request.apiKey()), version, MessageUtil.toByteBufferAccessor(request, version))
                 .request;
         return parsed.getErrorResponse(KafkaErrors.of(problem).exception(message))
                 .data();
+    }
+
+    private static ApiMessage listOffsets(ListOffsetsRequestData request, short code) {
+        var response = new ListOffsetsResponseData();
+        for (var topic : request.topics()) {
+            var result = new ListOffsetsTopicResponse().setName(topic.name());
+            topic.partitions()
+                    .forEach(partition -> result.partitions()
+                            .add(new ListOffsetsPartitionResponse()
+                                    .setPartitionIndex(partition.partitionIndex())
+                                    .setErrorCode(code)));
+            response.topics().add(result);
+        }
+        return response;
+    }
+
+    private static ApiMessage writeMarkers(WriteTxnMarkersRequestData request, short code) {
+        var response = new WriteTxnMarkersResponseData();
+        for (var marker : request.markers()) {
+            var results = new WritableTxnMarkerResult().setProducerId(marker.producerId());
+            for (var topic : marker.topics()) {
+                var result = new WritableTxnMarkerTopicResult().setName(topic.name());
+                topic.partitionIndexes()
+                        .forEach(index -> result.partitions()
+                                .add(new WritableTxnMarkerPartitionResult()
+                                        .setPartitionIndex(index)
+                                        .setErrorCode(code)));
+                results.topics().add(result);
+            }
+            response.markers().add(results);
+        }
+        return response;
     }
 
     /** For ApiVersions of a version that is not served: the answer of version 0, which every client reads. */

@@ -17,8 +17,8 @@ final class RequestReader extends ByteBufferAccessor {
     static final int MOST_FIELDS = 500_000;
 
     /**
-     * The limit on the topics and partitions of a ShareFetch or ShareAcknowledge. The broker looks up each of them in
-     * hash tables, which takes quadratic time if their hash codes collide.
+     * The limit on the topics and partitions of a ShareFetch or ShareAcknowledge. It bounds the time that the
+     * request occupies the event loop.
      */
     static final int MAX_SHARE_ENTRIES = 10_000;
 

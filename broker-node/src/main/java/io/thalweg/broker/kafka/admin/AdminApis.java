@@ -1,12 +1,12 @@
 package io.thalweg.broker.kafka.admin;
 
-import java.time.Duration;
 import io.thalweg.broker.kafka.ApiTable;
 import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.kafka.NewTopics;
 import io.thalweg.broker.kafka.share.ShareAudit;
 import io.thalweg.broker.kafka.share.ShareGroupDirectory;
 import io.thalweg.broker.runtime.share.ShareGroups;
+import java.time.Duration;
 import thalweg.shaded.kafka.common.message.AlterConfigsRequestData;
 import thalweg.shaded.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import thalweg.shaded.kafka.common.message.CreatePartitionsRequestData;
@@ -34,7 +34,8 @@ public final class AdminApis {
             NewTopics newTopics,
             ShareGroups shareGroups,
             ShareAudit audit,
-            LoggerConfigs loggers, Duration sessionTimeout) {
+            LoggerConfigs loggers,
+            Duration sessionTimeout) {
         table.add(ApiKeys.CREATE_TOPICS, 2, 7, CreateTopicsRequestData.class, new CreateTopicsApi(parts, newTopics));
         table.add(ApiKeys.DELETE_TOPICS, 1, 6, DeleteTopicsRequestData.class, new DeleteTopicsApi(parts));
         table.add(ApiKeys.CREATE_PARTITIONS, 0, 3, CreatePartitionsRequestData.class, new CreatePartitionsApi(parts));

@@ -55,7 +55,7 @@ final class DeleteRecordsApi implements ApiTable.Handler<DeleteRecordsRequestDat
                 trim -> parts.nativeCalls().call(call, AdminServiceGrpc.getTrimPartitionMethod(), trim),
                 DeleteRecordsApi::trimmed);
         return partitions
-                .run(wanted, trim -> Map.entry(trim.getTopic(), trim.getPartition()))
+                .run(wanted, trim -> new ElectLeadersApi.NamedPartition(trim.getTopic(), trim.getPartition()))
                 .thenApply(DeleteRecordsApi::response);
     }
 

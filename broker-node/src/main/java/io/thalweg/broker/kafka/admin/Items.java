@@ -66,10 +66,11 @@ final class Items<I, V, A> {
     /**
      * The answers in the order of the items. To be called once.
      *
-     * @param identity equal for items that are about the same thing
+     * @param identity equal for items that are about the same thing; comparable, because a client can choose equal
+     *     hash codes
      */
-    CompletableFuture<List<A>> run(Collection<I> items, Function<I, ?> identity) {
-        Map<Object, List<I>> distinct = new LinkedHashMap<>();
+    <K extends Comparable<K>> CompletableFuture<List<A>> run(Collection<I> items, Function<I, K> identity) {
+        Map<K, List<I>> distinct = new LinkedHashMap<>();
         items.forEach(item -> distinct.computeIfAbsent(identity.apply(item), any -> new ArrayList<>(1))
                 .add(item));
         List<CompletableFuture<A>> answers = new ArrayList<>(distinct.size());

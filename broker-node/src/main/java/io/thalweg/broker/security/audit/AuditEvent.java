@@ -1,5 +1,7 @@
 package io.thalweg.broker.security.audit;
 
+import java.util.Comparator;
+
 /**
  * One entry of the audit log. No part of it may hold a secret.
  *
@@ -8,7 +10,14 @@ package io.thalweg.broker.security.audit;
  * @param detail what was asked for, or why it was refused; may be empty
  * @param index index of the change in the metadata log; 0 if it has none
  */
-public record AuditEvent(Actor actor, String action, String resource, Outcome outcome, String detail, long index) {
+public record AuditEvent(Actor actor, String action, String resource, Outcome outcome, String detail, long index)
+        implements Comparable<AuditEvent> {
+    private static final Comparator<AuditEvent> ORDER = Comparator.comparing(AuditEvent::resource)
+            .thenComparing(AuditEvent::detail)
+            .thenComparing(AuditEvent::action)
+            .thenComparing(AuditEvent::outcome)
+            .thenComparingLong(AuditEvent::index)
+            .thenComparing(event -> event.actor().toString());
 
     /** How it ended. */
     public enum Outcome {
@@ -48,5 +57,10 @@ public record AuditEvent(Actor actor, String action, String resource, Outcome ou
     /** A credential that was not accepted. */
     public static AuditEvent loginFailed(Actor actor, String action, String detail) {
         return new AuditEvent(actor, action, "", Outcome.LOGIN_FAILED, detail, 0);
+    }
+
+    @Override
+    public int compareTo(AuditEvent other) {
+        return ORDER.compare(this, other);
     }
 }

@@ -21,7 +21,16 @@ public final class ObservedRefusals {
     public record Summary(List<ObservedRefusal> refusals, long omitted) {}
 
     /** Anonymous programs can be told apart by their address only. */
-    private record Key(String user, @Nullable Right right, String anonymousAddress) {}
+    private record Key(String user, @Nullable Right right, String anonymousAddress) implements Comparable<Key> {
+        private static final Comparator<Key> ORDER = Comparator.comparing(Key::user)
+                .thenComparing(key -> String.valueOf(key.right()))
+                .thenComparing(Key::anonymousAddress);
+
+        @Override
+        public int compareTo(Key other) {
+            return ORDER.compare(this, other);
+        }
+    }
 
     private final Object lock = new Object();
 

@@ -59,7 +59,7 @@ final class UserUsage {
             return null;
         }
         // A user's own quota replaces the entire quota of the default user.
-// Anonymous clients count as a user only while the cluster has no others.
+        // Anonymous clients count as a user only while the cluster has no others.
         boolean skipsDefault = (anonymous && !image.isUnsecured()) || image.quota(user) != null;
         for (String name : List.of(user, UserNames.EVERYONE, "")) {
             for (String id : List.of(clientId.isEmpty() ? Quota.EACH_CLIENT : clientId, Quota.EACH_CLIENT, "")) {

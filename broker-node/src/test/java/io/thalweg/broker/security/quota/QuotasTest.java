@@ -102,12 +102,12 @@ final class QuotasTest {
         assertThat(waitAfter("admin", "web", 1_000)).isZero();
     }
 
-@Test
-void shouldApplyTheDefaultUserToAClusterWithoutLogins() {
-access.change(edit -> edit.mode(AccessMode.OPEN));
+    @Test
+    void shouldApplyTheDefaultUserToAClusterWithoutLogins() {
+        access.change(edit -> edit.mode(AccessMode.OPEN));
 
-assertThat(waitAfter("", 2_000)).isEqualTo(2 * SECOND);
-}
+        assertThat(waitAfter("", 2_000)).isEqualTo(2 * SECOND);
+    }
 
     @Test
     void shouldBoundTheBucketsOfClientIds() {
