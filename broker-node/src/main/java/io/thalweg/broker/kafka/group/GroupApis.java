@@ -29,12 +29,7 @@ public final class GroupApis {
                 FindCoordinatorRequestData.class,
                 new FindCoordinator(parts.view(), parts.nativeCalls())::answer);
         table.add(ApiKeys.OFFSET_COMMIT, 2, 9, OffsetCommitRequestData.class, new OffsetCommit(parts)::answer);
-        table.add(
-                ApiKeys.OFFSET_FETCH,
-                1,
-                9,
-                OffsetFetchRequestData.class,
-                new OffsetFetch(parts.reports(), parts.view(), calls)::answer);
+        table.add(ApiKeys.OFFSET_FETCH, 1, 9, OffsetFetchRequestData.class, new OffsetFetch(parts, calls)::answer);
         table.add(
                 ApiKeys.OFFSET_DELETE,
                 0,

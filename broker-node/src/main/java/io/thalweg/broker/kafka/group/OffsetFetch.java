@@ -5,13 +5,12 @@ import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.transactional.StableOffsets;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaIds;
+import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.authorization.Caller;
-import io.thalweg.broker.rpc.statistics.BrokerReports;
 import io.thalweg.broker.rpc.statistics.RecordEnds;
 import io.thalweg.broker.security.authorization.Right;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.access.Operation;
 import java.util.ArrayList;
@@ -25,7 +24,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import thalweg.shaded.kafka.common.message.OffsetFetchRequestData;
 import thalweg.shaded.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
@@ -46,26 +44,30 @@ final class OffsetFetch {
     private static final int FIRST_VERSION_WITH_GROUP_ERROR = 2;
     private static final int FIRST_BATCHED_VERSION = 8;
 
+    private final KafkaParts parts;
     private final ImageView view;
     private final GroupCalls calls;
     private final RecordEnds ends;
 
-    OffsetFetch(Function<Broker, BrokerReports> reports, ImageView view, GroupCalls calls) {
-        this.view = view;
+    OffsetFetch(KafkaParts parts, GroupCalls calls) {
+        this.parts = parts;
+        this.view = parts.view();
         this.calls = calls;
-        this.ends = new RecordEnds(reports);
+        this.ends = new RecordEnds(parts.reports());
     }
 
     CompletableFuture<OffsetFetchResponseData> answer(OffsetFetchRequestData request, KafkaCall call) {
+        var loading = new LoadingCheck(parts.self(), parts.freshImages()::next);
         if (call.version() >= FIRST_BATCHED_VERSION) {
             Map<String, OffsetFetchRequestGroup> once = new LinkedHashMap<>();
             request.groups().forEach(group -> once.putIfAbsent(group.groupId(), group));
             return GroupCalls.each(
-                            List.copyOf(once.values()), group -> fetch(group, request.requireStable(), call.caller()))
+                            List.copyOf(once.values()),
+                            group -> fetch(group, request.requireStable(), call.caller(), loading))
                     .thenApply(groups -> new OffsetFetchResponseData().setGroups(groups));
         }
         OffsetFetchRequestGroup asked = batched(request);
-        return fetch(asked, request.requireStable(), call.caller()).thenApply(group -> {
+        return fetch(asked, request.requireStable(), call.caller(), loading).thenApply(group -> {
             if (group.errorCode() != Errors.NONE.code() && call.version() < FIRST_VERSION_WITH_GROUP_ERROR) {
                 Errors error = Errors.forCode(group.errorCode());
                 named(asked).forEach((name, indexes) -> group.topics().add(without(name, indexes, error)));
@@ -75,7 +77,7 @@ final class OffsetFetch {
     }
 
     private CompletableFuture<OffsetFetchResponseGroup> fetch(
-            OffsetFetchRequestGroup asked, boolean stable, Caller caller) {
+            OffsetFetchRequestGroup asked, boolean stable, Caller caller, LoadingCheck loading) {
         var response = new OffsetFetchResponseGroup().setGroupId(asked.groupId());
         return GroupCalls.group(caller, Operation.DESCRIBE, asked.groupId())
                 .thenCompose(group -> read(group, asked, stable))
@@ -91,8 +93,8 @@ final class OffsetFetch {
                                     image);
                 })
                 .thenApply(response::setTopics)
-                .exceptionally(
-                        problem -> response.setErrorCode(GroupErrors.of(problem).code()));
+                .exceptionallyCompose(problem -> loading.refine(asked.groupId(), GroupErrors.of(problem))
+                        .thenApply(error -> response.setErrorCode(error.code())));
     }
 
     private CompletableFuture<StableOffsets> read(GroupId group, OffsetFetchRequestGroup asked, boolean stable) {
