@@ -1,5 +1,6 @@
 package io.thalweg.codec.compression;
 
+import com.github.luben.zstd.ZstdCompressCtx;
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdInputStream;
 import com.github.luben.zstd.ZstdOutputStream;
@@ -66,7 +67,7 @@ public enum Codec {
             return switch (this) {
                 case NONE -> Arrays.copyOfRange(data, offset, offset + length);
                 case SNAPPY -> compressSnappy(data, offset, length);
-                case ZSTD -> compressZstd(data, offset, length);
+                case ZSTD -> ZstdStreams.compress(data, offset, length);
                 case GZIP, LZ4 -> compressStream(data, offset, length);
             };
         } catch (IOException e) {
@@ -77,16 +78,6 @@ public enum Codec {
     private static byte[] compressSnappy(byte[] data, int offset, int length) throws IOException {
         byte[] compressed = new byte[Snappy.maxCompressedLength(length)];
         return Arrays.copyOf(compressed, Snappy.rawCompress(data, offset, length, compressed, 0));
-    }
-
-    private static byte[] compressZstd(byte[] data, int offset, int length) throws IOException {
-        byte[] compressed = new byte[(int) Zstd.compressBound(length)];
-        long size = Zstd.compressByteArray(
-                compressed, 0, compressed.length, data, offset, length, Zstd.defaultCompressionLevel());
-        if (Zstd.isError(size)) {
-            throw new IOException(Zstd.getErrorName(size));
-        }
-        return Arrays.copyOf(compressed, (int) size);
     }
 
     private byte[] compressStream(byte[] data, int offset, int length) throws IOException {
@@ -183,6 +174,24 @@ public enum Codec {
 
     /** Separate for the same reason as {@link Lz4Streams}. */
     private static final class ZstdStreams {
+        /**
+         * What the default level uses for a stream. For most known sizes up to 256 KiB it would use 4, which takes
+         * longer and compresses JSON worse.
+         */
+        private static final int MIN_MATCH_BYTES = 5;
+
+        static byte[] compress(byte[] data, int offset, int length) {
+            byte[] compressed = new byte[(int) Zstd.compressBound(length)];
+            try (ZstdCompressCtx context = new ZstdCompressCtx()) {
+                try {
+                    context.setMinMatch(MIN_MATCH_BYTES);
+                } catch (NoSuchMethodError olderLibrary) {
+                    // The application chooses the version of zstd-jni, and the default works too.
+                }
+                return Arrays.copyOf(compressed, context.compressByteArray(compressed, 0, compressed.length, data, offset, length));
+            }
+        }
+
         static OutputStream compressor(OutputStream out) throws IOException {
             return new ZstdOutputStream(out);
         }

@@ -1,5 +1,6 @@
 package io.thalweg.codec.compression;
 
+import java.util.Random;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -40,6 +41,19 @@ final class CodecTest {
         assertThatThrownBy(() -> Codec.SNAPPY.decompress(oneMebibyte, 0, oneMebibyte.length, Integer.MAX_VALUE))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("5 bytes");
+    }
+
+    @Test
+    void shouldCompressABatchOfJsonAsWellAsAZstdStream() {
+        Random random = new Random(1);
+        StringBuilder events = new StringBuilder();
+        while (events.length() < 250_000) {
+            events.append("{\"id\":\"" + Long.toHexString(random.nextLong()) + "\",\"user\":" + random.nextInt(1_000_000) + "}");
+        }
+        byte[] section = events.toString().getBytes(UTF_8);
+
+        assertThat(Codec.ZSTD.compressRange(section, 0, section.length).length)
+                .isLessThan(Codec.ZSTD.compress(section).length * 102 / 100);
     }
 
     @Test
