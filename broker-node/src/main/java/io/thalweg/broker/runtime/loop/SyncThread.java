@@ -30,6 +30,7 @@ final class SyncThread {
     private long writtenSequence;
     private long urgentSequence;
     private boolean stopping;
+    private boolean idle;
 
     SyncThread(
             LogStore store,
@@ -57,7 +58,10 @@ final class SyncThread {
             if (urgent) {
                 urgentSequence = Math.max(urgentSequence, sequence);
             }
-            work.signal();
+            // A thread that is already waiting for the end of the delay would only go back to sleep.
+            if (urgent || idle) {
+                work.signal();
+            }
         } finally {
             lock.unlock();
         }
@@ -96,8 +100,10 @@ final class SyncThread {
         lock.lock();
         try {
             while (writtenSequence <= synced && !stopping) {
+                idle = true;
                 work.await();
             }
+            idle = false;
             long left = LAZY_NANOS;
             while (urgentSequence <= synced && !stopping && left > 0) {
                 left = work.awaitNanos(left);

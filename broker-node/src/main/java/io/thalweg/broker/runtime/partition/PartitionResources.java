@@ -177,12 +177,9 @@ final class PartitionResources {
         return config.durability() == Durability.FSYNC;
     }
 
-    /**
-     * Whether new batches belong in the page cache: somebody is likely to read them, or they are acknowledged before
-     * they reach the disk.
-     */
+    /** Whether new batches belong in the page cache, because somebody is likely to read them. */
     boolean needsPageCache(boolean leads) {
-        return leads || tail != PartitionTail.NONE || applied.needTail() || !isFsync();
+        return leads || tail != PartitionTail.NONE || applied.needTail();
     }
 
     boolean isStopped() {

@@ -1,7 +1,7 @@
 package io.thalweg.codec.compression;
 
-import com.github.luben.zstd.ZstdCompressCtx;
 import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdCompressCtx;
 import com.github.luben.zstd.ZstdInputStream;
 import com.github.luben.zstd.ZstdOutputStream;
 import java.io.ByteArrayInputStream;
@@ -188,7 +188,8 @@ public enum Codec {
                 } catch (NoSuchMethodError olderLibrary) {
                     // The application chooses the version of zstd-jni, and the default works too.
                 }
-                return Arrays.copyOf(compressed, context.compressByteArray(compressed, 0, compressed.length, data, offset, length));
+                return Arrays.copyOf(
+                        compressed, context.compressByteArray(compressed, 0, compressed.length, data, offset, length));
             }
         }
 

@@ -1,12 +1,12 @@
 package io.thalweg.codec.compression;
 
-import java.util.Random;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -48,7 +48,8 @@ final class CodecTest {
         Random random = new Random(1);
         StringBuilder events = new StringBuilder();
         while (events.length() < 250_000) {
-            events.append("{\"id\":\"" + Long.toHexString(random.nextLong()) + "\",\"user\":" + random.nextInt(1_000_000) + "}");
+            events.append("{\"id\":\"" + Long.toHexString(random.nextLong()) + "\",\"user\":"
+                    + random.nextInt(1_000_000) + "}");
         }
         byte[] section = events.toString().getBytes(UTF_8);
 

@@ -46,6 +46,15 @@ final class DirectWritePowerLossIT {
 
     @Test
     void shouldKeepWhatFollowersWroteDirectly() throws Exception {
+        crash("fsync", true);
+    }
+
+    @Test
+    void shouldKeepUnsyncedDirectWritesAfterAProcessCrash() throws Exception {
+        crash("os", false);
+    }
+
+    private void crash(String durability, boolean powerLoss) throws Exception {
         Optional<Shim> shim = Shim.compile(temp.resolve("shim"));
         assumeTrue(shim.isPresent(), "a power cut is played with a shim that needs Linux and a C compiler (cc)");
         long seed = Long.getLong("chaos.seed", new Random().nextInt(1_000_000));
@@ -57,8 +66,10 @@ final class DirectWritePowerLossIT {
                 Target target = new Target(brokers, client, TOPIC, random);
                 new Nemesis(target, client, SESSION, PATIENCE, System.out::println).awaitWhole("the start");
 
-                List<BrokerProcess> followers = writeUntilKilled(client, brokers);
-                followers.forEach(follower -> follower.disk().losePower(random, true));
+                List<BrokerProcess> followers = writeUntilKilled(client, brokers, durability);
+                if (powerLoss) {
+                    followers.forEach(follower -> follower.disk().losePower(random, true));
+                }
                 followers.forEach(BrokerProcess::start);
 
                 await().atMost(PATIENCE).until(() -> followers.stream().allMatch(BrokerProcess::isReady));
@@ -68,9 +79,13 @@ final class DirectWritePowerLossIT {
     }
 
     /** Kills all brokers while writes are in flight, and returns the followers. */
-    private List<BrokerProcess> writeUntilKilled(ThalwegClient client, BrokerSet brokers) throws IOException {
+    private List<BrokerProcess> writeUntilKilled(ThalwegClient client, BrokerSet brokers, String durability)
+            throws IOException {
         client.admin()
-                .createTopic(NewTopic.named(TOPIC.name()).partitions(1).replicas(BrokerSet.SIZE))
+                .createTopic(NewTopic.named(TOPIC.name())
+                        .partitions(1)
+                        .replicas(BrokerSet.SIZE)
+                        .config("durability", durability))
                 .join();
         try (var producer = client.producer(Serdes.bytes(), Serdes.bytes())
                 .deliveryTimeout(Duration.ofSeconds(10))
