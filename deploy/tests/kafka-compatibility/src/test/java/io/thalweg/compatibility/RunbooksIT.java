@@ -1,5 +1,7 @@
 package io.thalweg.compatibility;
 
+import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.client.api.admin.NewTopic;
@@ -118,16 +120,18 @@ final class RunbooksIT {
     }
 
     @Test
-    void shouldAcceptAllSettingsOfATopicOfKafkaOnBothPorts() {
+    void shouldAcceptAllSettingsOfATopicOfKafkaOnBothPorts() throws Exception {
         Map<String, String> exported;
         try (KafkaBroker kafka = new KafkaBroker()) {
             Tool.TOPICS.on(kafka.bootstrap(), "--create --topic exported").run();
             exported = export(kafka.bootstrap());
         }
-        var create = Tool.TOPICS.on(cluster, "--create --topic exported");
-        exported.forEach((name, value) -> create.with("--config", name + "=" + value));
 
-        create.run();
+        // kafka-topics cannot pass an empty value.
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
+            var topic = new org.apache.kafka.clients.admin.NewTopic("exported", 1, (short) 3);
+            admin.createTopics(List.of(topic.configs(exported))).all().get();
+        }
         cluster.admin()
                 .createTopic(new NewTopic("exported-native", 1, 3, exported))
                 .join();
