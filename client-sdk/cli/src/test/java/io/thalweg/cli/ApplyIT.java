@@ -126,8 +126,10 @@ final class ApplyIT {
         String config = exported.replaceAll("=(\\S*)\\s?", ": '$1', ");
 
         shell.ok("topic create typed --config " + exported.replaceAll("\\s", " --config "));
-        apply("topics: [{name: declared, partitions: 1, config: {" + config + "}}]", " --yes").ended(0, "1 change applied");
-        apply("topics: [{name: declared, partitions: 1, config: {" + config + "}}]", " --yes").ended(0, "no changes");
+        apply("topics: [{name: declared, partitions: 1, config: {" + config + "}}]", " --yes")
+                .ended(0, "1 change applied");
+        apply("topics: [{name: declared, partitions: 1, config: {" + config + "}}]", " --yes")
+                .ended(0, "no changes");
 
         shell.ok("topic delete typed --yes");
         shell.ok("topic delete declared --yes");

@@ -155,7 +155,7 @@ final class DescribeConfigsApi implements ApiTable.Handler<DescribeConfigsReques
             entry.synonyms().add(synonym(key.name(), config.value(), config.source()));
         }
         if (request.includeSynonyms() && config.usual() != null) {
-            entry.synonyms().add(synonym(key.brokerName(), config.usual(), ShownConfig.Source.DEFAULT));
+            entry.synonyms().add(synonym(key.brokerName(), config.usual(), config.defaultSource()));
         }
         return entry;
     }

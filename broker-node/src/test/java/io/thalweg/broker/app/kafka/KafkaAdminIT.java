@@ -210,6 +210,20 @@ final class KafkaAdminIT {
     }
 
     @Test
+    void shouldListTheDefaultRateThatABrokerOverrides() throws Exception {
+        String rate = "follower.replication.throttled.rate";
+        ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, "3");
+
+        alter(new ConfigResource(ConfigResource.Type.BROKER, ""), op(OpType.SET, rate, "1000"))
+                .get();
+        alter(broker, op(OpType.SET, rate, "2000")).get();
+
+        assertThat(config(broker).get(rate).synonyms())
+                .map(synonym -> synonym.source() + "=" + synonym.value())
+                .containsExactly("DYNAMIC_BROKER_CONFIG=2000", "DYNAMIC_DEFAULT_BROKER_CONFIG=1000");
+    }
+
+    @Test
     void shouldDeleteRecordsBelowAnOffsetAndTellTheSizeOfLogs() throws Exception {
         create(topic("trimmed"));
         create(topic("table").configs(Map.of("cleanup.policy", "compact")));

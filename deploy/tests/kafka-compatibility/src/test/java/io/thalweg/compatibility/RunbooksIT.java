@@ -1,7 +1,5 @@
 package io.thalweg.compatibility;
 
-import java.util.List;
-import org.apache.kafka.clients.admin.Admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.client.api.admin.NewTopic;
@@ -16,9 +14,11 @@ import io.thalweg.harness.ReleaseOnly;
 import io.thalweg.system.chaos.cluster.Patience;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;

@@ -31,6 +31,11 @@ public record ShownConfig(
         }
     }
 
+    /** Where {@link #usual} comes from. */
+    public Source defaultSource() {
+        return source == Source.DYNAMIC_BROKER ? Source.DYNAMIC_DEFAULT : Source.DEFAULT;
+    }
+
     /** What is the same in every cluster. */
     static ShownConfig fixed(ConfigKey key, String value) {
         return new ShownConfig(key, value, value, Source.DEFAULT, true);

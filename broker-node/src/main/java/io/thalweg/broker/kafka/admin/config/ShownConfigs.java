@@ -137,8 +137,12 @@ public final class ShownConfigs {
                 String meaning =
                         name.equals(BrokerRates.LOG_DIRS) ? NO_EFFECT : "The bytes per second for throttled replicas.";
                 Source source = owner == BrokerRates.ALL_BROKERS ? Source.DYNAMIC_DEFAULT : Source.DYNAMIC_BROKER;
+                Long overridden = source == Source.DYNAMIC_BROKER
+                        ? rates.of(BrokerRates.ALL_BROKERS).get(name)
+                        : null;
+                var key = new ConfigKey(name, name, ValueType.LONG, meaning);
                 shown.add(new ShownConfig(
-                        new ConfigKey(name, name, ValueType.LONG, meaning), rate.toString(), null, source, false));
+                        key, rate.toString(), overridden == null ? null : overridden.toString(), source, false));
             }
         }
         return shown;
