@@ -30,7 +30,7 @@ final class MethodNotes {
                 "Each measurement uses new topics, and lasts " + timing.seconds() + " s after up to " + timing.leadIn()
                         + " s of load, unless its row names a volume or a duration. Cached reads make repeated passes"
                         + " over 1 GB. Thalweg's size at rest is measured "
-                        + (timing.retentionSeconds() + timing.seconds()) + " s after the last write.",
+                        + timing.restSeconds() + " s after the last write.",
                 "Disk bytes include a final sync. Latency is measured from the time at which a record is due, or from"
                         + " `send` for a saturated producer."));
         if (!site.lasting()) {

@@ -21,7 +21,7 @@ public record Timing(int warmUp, int leadIn, int seconds) {
         return switch (scenario.section()) {
             case SUSTAINED -> new Span(0, SUSTAINED_SECONDS);
             case START -> new Span(0, START_SECONDS);
-            case STORED -> new Span(0, retentionSeconds() + seconds);
+            case STORED -> new Span(0, restSeconds());
             case SCALE -> new Span(3 * seconds, seconds);
             case RETENTION -> new Span(leadIn, retentionSeconds());
             // These have no warm-up of their own, and follow the creation of thousands of partitions.
@@ -34,6 +34,11 @@ public record Timing(int warmUp, int leadIn, int seconds) {
     /** Returns the duration of a measurement with mixed retention. */
     public int retentionSeconds() {
         return RETENTION_FACTOR * seconds;
+    }
+
+    /** Returns the wait before the size at rest is measured: a whole interval without writes, and the next pass. */
+    public int restSeconds() {
+        return retentionSeconds() * 5 / 2;
     }
 
     /** Returns the span of one round of a warm-up that is as long as this many measurements. */
