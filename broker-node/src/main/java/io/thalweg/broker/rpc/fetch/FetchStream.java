@@ -331,11 +331,19 @@ final class FetchStream implements StreamObserver<FetchCommand> {
         return true;
     }
 
+    private int portion(int maxBytes) {
+        return credit.upTo(throttle.portion(responses.portion(maxBytes)));
+    }
+
+    private int filePortion(FileReads reads) {
+        return portion(responses.hasAmpleRoom() ? reads.preferredBytes(MESSAGE_BYTES) : MESSAGE_BYTES);
+    }
+
     private void push(FetchSubscription subscription) {
         deferredBytes = 0;
-        int bytes = credit.upTo(throttle.portion(responses.portion(MESSAGE_BYTES)));
+        int bytes = portion(MESSAGE_BYTES);
         FileReads fileReads = subscription.fileReads();
-        CommittedFiles files = fileReads == null ? null : fileReads.open(subscription, bytes);
+        CommittedFiles files = fileReads == null ? null : fileReads.open(subscription, filePortion(fileReads));
         if (fileReads != null && files != null) {
             if (defer(subscription, files.batches().bytes())) {
                 files.batches().close();

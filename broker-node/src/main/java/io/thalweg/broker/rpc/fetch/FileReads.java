@@ -16,13 +16,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class FileReads {
     static final int MAX_SKIPPED = 16;
+    /** With its headers, the client's array for such a response still fits into two G1 regions. */
+    static final int MAX_BYTES = (2 << 20) - (16 << 10);
 
     private final FetchParts parts;
     private int nextSkip;
     private int toSkip;
+    private int lastBytes;
 
     FileReads(FetchParts parts) {
         this.parts = parts;
+    }
+
+    /**
+     * Returns the size for the next read. With {@code sendfile}, much of the cost is per response, so responses grow
+     * while the reads succeed. The first one stays small, so that it arrives early, and is cheap if it fails.
+     */
+    int preferredBytes(int minBytes) {
+        return (int) Math.max(minBytes, Math.min(MAX_BYTES, 4L * lastBytes));
     }
 
     /** Returns the next batches, or null if they must be read into memory. */
@@ -36,6 +47,7 @@ final class FileReads {
                 .openFiles(from.partition(), from.offset(), from.positionEpoch(), maxBytes, from.mode());
         toSkip = files == null ? nextSkip : 0;
         nextSkip = files == null ? Math.min(MAX_SKIPPED, nextSkip + 1) : 0;
+        lastBytes = files == null ? 0 : files.batches().bytes();
         return files;
     }
 

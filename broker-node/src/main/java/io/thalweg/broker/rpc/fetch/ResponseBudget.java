@@ -178,6 +178,11 @@ public final class ResponseBudget {
             return held < (bytes > SMALL_BYTES / 2 ? 10 : 11) * twelfthBytes;
         }
 
+        /** Whether so little is unsent on all connections that larger responses take no room from others. */
+        boolean hasAmpleRoom() {
+            return total.get() < twelfthBytes;
+        }
+
         /** How much a fetch should read. */
         int portion(int maxBytes) {
             return total.get() < 4 * twelfthBytes ? maxBytes : Math.min(maxBytes, SMALL_BYTES);

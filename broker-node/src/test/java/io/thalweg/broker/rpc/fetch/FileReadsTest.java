@@ -1,5 +1,8 @@
 package io.thalweg.broker.rpc.fetch;
 
+import java.util.ArrayDeque;
+import io.thalweg.broker.runtime.access.PartitionAccess;
+import io.thalweg.proto.v1.OpenPartition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.log.BatchFiles;
@@ -12,6 +15,26 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 final class FileReadsTest {
+    @Test
+    @SuppressWarnings("NullAway") // Opening uses none of the missing parts.
+    void shouldPreferLargerResponsesOnlyWhileReadsSucceed() {
+        int small = 512 << 10;
+        ClassLoader loader = getClass().getClassLoader();
+        var files = (BatchFiles)
+                Proxy.newProxyInstance(loader, new Class<?>[] {BatchFiles.class}, (proxy, method, arguments) -> small);
+        var found = new ArrayDeque<>(List.of(new CommittedFiles(files, new CommittedBatches(List.of(), 1, 1, 0, 1))));
+        var partitions = (PartitionAccess) Proxy.newProxyInstance(
+                loader, new Class<?>[] {PartitionAccess.class}, (proxy, method, arguments) -> found.poll());
+        var reads = new FileReads(new FetchParts(null, partitions, null, null, null, null, null, null));
+        var subscription = new FetchSubscription(OpenPartition.getDefaultInstance(), null, reads);
+
+        assertThat(reads.preferredBytes(small)).isEqualTo(small);
+        assertThat(reads.open(subscription, small)).isNotNull();
+        assertThat(reads.preferredBytes(small)).isEqualTo(FileReads.MAX_BYTES);
+        assertThat(reads.open(subscription, small)).isNull();
+        assertThat(reads.preferredBytes(small)).isEqualTo(small);
+    }
+
 
     @Test
     @SuppressWarnings("NullAway") // The response uses none of the missing parts.
