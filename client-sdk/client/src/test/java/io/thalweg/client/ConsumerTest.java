@@ -137,6 +137,22 @@ final class ConsumerTest {
     }
 
     @Test
+    void shouldKeepTheStreamOfItsOnlyPartitionAcrossASeek() {
+        try (Consumer<String, String> consumer = consumer().build()) {
+            consumer.assign(List.of(P0));
+            consumer.position(P0);
+
+            consumer.seek(P0, Position.earliest());
+            consumer.position(P0);
+            send(0, 0, 10);
+
+            assertThat(offsets(consumer, 10)).isEqualTo(range(0, 10));
+            // A new stream would number its subscriptions from 1 again.
+            assertThat(cluster.broker(1).opens()).anyMatch(open -> open.getSubscription() == 2);
+        }
+    }
+
+    @Test
     void shouldGoOnAtTheNewLeader() {
         send(0, 0, 100);
         try (Consumer<String, String> consumer = consumer().build()) {

@@ -1,6 +1,5 @@
 package io.thalweg.broker.storage.rocksdb;
 
-import java.util.ArrayList;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.thalweg.broker.log.BatchFiles;
 import io.thalweg.broker.log.LogDamage;
@@ -11,6 +10,7 @@ import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.storage.journal.Journal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;

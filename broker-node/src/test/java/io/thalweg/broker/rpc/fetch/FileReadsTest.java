@@ -1,14 +1,14 @@
 package io.thalweg.broker.rpc.fetch;
 
-import java.util.ArrayDeque;
-import io.thalweg.broker.runtime.access.PartitionAccess;
-import io.thalweg.proto.v1.OpenPartition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.log.BatchFiles;
 import io.thalweg.broker.runtime.access.CommittedBatches;
 import io.thalweg.broker.runtime.access.CommittedFiles;
+import io.thalweg.broker.runtime.access.PartitionAccess;
+import io.thalweg.proto.v1.OpenPartition;
 import java.lang.reflect.Proxy;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -34,7 +34,6 @@ final class FileReadsTest {
         assertThat(reads.open(subscription, small)).isNull();
         assertThat(reads.preferredBytes(small)).isEqualTo(small);
     }
-
 
     @Test
     @SuppressWarnings("NullAway") // The response uses none of the missing parts.

@@ -77,6 +77,8 @@ final class ScatteredReadsTest {
     }
 
     private void run(Runnable... actions) {
-        reads.run(Stream.of(actions).map(action -> new ScatteredReads.Read(16_000, action)).toList());
+        reads.run(Stream.of(actions)
+                .map(action -> new ScatteredReads.Read(16_000, action))
+                .toList());
     }
 }

@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class FetchSession {
     private static final long SMALLEST_WINDOW = 64 << 10;
+    /** How long a stream without partitions stays open after a seek, while the new position is looked up. */
+    private static final long SEEK_GRACE_MILLIS = 5_000;
 
     private final ClientCore core;
     private final FetchSettings settings;
@@ -47,6 +49,8 @@ final class FetchSession {
     private final LateTopics lateTopics = new LateTopics();
     private volatile boolean subscribed;
     private boolean closed;
+    private boolean seeking;
+    private boolean releaseScheduled;
     private final CodecProbe codecs = new CodecProbe();
 
     FetchSession(
@@ -100,7 +104,7 @@ final class FetchSession {
             PartitionFetch fetch = new PartitionFetch(this, partition, generation, start);
             PartitionFetch before = fetches.put(partition, fetch);
             if (before != null) {
-                before.stop();
+                stopForSeek(before);
             }
             fetch.begin();
         });
@@ -160,6 +164,22 @@ final class FetchSession {
         return lateTopics;
     }
 
+    /** Keeps the stream, or each seek of a broker's only partition would cost a connection and a TLS handshake. */
+    private void stopForSeek(PartitionFetch fetch) {
+        seeking = true;
+        try {
+            fetch.stop();
+        } finally {
+            seeking = false;
+        }
+        if (!releaseScheduled) {
+            releaseScheduled = core.loop().after(SEEK_GRACE_MILLIS, () -> {
+                releaseScheduled = false;
+                List.copyOf(fetchers.values()).forEach(this::release);
+            });
+        }
+    }
+
     private void viewChanged(ClusterView view) {
         lateTopics.observe(view);
         List.copyOf(fetches.values()).forEach(fetch -> fetch.viewChanged(view));
@@ -210,7 +230,7 @@ final class FetchSession {
      * new one would grant the broker a whole window again.
      */
     void release(BrokerFetcher fetcher) {
-        if (fetcher.isUnused()) {
+        if (fetcher.isUnused() && !seeking) {
             fetcher.close();
             if (!fetcher.hasBuffered()) {
                 fetchers.remove(fetcher.broker(), fetcher);
