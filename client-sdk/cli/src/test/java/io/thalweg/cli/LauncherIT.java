@@ -129,6 +129,16 @@ final class LauncherIT {
     }
 
     @Test
+    void shouldSizeTheYoungGenerationOfALargeInitialHeapUnlessTheUserDoes() throws Exception {
+        assertThat(run("-Xms256m " + ONLY_FLAGS, "server", "--help"))
+                .containsPattern("G1NewSizePercent +=\\s+20 ")
+                .containsPattern(" SurvivorRatio +=\\s+2 ");
+        assertThat(run("-Xms256m -XX:G1MaxNewSizePercent=10 " + ONLY_FLAGS, "server", "--help"))
+                .containsPattern("G1MaxNewSizePercent +=\\s+10 ")
+                .containsPattern(" SurvivorRatio +=\\s+8 ");
+    }
+
+    @Test
     void shouldLetTheUserChooseTheCollectorOfAServer() throws Exception {
         assertThat(run("-XX:+UseSerialGC " + ONLY_FLAGS, "server", "--help"))
                 .containsPattern("UseSerialGC +=\\s+true ")
