@@ -243,7 +243,7 @@ public final class ClusterWatch {
             }
         } else if (silentMillis > PING_AFTER_MILLIS && !now.pinged) {
             now.pinged = true;
-            if (now.settled) {
+            if (now.upToDate) {
                 now.stream.keepAlive();
             } else {
                 now.watch(List.of(), 0);
@@ -292,7 +292,7 @@ public final class ClusterWatch {
             return;
         }
         from.silentTicks = 0;
-        from.settled = from.pinged && update.index() >= view.index();
+        from.upToDate = from.pinged && update.index() >= view.index();
         from.pinged = false;
         String known = view.clusterId();
         if (!known.isEmpty() && !known.equals(update.clusterId())) {
@@ -391,7 +391,7 @@ public final class ClusterWatch {
         private boolean pinged;
 
         /** Whether the view has a full, current report, and nothing has changed since. */
-        private boolean settled;
+        private boolean upToDate;
 
         Attempt(BrokerAddress broker) {
             this.broker = broker;
