@@ -24,18 +24,16 @@ final class DataReader implements AutoCloseable {
     private final Database database;
     private final TableFiles tables;
     private final BatchOpener opener;
-    private final ScatteredReads scattered;
     private final ReadOptions options = new ReadOptions().setFillCache(false).setVerifyChecksums(false);
 
     /**
      * @param maxBlocks see {@link TableFiles}
-     * @param nanoClock see {@link RangeLoader} and {@link ScatteredReads}
+     * @param nanoClock see {@link RangeLoader}; only {@link #openFiles} uses it
      */
     DataReader(Database database, int maxBlocks, LongSupplier nanoClock) {
         this.database = database;
         this.tables = new TableFiles(database.rocks(), maxBlocks);
         this.opener = new BatchOpener(database, tables, nanoClock);
-        this.scattered = new ScatteredReads(nanoClock);
     }
 
     static byte[] key(long position) {
@@ -59,26 +57,16 @@ final class DataReader implements AutoCloseable {
 
     /** As {@link #read}, for several batches. Those that adjoin in a run take one read together. */
     void readAll(LogId log, LogHead head, List<IndexEntry> entries, ByteBuffer target) {
-        List<ScatteredReads.Read> reads = new ArrayList<>();
         for (int from = 0, to; from < entries.size(); from = to) {
             int bytes = entries.get(from).length();
             for (to = from + 1; to < entries.size() && entries.get(to).adjoins(entries.get(to - 1)); to++) {
                 bytes += entries.get(to).length();
             }
-            List<IndexEntry> adjoining = entries.subList(from, to);
-            ByteBuffer place = target.slice().limit(bytes);
-            reads.add(new ScatteredReads.Read(bytes, () -> readAdjoining(log, head, adjoining, place)));
-            target.position(target.position() + bytes);
-        }
-        scattered.run(reads);
-    }
-
-    private void readAdjoining(LogId log, LogHead head, List<IndexEntry> entries, ByteBuffer place) {
-        load(log, entries.get(0), place);
-        int at = 0;
-        for (IndexEntry entry : entries) {
-            check(log, head, entry, place.slice(at, entry.length()));
-            at += entry.length();
+            load(log, entries.get(from), target.slice().limit(bytes));
+            for (IndexEntry entry : entries.subList(from, to)) {
+                check(log, head, entry, target.slice().limit(entry.length()));
+                target.position(target.position() + entry.length());
+            }
         }
     }
 
@@ -216,7 +204,6 @@ final class DataReader implements AutoCloseable {
     public void close() {
         tables.close();
         opener.close();
-        scattered.close();
         options.close();
     }
 }
