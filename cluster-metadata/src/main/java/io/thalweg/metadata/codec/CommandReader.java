@@ -34,11 +34,7 @@ final class CommandReader {
                 new Command.FenceBrokers(message.getFenceBrokers().getBrokersList().stream()
                         .map(ModelReader::identity)
                         .toList());
-            case DRAIN_BROKER ->
-                new Command.DrainBroker(
-                        new BrokerId(message.getDrainBroker().getBrokerId()),
-                        message.getDrainBroker().getDrain(),
-                        message.getDrainBroker().getDecommission());
+            case DRAIN_BROKER -> drainBroker(message.getDrainBroker());
             case DEGRADE_BROKER -> degradeBroker(message.getDegradeBroker());
             case MOVE_LEADERS ->
                 new Command.MoveLeaders(
@@ -84,6 +80,11 @@ final class CommandReader {
                         ModelReader.identity(message.getRemoveBroker().getBroker()));
             case COMMAND_NOT_SET -> new Command.Undecodable("no command that this version knows");
         };
+    }
+
+    private static Command drainBroker(io.thalweg.proto.v1.DrainBroker message) {
+        return new Command.DrainBroker(
+                new BrokerId(message.getBrokerId()), message.getDrain(), message.getDecommission());
     }
 
     private static Command degradeBroker(io.thalweg.proto.v1.DegradeBroker message) {

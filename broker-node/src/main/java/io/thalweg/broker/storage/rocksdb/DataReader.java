@@ -10,7 +10,6 @@ import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.storage.journal.Journal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;

@@ -32,6 +32,30 @@ public enum Section {
             Metric.CPU_SECONDS_PER_GIGABYTE,
             Metric.DISK_BYTES,
             Metric.BROKER_MEGABYTES);
+    private static final List<Metric> SINGLE_METRICS = List.of(
+            Metric.RECORDS_PER_SECOND,
+            Metric.RECORDS_PER_CPU_SECOND,
+            Metric.BROKER_CPU_MICROS,
+            Metric.ACK_P50,
+            Metric.ACK_P99,
+            Metric.DISK_BYTES,
+            Metric.BROKER_MEGABYTES);
+    private static final List<Metric> LATENCY_METRICS = List.of(
+            Metric.ACK_P50,
+            Metric.ACK_P99,
+            Metric.ACK_P999,
+            Metric.ACK_MAX,
+            Metric.END_TO_END_P50,
+            Metric.END_TO_END_P99,
+            Metric.END_TO_END_P999);
+    private static final List<Metric> SUSTAINED_METRICS = List.of(
+            Metric.RECORDS_PER_SECOND,
+            Metric.ACK_P99,
+            Metric.DISK_BYTES,
+            Metric.FIRST_MINUTE,
+            Metric.LAST_MINUTE,
+            Metric.FIRST_MINUTE_CPU,
+            Metric.LAST_MINUTE_CPU);
 
     private final String title;
 
@@ -47,15 +71,7 @@ public enum Section {
     public List<Metric> metrics() {
         return switch (this) {
             case PRODUCE, PRODUCE_LARGE, RETENTION, START -> PRODUCE_METRICS;
-            case SINGLE ->
-                List.of(
-                        Metric.RECORDS_PER_SECOND,
-                        Metric.RECORDS_PER_CPU_SECOND,
-                        Metric.BROKER_CPU_MICROS,
-                        Metric.ACK_P50,
-                        Metric.ACK_P99,
-                        Metric.DISK_BYTES,
-                        Metric.BROKER_MEGABYTES);
+            case SINGLE -> SINGLE_METRICS;
             case PARTITIONS ->
                 List.of(
                         Metric.RECORDS_PER_SECOND,
@@ -63,15 +79,7 @@ public enum Section {
                         Metric.CPU_SECONDS_PER_GIGABYTE,
                         Metric.BROKER_MEGABYTES,
                         Metric.CREATE_TOPIC);
-            case LATENCY ->
-                List.of(
-                        Metric.ACK_P50,
-                        Metric.ACK_P99,
-                        Metric.ACK_P999,
-                        Metric.ACK_MAX,
-                        Metric.END_TO_END_P50,
-                        Metric.END_TO_END_P99,
-                        Metric.END_TO_END_P999);
+            case LATENCY -> LATENCY_METRICS;
             case CONSUME ->
                 List.of(
                         Metric.RECORDS_PER_SECOND,
@@ -97,15 +105,7 @@ public enum Section {
                         Metric.SLOWEST_PART,
                         Metric.BROKER_MEGABYTES,
                         Metric.DELETION_ACK_MAX);
-            case SUSTAINED ->
-                List.of(
-                        Metric.RECORDS_PER_SECOND,
-                        Metric.ACK_P99,
-                        Metric.DISK_BYTES,
-                        Metric.FIRST_MINUTE,
-                        Metric.LAST_MINUTE,
-                        Metric.FIRST_MINUTE_CPU,
-                        Metric.LAST_MINUTE_CPU);
+            case SUSTAINED -> SUSTAINED_METRICS;
             case STORED -> List.of(Metric.STORED_BYTES);
             case SCALE ->
                 List.of(
