@@ -89,6 +89,22 @@ final class ServerCheckTest {
     }
 
     @Test
+    void shouldPrintTheAddressesAndProtocolOfEachKafkaListener() throws Exception {
+        String text = check(
+                0,
+                "listener.kafka.bind=127.0.0.1:0",
+                "listener.kafka.advertised=localhost:9092",
+                "listener.kafka.internal.bind=127.0.0.1:0",
+                "listener.kafka.internal.advertised=localhost:19092",
+                "listener.kafka.internal.security.protocol=SASL_PLAINTEXT");
+
+        assertThat(text)
+                .containsSubsequence(
+                        "listener.kafka on 127.0.0.1:0 advertises localhost:9092, with plaintext and optional SASL",
+                        "listener.kafka.internal on 127.0.0.1:0 advertises localhost:19092, with SASL_PLAINTEXT");
+    }
+
+    @Test
     void shouldRefuseAFileInPlaceOfTheFolder() throws Exception {
         Files.createFile(folder.resolve("data"));
 
