@@ -175,3 +175,45 @@ acquired:
 reset:
   set the start offset:
     AlterShareGroupOffsets: {groupId: $g, topics: [{topicName: $t, partitions: [{startOffset: 3}]}]}
+
+# For three brokers: like `topic`, but partition 0 is on the brokers 1, 2 and 3, and partition 1 on 2, 3 and 1.
+replicated:
+  create the topic:
+    CreateTopics:
+      topics:
+        - name: $t
+          numPartitions: -1
+          replicationFactor: -1
+          assignments: [{brokerIds: [1, 2, 3]}, {partitionIndex: 1, brokerIds: [2, 3, 1]}]
+  look up the topic:
+    Metadata: {topics: [{name: $t}]}
+    until: {"topics[t].partitions[0].isrNodes": "[1, 2, 3]", "topics[t].partitions[1].isrNodes": "[1, 2, 3]"}
+    save: {id: "topics[t].topicId", epoch: "topics[t].partitions[0].leaderEpoch"}
+  wait for the leader:
+    ListOffsets: {replicaId: -1, topics: [{name: $t, partitions: [{timestamp: -1}]}]}
+    until: {"topics[t].partitions[0].errorCode": NONE}
+
+# For three brokers: broker $gc coordinates the group $g, and is ready.
+located:
+  find the coordinator:
+    FindCoordinator: {coordinatorKeys: [$g]}
+    until: {"coordinators[g].errorCode": NONE}
+    save: {gc: "coordinators[g].nodeId"}
+    ignore: [nodeId]
+  wait for the coordinator:
+    to: $gc
+    OffsetFetch: {groups: [{groupId: $g, topics: []}]}
+    until: {"groups[g].errorCode": NONE}
+
+# For three brokers: like `producer`, with the coordinator $xc.
+initialized:
+  find the transaction coordinator:
+    FindCoordinator: {keyType: 1, coordinatorKeys: [$x]}
+    until: {"coordinators[x].errorCode": NONE}
+    save: {xc: "coordinators[x].nodeId"}
+    ignore: [nodeId]
+  initialize the transactional ID:
+    to: $xc
+    InitProducerId: {transactionalId: $x, transactionTimeoutMs: 600000}
+    until: {errorCode: NONE}
+    save: {p: producerId}

@@ -23,14 +23,17 @@
     These administer Kafka's controllers, feature versions and log directories. Thalweg's voters and feature level
     follow other rules and are administered with its own commands, and a broker has one data directory.
   differences:
-    - "ApiVersions v# | list | apiKeys[DescribeQuorum]: present -> absent"
     - "ApiVersions v# | list | apiKeys[*RaftVoter]: present -> absent"
     - "ApiVersions v# | list | apiKeys[Unregister*]: present -> absent"
     - "ApiVersions v# | list | apiKeys[UpdateFeatures]: present -> absent"
     - "ApiVersions v# | list | apiKeys[AlterReplicaLogDirs]: present -> absent"
     - "ApiVersions v# | list | supportedFeatures[*]: present -> absent"
     - "ApiVersions v# | list | finalizedFeatures[*]: present -> absent"
-    - "ApiVersions v# | list | finalizedFeaturesEpoch: # -> 3"
+    - "ApiVersions v# | list | finalizedFeaturesEpoch: # -> 4"
+
+- reason: Thalweg reports Kafka 4.2, the first release with stable share groups, to tools that enable features by it.
+  differences:
+    - "ApiVersions v# | list | *Features[metadata.version].*: # -> 29"
 
 - reason: >
     Clients fall back to the advertised version or API. The newer ones name topics by ID (Produce, OffsetCommit,
@@ -44,14 +47,11 @@
     - "ApiVersions v# | list | apiKeys[DescribeTopicPartitions]: present -> absent"
 
 - reason: >
-    Only topics and share groups have settings that change at run time. A broker's settings come from its configuration
-    file, which therefore shows what is in effect, and all of them are reported as static.
+    Except for throttles and log levels, a broker's settings come from its configuration file, which therefore shows
+    what is in effect. They are reported as static.
   differences:
     - "DescribeConfigs v# | broker | results[1].configs[*].configSource: 5 -> 4"
-    - "DescribeConfigs v# | loggers | results[1].errorCode: NONE -> INVALID_REQUEST"
-    - "DescribeConfigs v# | group | results[g].configs[consumer.session.timeout.ms]: present -> absent"
     - "IncrementalAlterConfigs v# | broker | responses[''].errorCode: NONE -> INVALID_CONFIG"
-    - "IncrementalAlterConfigs v# | group | responses[g].errorCode: NONE -> INVALID_CONFIG"
 
 - reason: A fetch session belongs to its connection, so no other user can take it over. Clients start a new one.
   differences:
@@ -68,6 +68,11 @@
     - "* | *[__share_group_state]: present* -> absent"
     - "ListConfigResources v1 | list | configResources[__*]: present -> absent"
 
+- reason: The metadata logs have different entries.
+  differences:
+    - "DescribeQuorum v# | * | *.highWatermark: # -> #"
+    - "DescribeQuorum v# | * | *.logEndOffset: # -> #"
+
 # Security
 
 - reason: >
@@ -78,11 +83,8 @@
     - "CreateAcls v# | other principal type | results[0].errorCode: NONE -> INVALID_REQUEST"
     - "CreateAcls v# | cluster action | results[0].errorCode: NONE -> INVALID_REQUEST"
 
-- reason: >
-    Quotas are byte rates of authenticated users. A client chooses its client ID freely and could evade such a quota,
-    and brokers do not measure CPU time by user.
+- reason: Quotas are byte rates. Brokers do not measure CPU time by client.
   differences:
-    - "AlterClientQuotas v# | client ID | entries[0].errorCode: NONE -> INVALID_REQUEST"
     - "AlterClientQuotas v# | request percentage | entries[0].errorCode: NONE -> INVALID_REQUEST"
 
 - reason: A producer ID grants nothing. A user who may not write gets the error from Produce, which names the topic.
@@ -108,6 +110,16 @@
 - reason: The error names the cause, which is the message format. Both errors are final.
   differences:
     - "Produce v# | old message format | *.errorCode: INVALID_RECORD -> UNSUPPORTED_FOR_MESSAGE_FORMAT"
+
+- reason: The error names the cause, which is the value, as it does for topics. Both errors are final.
+  differences:
+    - "IncrementalAlterConfigs v# | negative throttle | responses[1].errorCode: INVALID_REQUEST -> INVALID_CONFIG"
+
+# Requests that only Kafka accepts
+
+- reason: The entity is ambiguous, and Kafka silently ignores the first name.
+  differences:
+    - "AlterClientQuotas v# | entity type twice | entries[0].errorCode: NONE -> INVALID_REQUEST"
 
 # Requests that only Thalweg accepts
 
@@ -243,6 +255,7 @@
 - reason: A member learns of a new assignment from its next heartbeat, so a shorter interval shortens a rebalance.
   differences:
     - "ConsumerGroupHeartbeat v# | * | heartbeatIntervalMs: 5000 -> 1000"
+    - "DescribeConfigs v# | * | *.synonyms[group.consumer.heartbeat.interval.ms 5].value: 5000 -> 1000"
 
 - reason: Each member counts its own assignments from 1. Clients only send the epoch back.
   differences:
@@ -284,9 +297,9 @@
   differences:
     - "Share* v# | unknown topic | errorCode: UNKNOWN_SERVER_ERROR -> NONE"
 
-- reason: Thalweg does not collect metrics from clients. The test stores such a setting in Kafka for its own use.
+- reason: Without a new leader to report, Kafka leaves zeros, which franz-go takes for a move to broker 0.
   differences:
-    - "ListConfigResources v0 | list | configResources[marker]: present -> absent"
+    - "Share* v# | * | *.currentLeader.leader*: 0 -> -1"
 
 # Transactions
 
@@ -331,6 +344,10 @@
     - "Fetch v# | committed after an abort | responses[*].partitions[0].*"
 
 # Equivalent encodings
+
+- reason: A log level is a string. Kafka reports its type as unknown.
+  differences:
+    - "DescribeConfigs v# | read the log level back | results[1].configs[root].configType: 0 -> 2"
 
 - reason: Clients treat an empty list like a null or missing one.
   differences:

@@ -41,3 +41,19 @@
       entries: [{entity: [{entityType: user, entityName: $u}], ops: [{key: producer_byte_rate, value: 1}]}]
   describe the quota:
     DescribeClientQuotas: {components: [{entityType: user, match: $u}]}
+  no entity:
+    AlterClientQuotas: {entries: [{entity: [], ops: [{key: producer_byte_rate, value: 1000000}]}]}
+  client ID with special characters:
+    AlterClientQuotas:
+      entries:
+        - {entity: [{entityType: client-id, entityName: "$y <a>/%é"}], ops: [{key: consumer_byte_rate, value: 1000}]}
+  remove the quota of a client ID:
+    AlterClientQuotas:
+      {entries: [{entity: [{entityType: client-id, entityName: $x}], ops: [{key: producer_byte_rate, remove: true}]}]}
+  describe the client IDs:
+    DescribeClientQuotas: {components: [{entityType: client-id, matchType: 2, match: null}]}
+  entity type twice:
+    AlterClientQuotas:
+      entries:
+        - entity: [{entityType: client-id, entityName: $x}, {entityType: client-id, entityName: $y}]
+          ops: [{key: producer_byte_rate, value: 1000000}]

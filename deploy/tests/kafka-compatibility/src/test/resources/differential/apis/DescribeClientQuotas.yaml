@@ -26,3 +26,31 @@
   without permission:
     as: guest
     DescribeClientQuotas: {}
+
+- set quotas of client IDs:
+    AlterClientQuotas:
+      entries:
+        - entity: [{entityType: user, entityName: $u}, {entityType: client-id, entityName: $x}]
+          ops: [{key: producer_byte_rate, value: 1000000}]
+        - entity: [{entityType: user, entityName: $v}, {entityType: client-id, entityName: null}]
+          ops: [{key: producer_byte_rate, value: 2000000}]
+        - entity: [{entityType: user, entityName: null}, {entityType: client-id, entityName: $y}]
+          ops: [{key: consumer_byte_rate, value: 3000000}]
+    # Kafka returns the entries in any order.
+    ignore: [entityName]
+  client ID of a user:
+    DescribeClientQuotas: {components: [{entityType: client-id, match: $x}]}
+  only the client ID:
+    DescribeClientQuotas: {components: [{entityType: client-id, match: $x}], strict: true}
+  user and client ID:
+    DescribeClientQuotas:
+      {components: [{entityType: user, match: $u}, {entityType: client-id, match: $x}], strict: true}
+  default client ID:
+    DescribeClientQuotas: {components: [{entityType: client-id, matchType: 1, match: null}]}
+  any client ID of a user:
+    DescribeClientQuotas:
+      {components: [{entityType: user, match: $v}, {entityType: client-id, matchType: 2, match: null}]}
+  client ID of the default user:
+    DescribeClientQuotas: {components: [{entityType: user, matchType: 1, match: null}]}
+  address and client ID:
+    DescribeClientQuotas: {components: [{entityType: ip, match: 127.0.0.1}, {entityType: client-id, match: $x}]}

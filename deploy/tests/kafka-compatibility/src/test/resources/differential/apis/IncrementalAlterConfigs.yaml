@@ -1,4 +1,5 @@
-# Resource types: 2 is a topic, 4 a broker, 32 a group. Operations: 0 sets, 1 deletes, 2 appends, 3 subtracts.
+# Resource types: 2 is a topic, 4 a broker, 8 its loggers, 32 a group.
+# Operations: 0 sets, 1 deletes, 2 appends, 3 subtracts.
 
 - given: [topic]
   set:
@@ -103,3 +104,163 @@
   share group without permission:
     as: guest
     IncrementalAlterConfigs: {resources: [{resourceType: 32, resourceName: $g}]}
+
+- given: [topic]
+  default throttle:
+    IncrementalAlterConfigs:
+      resources:
+        - resourceType: 4
+          resourceName: ""
+          configs:
+            - {name: leader.replication.throttled.rate, value: 2000000}
+            - {name: follower.replication.throttled.rate, value: 2000000}
+  throttle:
+    IncrementalAlterConfigs:
+      resources:
+        - resourceType: 4
+          resourceName: "1"
+          configs: [{name: leader.replication.throttled.rate, value: 1000000}]
+  read the throttles back:
+    DescribeConfigs:
+      includeSynonyms: true
+      resources:
+        - resourceType: 4
+          resourceName: "1"
+          configurationKeys: [leader.replication.throttled.rate, follower.replication.throttled.rate]
+  read the default throttle back:
+    DescribeConfigs:
+      includeSynonyms: true
+      resources:
+        - resourceType: 4
+          resourceName: ""
+          configurationKeys: [leader.replication.throttled.rate]
+  negative throttle:
+    IncrementalAlterConfigs:
+      resources: [{resourceType: 4, resourceName: "1", configs: [{name: leader.replication.throttled.rate, value: -1}]}]
+  throttle without permission:
+    as: guest
+    IncrementalAlterConfigs:
+      resources: [{resourceType: 4, resourceName: "1", configs: [{name: leader.replication.throttled.rate, value: 1}]}]
+  remove the throttle:
+    IncrementalAlterConfigs:
+      resources:
+        - resourceType: 4
+          resourceName: "1"
+          configs:
+            - {name: leader.replication.throttled.rate, configOperation: 1, value: null}
+            - {name: replica.alter.log.dirs.io.max.bytes.per.second, configOperation: 1, value: null}
+  remove the default throttle:
+    IncrementalAlterConfigs:
+      resources:
+        - resourceType: 4
+          resourceName: ""
+          configs:
+            - {name: leader.replication.throttled.rate, configOperation: 1, value: null}
+            - {name: follower.replication.throttled.rate, configOperation: 1, value: null}
+  without a throttle:
+    DescribeConfigs:
+      includeSynonyms: true
+      resources:
+        - resourceType: 4
+          resourceName: "1"
+          configurationKeys: [leader.replication.throttled.rate]
+  throttled replicas:
+    IncrementalAlterConfigs:
+      resources:
+        - resourceType: 2
+          resourceName: $t
+          configs:
+            - {name: leader.replication.throttled.replicas, value: "0:1"}
+            - {name: follower.replication.throttled.replicas, value: "*"}
+  append a throttled replica:
+    IncrementalAlterConfigs:
+      resources:
+        - resourceType: 2
+          resourceName: $t
+          configs: [{name: leader.replication.throttled.replicas, value: "1:1", configOperation: 2}]
+  malformed throttled replicas:
+    IncrementalAlterConfigs:
+      resources:
+        - resourceType: 2
+          resourceName: $t
+          configs: [{name: leader.replication.throttled.replicas, value: "0"}]
+  read the throttled replicas back:
+    DescribeConfigs:
+      includeSynonyms: true
+      resources:
+        - resourceType: 2
+          resourceName: $t
+          configurationKeys: [leader.replication.throttled.replicas, follower.replication.throttled.replicas]
+  timestamp limit:
+    IncrementalAlterConfigs:
+      resources:
+        - resourceType: 2
+          resourceName: $t
+          configs: [{name: message.timestamp.after.max.ms, value: 3600000}]
+  negative timestamp limit:
+    IncrementalAlterConfigs:
+      resources: [{resourceType: 2, resourceName: $t, configs: [{name: message.timestamp.after.max.ms, value: -1}]}]
+
+- log level:
+    IncrementalAlterConfigs:
+      resources: [{resourceType: 8, resourceName: "1", configs: [{name: root, value: WARN}]}]
+  read the log level back:
+    DescribeConfigs:
+      includeSynonyms: true
+      resources:
+        - resourceType: 8
+          resourceName: "1"
+          configurationKeys: [root]
+  unknown log level:
+    IncrementalAlterConfigs:
+      resources: [{resourceType: 8, resourceName: "1", configs: [{name: root, value: LOUD}]}]
+  unknown logger:
+    IncrementalAlterConfigs:
+      resources: [{resourceType: 8, resourceName: "1", configs: [{name: color, value: INFO}]}]
+  delete the root level:
+    IncrementalAlterConfigs:
+      resources: [{resourceType: 8, resourceName: "1", configs: [{name: root, configOperation: 1, value: null}]}]
+  logger of another broker:
+    IncrementalAlterConfigs:
+      resources: [{resourceType: 8, resourceName: "9", configs: [{name: root, value: INFO}]}]
+  log level without permission:
+    as: guest
+    IncrementalAlterConfigs:
+      resources: [{resourceType: 8, resourceName: "1", configs: [{name: root, value: INFO}]}]
+  restore the log level:
+    IncrementalAlterConfigs:
+      resources: [{resourceType: 8, resourceName: "1", configs: [{name: root, value: INFO}]}]
+
+- given: [topic, coordinator]
+  consumer group:
+    IncrementalAlterConfigs:
+      resources:
+        - resourceType: 32
+          resourceName: $g
+          configs:
+            - {name: consumer.session.timeout.ms, value: 50000}
+            - {name: consumer.heartbeat.interval.ms, value: 6000}
+  session timeout too short:
+    IncrementalAlterConfigs:
+      resources: [{resourceType: 32, resourceName: $g, configs: [{name: consumer.session.timeout.ms, value: 1}]}]
+  heartbeat longer than the session:
+    IncrementalAlterConfigs:
+      resources: [{resourceType: 32, resourceName: $g, configs: [{name: consumer.heartbeat.interval.ms, value: 55000}]}]
+  join with these settings:
+    ConsumerGroupHeartbeat:
+      {groupId: $g, memberId: $m, rebalanceTimeoutMs: 60000, subscribedTopicNames: [$t], topicPartitions: []}
+  delete the session timeout:
+    IncrementalAlterConfigs:
+      resources:
+        - resourceType: 32
+          resourceName: $g
+          configs: [{name: consumer.session.timeout.ms, configOperation: 1, value: null}]
+  read the consumer group back:
+    DescribeConfigs:
+      includeSynonyms: true
+      resources:
+        - resourceType: 32
+          resourceName: $g
+          configurationKeys: [consumer.session.timeout.ms, consumer.heartbeat.interval.ms]
+  list the configured groups:
+    ListConfigResources: {resourceTypes: [32]}

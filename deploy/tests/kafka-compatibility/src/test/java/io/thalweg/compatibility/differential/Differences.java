@@ -30,6 +30,12 @@ final class Differences {
         }
     }
 
+    /** Also accepts the differences of another list, which need not occur. */
+    void tolerate(Differences other) {
+        intended.putAll(other.intended);
+        observed.addAll(other.intended.keySet());
+    }
+
     private static Pattern pattern(String line) {
         return Pattern.compile(Pattern.quote(line).replace("*", "\\E.*\\Q").replace("#", "\\E\\d+\\Q"));
     }

@@ -4,24 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.thalweg.compatibility.differential.ScenarioRun.Exchange;
-import io.thalweg.compatibility.rig.Scratch;
 import io.thalweg.harness.ReleaseOnly;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestInstance;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -39,6 +36,7 @@ import tools.jackson.databind.JsonNode;
  * </ul>
  */
 @ReleaseOnly("runs Kafka, which is an outside program")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class DifferentialIT {
     /** A regular expression that selects APIs by name. */
     private static final String SELECTED = System.getProperty("differential.apis", ".*");
@@ -56,36 +54,23 @@ final class DifferentialIT {
             ApiKeys.LIST_GROUPS,
             Integer.MAX_VALUE);
 
-    private static Server kafka;
-    private static Server thalweg;
-
     private final Differences differences =
             new Differences(Scenario.readYaml(Scenario.DIRECTORY.resolve("intended-differences.yaml")));
-    private final Map<ApiKeys, Versions> common = new EnumMap<>(ApiKeys.class);
-    private int runs;
+    private Comparison servers;
 
     @BeforeAll
-    static void start() throws IOException, GeneralSecurityException {
-        kafka = new KafkaServer();
-        thalweg = new ThalwegServer();
-        kafka.createGuest();
-        thalweg.createGuest();
+    void start() throws IOException, GeneralSecurityException {
+        servers = new Comparison(1, differences);
     }
 
     @AfterAll
-    static void stop() {
-        kafka.close();
-        thalweg.close();
+    void stop() {
+        servers.close();
     }
 
     @TestFactory
     Stream<DynamicTest> shouldRespondAsKafkaDoes() {
-        Map<ApiKeys, Versions> ofKafka = kafka.advertisedApis();
-        thalweg.advertisedApis().forEach((api, versions) -> {
-            // Both servers advertise Produce from version 0, but neither they nor the library support it.
-            Versions ofLibrary = new Versions(api.oldestVersion(), api.latestVersion());
-            common.put(api, versions.intersect(ofLibrary).intersect(ofKafka.getOrDefault(api, new Versions(0, -1))));
-        });
+        Map<ApiKeys, Versions> common = servers.common();
         List<DynamicTest> tests = new ArrayList<>();
         common.forEach((api, versions) -> {
             if (api.name.matches(SELECTED)) {
@@ -105,45 +90,16 @@ final class DifferentialIT {
     private void compare(ApiKeys api, Versions versions) {
         List<Scenario> scenarios = Scenario.of(api);
         assertThat(scenarios).as("scenarios in %s", Scenario.file(api)).isNotEmpty();
-        Set<String> unintended = new LinkedHashSet<>();
         List<Exchange> tested = new ArrayList<>();
-        StringBuilder transcript = new StringBuilder();
         for (int version : versions.all()) {
             for (Scenario scenario : scenarios) {
-                int run = ++runs;
-                var onKafka =
-                        CompletableFuture.supplyAsync(() -> new ScenarioRun(kafka, common, version, run).run(scenario));
-                List<Exchange> actual;
-                try {
-                    actual = new ScenarioRun(thalweg, common, version, run).run(scenario);
-                } finally {
-                    onKafka.join();
-                }
-                unintended.addAll(compare(onKafka.join(), actual, transcript));
-                onKafka.join().stream().filter(each -> each.step().tested()).forEach(tested::add);
+                servers.run(scenario, version).stream()
+                        .filter(each -> each.step().tested())
+                        .forEach(tested::add);
             }
         }
-        Scratch.write("differential-" + api.name + ".txt", transcript.toString());
-        assertThat(unintended)
-                .withFailMessage(() -> "unintended differences (Kafka -> Thalweg):\n" + String.join("\n", unintended))
-                .isEmpty();
+        servers.assertAlike(api.name);
         assertCoverage(api, versions, tested);
-    }
-
-    private List<String> compare(List<Exchange> onKafka, List<Exchange> onThalweg, StringBuilder transcript) {
-        List<String> unintended = new ArrayList<>();
-        for (int i = 0; i < onKafka.size(); i++) {
-            Exchange expected = onKafka.get(i);
-            JsonNode actual = onThalweg.get(i).response();
-            String step = "%s v%d | %s"
-                    .formatted(
-                            expected.step().api().name,
-                            expected.version(),
-                            expected.step().title());
-            transcript.append("%s\n  Kafka   %s\n  Thalweg %s\n".formatted(step, expected.response(), actual));
-            unintended.addAll(differences.unintended(step, expected.response(), actual));
-        }
-        return unintended;
     }
 
     /** Two servers also agree on a scenario whose requests are all mistyped, so this checks what Kafka responded. */

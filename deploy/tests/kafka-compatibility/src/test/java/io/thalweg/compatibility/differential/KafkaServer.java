@@ -5,31 +5,19 @@ import io.thalweg.compatibility.rig.Running;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.message.DescribeConfigsRequestData;
-import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
-import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
-import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
-import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
-import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
-import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.utils.Utils;
 import org.awaitility.Awaitility;
 
-/** Apache Kafka, with defaults except for security and for delays that would make responses depend on timing. */
+/** Apache Kafka, with defaults except for security, replication and delays that make responses depend on timing. */
 final class KafkaServer extends Server {
     private static final String ADMIN_PASSWORD = "admin-password";
-    private static final String MARKER = "marker";
-    private static final String MARKER_SETTING = "interval.ms";
 
-    private final KafkaBroker broker =
-            new KafkaBroker("""
+    private static final String SETTINGS = """
             listener.security.protocol.map=PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT
             inter.broker.listener.name=PLAINTEXT
             sasl.mechanism.inter.broker.protocol=PLAIN
@@ -42,22 +30,39 @@ final class KafkaServer extends Server {
             super.users=User:admin;User:ANONYMOUS
             connection.failed.authentication.delay.ms=0
             controller.quorum.append.linger.ms=0
+            controller.quorum.election.timeout.ms=3000
+            controller.quorum.fetch.timeout.ms=6000
+            controller.quorum.request.timeout.ms=6000
+            auto.leader.rebalance.enable=false
+            replica.fetch.wait.max.ms=200
+            replica.fetch.backoff.ms=100
+            log.cleaner.dedupe.buffer.size=4000000
             group.consumer.assignment.interval.ms=0
             group.consumer.assignor.offload.enable=false
             group.share.assignment.interval.ms=0
             group.share.assignor.offload.enable=false
-            share.coordinator.state.topic.replication.factor=1
+            share.coordinator.state.topic.replication.factor=%4$d
             share.coordinator.state.topic.min.isr=1
             share.coordinator.state.topic.num.partitions=1
             log.initial.task.delay.ms=3600000
-            transaction.state.log.replication.factor=1
+            transaction.state.log.replication.factor=%4$d
             transaction.state.log.min.isr=1
             transaction.state.log.num.partitions=1
-            """.formatted("org.apache.kafka.common.security", ADMIN_PASSWORD, GUEST_PASSWORD));
-    private int marker = 1_000;
+            offsets.topic.replication.factor=%4$d
+            default.replication.factor=%4$d
+            min.insync.replicas=%5$d
+            """;
+
+    private final List<KafkaBroker> brokers;
 
     /** Makes Kafka create its internal topics, so that a list of topics does not depend on the earlier scenarios. */
-    KafkaServer() {
+    KafkaServer(int size) {
+        super(size);
+        brokers = KafkaBroker.cluster(
+                size,
+                SETTINGS.formatted(
+                                "org.apache.kafka.common.security", ADMIN_PASSWORD, GUEST_PASSWORD, size, size / 2 + 1)
+                        + (size > 1 ? "broker.rack=" + RACK : ""));
         try (Connection connection = connect(ADMIN)) {
             awaitCoordinator(connection, CoordinatorType.GROUP, "any");
             awaitCoordinator(connection, CoordinatorType.TRANSACTION, "any");
@@ -79,8 +84,10 @@ final class KafkaServer extends Server {
     }
 
     @Override
-    Socket openSocket() throws IOException {
-        return new Socket(InetAddress.getLoopbackAddress(), Utils.getPort(broker.bootstrap()));
+    Socket openSocket(int broker) throws IOException {
+        return new Socket(
+                InetAddress.getLoopbackAddress(),
+                Utils.getPort(brokers.get(broker - 1).bootstrap()));
     }
 
     @Override
@@ -89,43 +96,22 @@ final class KafkaServer extends Server {
     }
 
     /**
-     * Kafka's controller responds before the broker has applied a change. The broker applies changes in order, so this
-     * makes a further change and waits until it is visible. The first marker may be applied in one step with the
-     * change, and be visible before that step has ended; the second cannot.
+     * Kafka's controller responds before the brokers have applied a change. The first marker may be applied in one step
+     * with the change, and be visible before that step has ended; the second cannot.
      */
     @Override
     void awaitMetadata() {
-        try (Connection connection = connect(ADMIN)) {
-            awaitMarker(connection);
-            awaitMarker(connection);
-        }
-    }
-
-    private void awaitMarker(Connection connection) {
-        byte type = ConfigResource.Type.CLIENT_METRICS.id();
-        String value = Integer.toString(++marker);
-        var resource = new AlterConfigsResource().setResourceType(type).setResourceName(MARKER);
-        resource.configs().add(new AlterableConfig().setName(MARKER_SETTING).setValue(value));
-        var change = new IncrementalAlterConfigsRequestData();
-        change.resources().add(resource);
-        connection.call(change, 1, IncrementalAlterConfigsResponseData.class);
-        var query = new DescribeConfigsRequestData()
-                .setResources(List.of(new DescribeConfigsResource()
-                        .setResourceType(type)
-                        .setResourceName(MARKER)
-                        .setConfigurationKeys(List.of(MARKER_SETTING))));
-        Awaitility.await("marker " + value)
-                .pollInSameThread()
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(2))
-                .atMost(Running.LIMIT)
-                .until(() ->
-                        connection.call(query, 4, DescribeConfigsResponseData.class).results().get(0).configs().stream()
-                                .anyMatch(config -> value.equals(config.value())));
+        awaitMarker();
+        awaitMarker();
     }
 
     @Override
-    public void close() {
-        broker.close();
+    void killProcess(int broker) {
+        brokers.get(broker - 1).close();
+    }
+
+    @Override
+    void stop() {
+        brokers.forEach(KafkaBroker::close);
     }
 }

@@ -33,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
  * </ul>
  */
 final class ResponseView {
-    /** The fields that identify an array element. An element without any of them is identified by its position. */
+    /** The fields that identify an array element. Without any of them, its node ID or its position does. */
     private static final List<String> KEYS = List.of(
             "name",
             "topic",
@@ -56,14 +56,22 @@ final class ResponseView {
             "index",
             "batchIndex",
             "brokerId",
+            "replicaId",
             "memberId",
             "producerId",
             "source");
 
     private static final Set<String> FREE_TEXT =
             Set.of("errorMessage", "acknowledgeErrorMessage", "batchIndexErrorMessage", "documentation");
-    private static final Set<String> MEASURED =
-            Set.of("port", "logAppendTimeMs", "totalBytes", "usableBytes", "partitionSize", "transactionStartTimeMs");
+    private static final Set<String> MEASURED = Set.of(
+            "port",
+            "logAppendTimeMs",
+            "totalBytes",
+            "usableBytes",
+            "partitionSize",
+            "transactionStartTimeMs",
+            "lastFetchTimestamp",
+            "lastCaughtUpTimestamp");
 
     private final int version;
     private final Variables variables;
@@ -139,11 +147,12 @@ final class ResponseView {
     }
 
     private static String key(ObjectNode entry) {
-        return KEYS.stream()
+        String key = KEYS.stream()
                 .map(entry::path)
                 .filter(JsonNode::isString)
                 .map(JsonNode::asString)
                 .collect(Collectors.joining(" "));
+        return key.isEmpty() ? entry.path("nodeId").asString("") : key;
     }
 
     private String primitive(String name, Object value) {

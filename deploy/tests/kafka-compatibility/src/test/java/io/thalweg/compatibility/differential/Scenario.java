@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.ApiKeys;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
@@ -41,6 +42,10 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
  *   <li>{@code until: {errorCode: NONE}}: repeats the request until the response has this value.
  *   <li>{@code response: later}, {@code response: none}: reads the response at the connection's next use or the
  *       scenario's end, or not at all.
+ *   <li>{@code version: 3}, {@code version: each}: sends it in this version, or once in each version.
+ *   <li>{@code ignore: [nodeId]}: does not compare these fields, whose values a cluster chooses freely.
+ *   <li>{@code to: 2}, {@code to: $n+1}: sends it to this broker instead of broker 1. The first follows the last.
+ *   <li>{@code kill: 3}: first kills this broker, which stays down.
  * </ul>
  */
 record Scenario(List<Step> steps) {
@@ -51,7 +56,8 @@ record Scenario(List<Step> steps) {
             .build();
     private static final Map<String, ApiKeys> APIS =
             Arrays.stream(ApiKeys.values()).collect(Collectors.toMap(api -> api.name, api -> api));
-    private static final Set<String> OPTIONS = Set.of("versions", "as", "on", "save", "until", "response");
+    private static final Set<String> OPTIONS =
+            Set.of("versions", "as", "on", "save", "until", "response", "version", "ignore", "to", "kill");
 
     /**
      * One request.
@@ -69,13 +75,22 @@ record Scenario(List<Step> steps) {
             return Versions.parse(definition.path("versions").asString("0+"));
         }
 
+        Step inVersion(int version) {
+            return new Step(
+                    title, api, tested, ((ObjectNode) definition).deepCopy().put("version", version));
+        }
+
+        String broker() {
+            return definition.path("to").asString("1");
+        }
+
         String user() {
             return definition.path("as").asString(Server.ADMIN);
         }
 
-        /** Steps with the same user and connection name share a connection. */
+        /** Steps with the same user, broker and connection name share a connection. */
         String connection() {
-            return user() + " " + definition.path("on").asString("");
+            return user() + " " + broker() + " " + definition.path("on").asString("");
         }
 
         /** Whether the response is read when the connection is needed again, or at the end of the scenario. */
@@ -101,22 +116,25 @@ record Scenario(List<Step> steps) {
         if (!Files.exists(file(api))) {
             return List.of();
         }
+        return readYaml(file(api))
+                .valueStream()
+                .map(scenario -> of(scenario, Set.of(api)))
+                .toList();
+    }
+
+    static Scenario of(JsonNode scenario, Set<ApiKeys> tested) {
         JsonNode fixtures = readYaml(DIRECTORY.resolve("fixtures.yaml"));
-        List<Scenario> scenarios = new ArrayList<>();
-        for (JsonNode scenario : readYaml(file(api))) {
-            List<Step> steps = new ArrayList<>();
-            for (Map.Entry<String, JsonNode> step : scenario.properties()) {
-                if (step.getKey().equals("given")) {
-                    step.getValue()
-                            .forEach(name -> fixtures.required(name.asString())
-                                    .forEachEntry((title, body) -> steps.add(step(title, body, Set.of()))));
-                } else {
-                    steps.add(step(step.getKey(), step.getValue(), Set.of(api)));
-                }
+        List<Step> steps = new ArrayList<>();
+        for (Map.Entry<String, JsonNode> step : scenario.properties()) {
+            if (step.getKey().equals("given")) {
+                step.getValue()
+                        .forEach(name -> fixtures.required(name.asString())
+                                .forEachEntry((title, body) -> steps.add(step(title, body, Set.of()))));
+            } else {
+                steps.add(step(step.getKey(), step.getValue(), tested));
             }
-            scenarios.add(new Scenario(steps));
         }
-        return scenarios;
+        return new Scenario(steps);
     }
 
     private static Step step(String title, JsonNode definition, Set<ApiKeys> tested) {

@@ -4,6 +4,7 @@ import io.thalweg.compatibility.differential.Scenario.Step;
 import io.thalweg.system.chaos.cluster.Patience;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Runs a scenario once on one server, and collects the responses. */
 final class ScenarioRun {
@@ -41,15 +43,22 @@ final class ScenarioRun {
         this.variables = new Variables(run);
     }
 
-    List<Exchange> run(Scenario scenario) {
+    /** Returns the responses so far, also after a failure. */
+    List<Exchange> exchanges() {
+        return exchanges;
+    }
+
+    void run(Scenario scenario) {
         try {
             for (Step step : scenario.steps()) {
+                if (step.definition().has("kill")) {
+                    server.kill(step.definition().path("kill").asInt());
+                }
                 if (step.versions().contains(testedVersion)) {
-                    run(step);
+                    Arrays.stream(versions(step)).mapToObj(step::inVersion).forEach(this::run);
                 }
             }
             List.copyOf(deferred.keySet()).forEach(this::completeDeferred);
-            return exchanges;
         } finally {
             connections.values().forEach(Connection::close);
             if (scenario.steps().stream().anyMatch(step -> step.api() == ApiKeys.CREATE_ACLS)) {
@@ -93,6 +102,11 @@ final class ScenarioRun {
             }
             variables.save(name, variables.actual(value.asString()));
         });
+        step.definition()
+                .path("ignore")
+                .forEach(name -> response[0]
+                        .findParents(name.asString())
+                        .forEach(parent -> ((ObjectNode) parent).remove(name.asString())));
         exchanges.add(new Exchange(step, version(step), response[0]));
         if (step.api().forwardable) {
             server.awaitMetadata();
@@ -116,7 +130,7 @@ final class ScenarioRun {
     private void send(Step step) {
         ApiMessage request = new RequestBuilder(version(step), variables).build(step.api(), step.request());
         connections
-                .computeIfAbsent(step.connection(), name -> server.connect(step.user()))
+                .computeIfAbsent(step.connection(), name -> server.connect(step.user(), broker(step)))
                 .send(request, version(step));
     }
 
@@ -131,11 +145,20 @@ final class ScenarioRun {
         return new ResponseView(version(step), variables).of(response.get());
     }
 
-    private int version(Step step) {
-        return step.tested()
-                ? testedVersion
-                : Objects.requireNonNull(common.get(step.api()), step.api().name)
-                        .newest();
+    private int broker(Step step) {
+        return (Integer.parseInt(variables.expand(step.broker())) - 1) % server.size() + 1;
+    }
+
+    private int[] versions(Step step) {
+        Versions supported = Objects.requireNonNull(common.get(step.api()), step.api().name);
+        JsonNode named = step.definition().path("version");
+        return named.asString("").equals("each")
+                ? supported.all()
+                : new int[] {named.asInt(step.tested() ? testedVersion : supported.newest())};
+    }
+
+    private static int version(Step step) {
+        return step.definition().required("version").asInt();
     }
 
     private AssertionError failure(Step step, String problem, JsonNode response) {

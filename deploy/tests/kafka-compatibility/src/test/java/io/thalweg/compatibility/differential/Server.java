@@ -2,16 +2,30 @@ package io.thalweg.compatibility.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.compatibility.rig.Running;
+import io.thalweg.system.chaos.cluster.Patience;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.message.AlterClientQuotasRequestData;
+import org.apache.kafka.common.message.AlterClientQuotasRequestData.EntityData;
+import org.apache.kafka.common.message.AlterClientQuotasRequestData.EntryData;
+import org.apache.kafka.common.message.AlterClientQuotasRequestData.OpData;
+import org.apache.kafka.common.message.AlterClientQuotasResponseData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData.ScramCredentialUpsertion;
 import org.apache.kafka.common.message.AlterUserScramCredentialsResponseData;
@@ -20,6 +34,12 @@ import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.DeleteAclsRequestData;
 import org.apache.kafka.common.message.DeleteAclsRequestData.DeleteAclsFilter;
 import org.apache.kafka.common.message.DeleteAclsResponseData;
+import org.apache.kafka.common.message.DescribeClientQuotasRequestData;
+import org.apache.kafka.common.message.DescribeClientQuotasRequestData.ComponentData;
+import org.apache.kafka.common.message.DescribeClientQuotasResponseData;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
@@ -29,8 +49,9 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.scram.internals.ScramFormatter;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
+import org.awaitility.Awaitility;
 
-/** One broker with ID 1 that requires SASL and enforces ACLs. */
+/** A cluster that requires SASL and enforces ACLs. Its brokers have IDs from 1, and broker 1 always runs. */
 abstract class Server implements AutoCloseable {
     /** A super user. */
     static final String ADMIN = "admin";
@@ -43,22 +64,113 @@ abstract class Server implements AutoCloseable {
 
     static final String GUEST_PASSWORD = "correct-horse-battery";
 
+    /** The rack of every broker, if there are several. */
+    static final String RACK = "a";
+
     private static final int SCRAM_ITERATIONS = 4096;
 
-    abstract Socket openSocket() throws IOException;
+    /** A user whose quota is changed as a marker. The suffix hides it from all runs. */
+    private static final String MARKER = "marker-run0000";
+
+    private final int size;
+    private final Set<Integer> running = new TreeSet<>();
+    private final Map<Integer, Connection> ownConnections = new HashMap<>();
+    private int marker = 1_000_000;
+
+    Server(int size) {
+        this.size = size;
+        IntStream.rangeClosed(1, size).forEach(running::add);
+    }
+
+    abstract Socket openSocket(int broker) throws IOException;
 
     abstract String adminPassword();
 
     /** Returns when every acknowledged metadata change is in effect. */
     abstract void awaitMetadata();
 
+    abstract void killProcess(int broker);
+
+    abstract void stop();
+
     @Override
-    public abstract void close();
+    public final void close() {
+        ownConnections.values().forEach(Connection::close);
+        stop();
+    }
+
+    final int size() {
+        return size;
+    }
+
+    /** Kills a broker, and returns when the others have fenced it. */
+    final void kill(int broker) {
+        killProcess(broker);
+        running.remove(broker);
+        awaitBrokers();
+        awaitMetadata();
+    }
+
+    /** Returns when every running broker lists exactly the running brokers. */
+    final void awaitBrokers() {
+        awaitEverywhere(
+                "the brokers " + running,
+                connection ->
+                        connection.call(new MetadataRequestData(), 12, MetadataResponseData.class).brokers().stream()
+                                .map(MetadataResponseBroker::nodeId)
+                                .collect(Collectors.toSet())
+                                .equals(running));
+    }
+
+    /** Makes a metadata change, and waits until every broker shows it. Brokers apply changes in order. */
+    final void awaitMarker() {
+        int rate = ++marker;
+        var change = new AlterClientQuotasRequestData()
+                .setEntries(List.of(new EntryData()
+                        .setEntity(
+                                List.of(new EntityData().setEntityType("user").setEntityName(MARKER)))
+                        .setOps(List.of(
+                                new OpData().setKey("producer_byte_rate").setValue(rate)))));
+        Patience.await(
+                "a changed marker",
+                Running.LIMIT,
+                () -> ownConnection(1)
+                                .call(change, 1, AlterClientQuotasResponseData.class)
+                                .entries()
+                                .get(0)
+                                .errorCode()
+                        == 0);
+        var query = new DescribeClientQuotasRequestData()
+                .setComponents(List.of(new ComponentData().setEntityType("user").setMatch(MARKER)));
+        awaitEverywhere(
+                "marker " + rate,
+                connection -> connection.call(query, 1, DescribeClientQuotasResponseData.class).entries().stream()
+                        .anyMatch(entry -> (int) entry.values().get(0).value() == rate));
+    }
+
+    private void awaitEverywhere(String what, Predicate<Connection> condition) {
+        for (int broker : running) {
+            Awaitility.await(what + " on broker " + broker)
+                    .pollInSameThread()
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval((count, previous) -> Duration.ofMillis(Math.min(count, 100)))
+                    .atMost(Running.LIMIT)
+                    .until(() -> condition.test(ownConnection(broker)));
+        }
+    }
+
+    private Connection ownConnection(int broker) {
+        return ownConnections.computeIfAbsent(broker, id -> connect(ADMIN, id));
+    }
 
     final Connection connect(String user) {
+        return connect(user, 1);
+    }
+
+    final Connection connect(String user, int broker) {
         Connection connection;
         try {
-            connection = new Connection(openSocket());
+            connection = new Connection(openSocket(broker));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -22,7 +22,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.apache.kafka.common.utils.Utils;
 
-/** A Thalweg broker process, with defaults except for security. */
+/** Thalweg broker processes, with defaults except for security. */
 final class ThalwegServer extends Server {
     private static final Path HOME = Path.of("../../..").toAbsolutePath().normalize();
 
@@ -30,14 +30,18 @@ final class ThalwegServer extends Server {
     private final SSLContext tls;
     private final BrokerSet brokers;
 
-    ThalwegServer() throws IOException, GeneralSecurityException {
-        files = new SecurityFiles(Files.createDirectories(Scratch.path("differential-security")));
+    ThalwegServer(int size) throws IOException, GeneralSecurityException {
+        super(size);
+        files = new SecurityFiles(Files.createDirectories(Scratch.path("differential-security-" + size)));
         tls = trusting(files.caFile());
-        brokers = BrokerSet.of(HOME, Scratch.path("differential"), "9s", 1, NetworkKind.LOOPBACK)
+        brokers = BrokerSet.of(HOME, Scratch.path("differential-" + size), "9s", size, NetworkKind.LOOPBACK)
                 .withKafkaPort();
-        files.variables().forEach(brokers.broker(1)::setVariable);
+        brokers.all().forEach(broker -> files.variables().forEach(broker::setVariable));
+        if (size > 1) {
+            brokers.all().forEach(broker -> broker.setVariable("THALWEG_BROKER_RACK", RACK));
+        }
         brokers.heal();
-        Patience.await("a ready broker", Running.LIMIT, brokers::areReady);
+        Patience.await("ready brokers", Running.LIMIT, brokers::areReady);
     }
 
     private static SSLContext trusting(Path caFile) throws IOException, GeneralSecurityException {
@@ -55,9 +59,11 @@ final class ThalwegServer extends Server {
     }
 
     @Override
-    Socket openSocket() throws IOException {
+    Socket openSocket(int broker) throws IOException {
         return tls.getSocketFactory()
-                .createSocket(InetAddress.getLoopbackAddress(), Utils.getPort(brokers.kafkaBootstrap()));
+                .createSocket(
+                        InetAddress.getLoopbackAddress(),
+                        Utils.getPort(brokers.kafkaBootstrap().split(",", -1)[broker - 1]));
     }
 
     @Override
@@ -65,13 +71,22 @@ final class ThalwegServer extends Server {
         return files.adminSecret();
     }
 
-    /** A broker applies a change before it responds. */
+    /** A broker applies a change before it responds, but the other brokers may lag. */
     @Override
-    void awaitMetadata() {}
+    void awaitMetadata() {
+        if (size() > 1) {
+            awaitMarker();
+        }
+    }
+
+    @Override
+    void killProcess(int broker) {
+        brokers.broker(broker).kill();
+    }
 
     /** Fails if the broker has logged an error, which no request may cause. */
     @Override
-    public void close() {
+    void stop() {
         List<String> alarms = brokers.alarms();
         brokers.close();
         assertThat(alarms).as("errors in the broker's log").isEmpty();
