@@ -8,6 +8,7 @@ import io.thalweg.broker.replication.action.Appended;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.produce.Appender;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.Partition;
@@ -127,8 +128,9 @@ final class ProduceAnswer {
         if (partition == null || leader == null || leader.equals(parts.self())) {
             return;
         }
-        Endpoint endpoint = KafkaIds.endpoint(image.broker(leader), call.listenerName());
-        if (endpoint == null) {
+        Broker broker = image.broker(leader);
+        Endpoint endpoint = KafkaIds.endpoint(broker, call.listenerName());
+        if (broker == null || endpoint == null) {
             return;
         }
         result.currentLeader()
@@ -139,7 +141,8 @@ final class ProduceAnswer {
                     .add(new NodeEndpoint()
                             .setNodeId(leader.value())
                             .setHost(endpoint.host())
-                            .setPort(endpoint.port()));
+                            .setPort(endpoint.port())
+                            .setRack(broker.rack().isEmpty() ? null : broker.rack()));
         }
     }
 
