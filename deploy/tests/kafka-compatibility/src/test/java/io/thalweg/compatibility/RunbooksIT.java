@@ -111,6 +111,16 @@ final class RunbooksIT {
     }
 
     @Test
+    void shouldSetAndRemoveTheQuotaOfAClientId() {
+        configs("--client importer --alter --add-config producer_byte_rate=1024,consumer_byte_rate=2048");
+        configs("--client importer --alter --delete-config consumer_byte_rate");
+
+        assertThat(configs("--entity-type clients --describe"))
+                .contains("client-id 'importer'", "producer_byte_rate=1024")
+                .doesNotContain("consumer_byte_rate");
+    }
+
+    @Test
     void shouldChangeALogLevel() {
         configs("--broker-logger 2 --alter --add-config kafka.log.LogCleaner=DEBUG,root=INFO");
 
