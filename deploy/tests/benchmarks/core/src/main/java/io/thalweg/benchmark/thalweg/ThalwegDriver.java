@@ -23,6 +23,7 @@ import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.serde.Serdes;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 
@@ -71,6 +72,12 @@ final class ThalwegDriver implements Driver {
                         .config(
                                 "retention.bytes",
                                 Long.toString(topic.retentionBytes() == 0 ? -1 : topic.retentionBytes())))
+                // The outcome is unknown if the metadata leader changes during the request.
+                .thenRun(() -> {})
+                .exceptionallyCompose(failure -> client.admin()
+                        .describeTopic(topic.name())
+                        .thenRun(() -> {})
+                        .exceptionallyCompose(missing -> CompletableFuture.failedFuture(failure)))
                 .join();
     }
 
