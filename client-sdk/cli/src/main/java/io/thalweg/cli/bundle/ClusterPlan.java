@@ -100,8 +100,13 @@ record ClusterPlan(Map<String, String> shared) {
         settings.put(BrokerSettings.BROKER_ID, Integer.toString(broker.id()));
         settings.put(BrokerSettings.CLIENT_ADVERTISED, clientAddress(broker));
         settings.put("listener.peer.advertised", address(broker, "peer", 7401));
+        if (!shared.getOrDefault(BrokerSettings.KAFKA_BIND, "").isEmpty()) {
+            settings.put("listener.kafka.advertised", address(broker, "kafka", 9092));
+        }
         for (String listener : KafkaListenerKeys.listenersOf(shared.keySet())) {
-            if (!shared.getOrDefault(BrokerSettings.bindKey(listener), "").isEmpty()) {
+            if (!listener.equals("kafka")
+                    && !shared.getOrDefault(BrokerSettings.bindKey(listener), "")
+                            .isEmpty()) {
                 settings.put(BrokerSettings.advertisedKey(listener), address(broker, listener, 9092));
             }
         }
