@@ -56,6 +56,11 @@ public final class KafkaSystem implements SystemUnderTest, BrokerSetup {
                         + " (`group.share.partition.max.record.locks`), and admits 1,000 members to a share group."
                         + " Transactions retry after 2 ms, in the broker (`add.partitions.to.txn.retry.backoff.ms`)"
                         + " and in Kafka's producer (`retry.backoff.ms`).",
+                "Like Thalweg's, Kafka's brokers and consumers let the kernel size their socket buffers, and a fetch"
+                        + " returns up to 2 MiB per partition.",
+                "Failover includes the default failure detection: Kafka waits for its session timeout of 9 s, and"
+                        + " Thalweg notices the closed port. Resident memory depends on the start scripts: Thalweg's"
+                        + " limits the young generation to 20% of the heap, and Kafka's leaves it at up to 60%.",
                 "Kafka's size at rest is measured at once and with a tenth of the records, because Kafka does not"
                         + " rewrite them. Its live heap includes the log cleaner's buffer of 128 MiB.");
     }
@@ -167,6 +172,9 @@ public final class KafkaSystem implements SystemUnderTest, BrokerSetup {
         settings.put("group.share.partition.max.record.locks", "10000");
         settings.put("group.share.max.partition.max.record.locks", "10000");
         settings.put("add.partitions.to.txn.retry.backoff.ms", "2");
+        settings.put("socket.send.buffer.bytes", "-1");
+        settings.put("socket.receive.buffer.bytes", "-1");
+        settings.put("replica.socket.receive.buffer.bytes", "-1");
         settings.put("log.segment.delete.delay.ms", "1000");
         settings.put("log.retention.check.interval.ms", "30000");
         return settings;

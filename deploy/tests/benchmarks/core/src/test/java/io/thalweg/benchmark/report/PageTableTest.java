@@ -1,7 +1,6 @@
 package io.thalweg.benchmark.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.thalweg.benchmark.load.Metric;
 import java.io.IOException;
@@ -54,7 +53,14 @@ final class PageTableTest {
     @Test
     void shouldPublishOnlyWhatThePublishedTriesSupport() throws IOException {
         Path tries = HOME.resolve("docs/performance/results.tsv");
-        assumeTrue(Files.exists(tries), "no tries are published");
+        if (!Files.exists(tries)) {
+            for (String document : List.of("README.md", "docs/performance.md")) {
+                assertThat(Files.readString(HOME.resolve(document)))
+                        .as("a paired ratio or a chart needs its tries")
+                        .doesNotContain(") times better", ") times worse", "chart.svg");
+            }
+            return;
+        }
         Page page = new Page(new Results(tries), List.of());
         page.write(directory.resolve("page.md"), "");
         page.writeReadme(directory.resolve("README.md"));

@@ -185,6 +185,8 @@ final class KafkaDriver implements Driver {
     public LoadConsumer consumer(String topic, List<Integer> indexes) {
         Map<String, Object> config = new HashMap<>(connection);
         config.put("max.poll.records", LoadConsumer.POLL_RECORDS);
+        config.put("max.partition.fetch.bytes", 2 << 20);
+        config.put("receive.buffer.bytes", -1);
         config.put("enable.auto.commit", false);
         config.put("auto.offset.reset", "earliest");
         List<TopicPartition> partitions =
