@@ -3,14 +3,24 @@ package io.thalweg.client.internal.runtime.cluster;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One daemon thread that runs tasks one after the other. After {@link #stop} it refuses what comes. */
+/**
+ * Runs tasks one after the other, on one daemon thread except for {@link #tryInline}. After {@link #stop} it refuses
+ * further tasks.
+ */
 public final class Loop {
     private static final Logger LOG = LoggerFactory.getLogger(Loop.class);
 
     private final ScheduledThreadPoolExecutor executor;
+    /** Held while a task runs. Only the loop's own thread ever waits for it. */
+    private final ReentrantLock running = new ReentrantLock();
+
+    private final AtomicInteger queued = new AtomicInteger();
 
     public Loop(String name) {
         executor = new ScheduledThreadPoolExecutor(1, task -> {
@@ -24,7 +34,34 @@ public final class Loop {
 
     /** Runs a task soon; false if the loop has stopped. */
     public boolean execute(Runnable task) {
-        return submit(task, 0, TimeUnit.NANOSECONDS);
+        queued.incrementAndGet();
+        Runnable counted = () -> {
+            queued.decrementAndGet();
+            task.run();
+        };
+        return submit(counted, 0, TimeUnit.NANOSECONDS);
+    }
+
+    /**
+     * Runs a short task on the calling thread if the loop is idle, which saves waking the loop's thread. It never
+     * waits, and never overtakes a task of {@link #execute}.
+     *
+     * @param condition may read the loop's state
+     * @return whether the task has run
+     */
+    public boolean tryInline(BooleanSupplier condition, Runnable task) {
+        if (running.isHeldByCurrentThread() || !running.tryLock()) {
+            return false;
+        }
+        try {
+            boolean runs = queued.get() == 0 && !executor.isShutdown() && condition.getAsBoolean();
+            if (runs) {
+                guarded(task).run();
+            }
+            return runs;
+        } finally {
+            running.unlock();
+        }
     }
 
     /** Runs a task once after a delay; false if the loop has stopped. */
@@ -52,12 +89,15 @@ public final class Loop {
         executor.scheduleWithFixedDelay(guarded(task), millis, millis, TimeUnit.MILLISECONDS);
     }
 
-    private static Runnable guarded(Runnable task) {
+    private Runnable guarded(Runnable task) {
         return () -> {
+            running.lock();
             try {
                 task.run();
             } catch (Throwable e) {
                 LOG.error("a task of the client failed; this is a bug", e);
+            } finally {
+                running.unlock();
             }
         };
     }

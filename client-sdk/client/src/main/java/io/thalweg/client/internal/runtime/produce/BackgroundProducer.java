@@ -26,6 +26,7 @@ import org.slf4j.LoggerFactory;
 /** The producer: serializes and queues on the caller's thread, everything else happens on the send loop. */
 public final class BackgroundProducer<K, V> implements Producer<K, V> {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundProducer.class);
+    private static final int MAX_INLINE_BYTES = 4 << 10;
 
     private final ClientCore core;
     private final ProducerSettings<K, V> settings;
@@ -39,6 +40,7 @@ public final class BackgroundProducer<K, V> implements Producer<K, V> {
     private final Runnable onClosed;
     private final AtomicBoolean closed = new AtomicBoolean();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private volatile boolean previousWasAlone;
 
     /**
      * Starts the producer.
@@ -144,14 +146,28 @@ public final class BackgroundProducer<K, V> implements Producer<K, V> {
 
     private void enqueue(String name, TopicQueue.Waiting entry) {
         TopicQueue topic = loop.topic(name, firstPartition);
+        boolean single = sendsOneAtATime(entry.record());
         try {
             PartitionQueue queue = topic.append(entry);
-            if (queue != null) {
+            if (queue != null && single) {
+                loop.sendNow(queue);
+            } else if (queue != null) {
                 loop.look(queue);
             }
         } catch (Throwable e) {
             loop.refuse(entry, ThalwegException.from(e));
         }
+    }
+
+    /** Whether this record and the previous one were small and alone. The first record of a burst should be batched. */
+    private boolean sendsOneAtATime(RawRecord record) {
+        long held = budget.used();
+        boolean alone = held <= MAX_INLINE_BYTES && held == record.maxSize();
+        if (alone == previousWasAlone) {
+            return alone;
+        }
+        previousWasAlone = alone;
+        return false;
     }
 
     private void reserve(RawRecord raw) {

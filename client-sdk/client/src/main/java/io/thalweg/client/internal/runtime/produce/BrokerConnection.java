@@ -75,13 +75,26 @@ final class BrokerConnection {
 
     /** Connects if need be; true if a batch can be sent now. If not, the sender is pumped as soon as it can. */
     boolean prepareFor(PartitionSender sender) {
-        OpenStream now = open;
-        if (now != null && now.stream.isReady()) {
+        if (isReady()) {
             return true;
         }
         blocked.add(sender);
         prepare();
         return false;
+    }
+
+    boolean isReady() {
+        return open != null && open.stream.isReady();
+    }
+
+    /** Whether this response leaves nothing to send, so that handling it cannot hold up a network thread. */
+    private boolean isLast(ProduceAnswer answer) {
+        InFlight only = inFlight.size() == 1 ? inFlight.get(answer.correlationId()) : null;
+        return only != null
+                && answer.error() == null
+                && only.sender.outstanding().size() == 1
+                && only.sender.queue().isEmpty()
+                && partialBatches.waitingSenders() == 0;
     }
 
     /** Why there is no connection, or null. */
@@ -240,8 +253,10 @@ final class BrokerConnection {
 
         @Override
         public void onAnswer(ProduceAnswer answer) {
-            answers.add(answer);
-            schedule();
+            if (!answers.isEmpty() || !loop.tryInline(() -> isLast(answer), () -> answered(from, answer))) {
+                answers.add(answer);
+                schedule();
+            }
         }
 
         private void schedule() {

@@ -135,6 +135,14 @@ final class SendLoop {
         }
     }
 
+    /** As {@link #look}, but sends on the calling thread if the loop is idle and the leader is connected. */
+    void sendNow(PartitionQueue queue) {
+        TopicPartition partition = queue.partition();
+        if (lingerNanos > 0 || !loop.tryInline(() -> isConnected(partition), () -> pump(partition))) {
+            look(queue);
+        }
+    }
+
     /** Sends everything at once; completes when what was there has its outcome. */
     CompletableFuture<Void> flush() {
         CompletableFuture<Void> flushed = new CompletableFuture<>();
@@ -208,12 +216,22 @@ final class SendLoop {
         PartitionQueue queue = ready.poll();
         while (queue != null) {
             queue.unschedule();
-            PartitionSender sender = senders.get(queue.partition());
-            if (sender != null) {
-                sender.pump();
-            }
+            pump(queue.partition());
             queue = ready.poll();
         }
+    }
+
+    private void pump(TopicPartition partition) {
+        PartitionSender sender = senders.get(partition);
+        if (sender != null) {
+            sender.pump();
+        }
+    }
+
+    private boolean isConnected(TopicPartition partition) {
+        PartitionRoute route = view().route(partition);
+        BrokerConnection leader = route == null ? null : connections.get(route.address());
+        return leader != null && leader.isReady();
     }
 
     private void viewChanged(ClusterView view) {
