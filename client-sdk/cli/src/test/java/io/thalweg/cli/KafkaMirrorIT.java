@@ -15,11 +15,16 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -104,6 +109,37 @@ final class KafkaMirrorIT {
         var copy = target.client().admin().queues().describeStored("workers").join();
         assertThat(copy.startOffsets()).hasSize(2).isEqualTo(original.startOffsets());
         assertThat(copy.settings()).isEqualTo(original.settings());
+    }
+
+    @Test
+    void shouldCopyTheSettingsOfAConsumerGroup() throws IOException {
+        source.run("topic create tuned --partitions 2").ended(0);
+        source.produce("tuned", 0, 4, Compression.NONE);
+        source.commit("patient", "tuned", 1);
+        joinWithTheConsumerProtocol("patient", "tuned");
+        var settings = Map.of("consumer.session.timeout.ms", "90000", "consumer.heartbeat.interval.ms", "50000");
+        for (String group : List.of("patient", "unrelated")) {
+            source.client().admin().alterGroupSettings(group, settings, Set.of()).join();
+        }
+
+        mirror("--topic tuned").ended(0, "\"groups\":1");
+
+        assertThat(target.client().admin().listGroupSettings().join()).isEqualTo(Map.of("patient", settings));
+    }
+
+    private static void joinWithTheConsumerProtocol(String group, String topic) throws IOException {
+        var properties = new Properties();
+        try (InputStream in = Files.newInputStream(login)) {
+            properties.load(in);
+        }
+        properties.remove("interceptor.classes");
+        properties.setProperty("bootstrap.servers", kafkaPort);
+        properties.setProperty("group.id", group);
+        properties.setProperty("group.protocol", "consumer");
+        try (var consumer = new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer())) {
+            consumer.subscribe(List.of(topic));
+            await(() -> !consumer.poll(Duration.ofMillis(100)).isEmpty());
+        }
     }
 
     @Test
