@@ -59,6 +59,7 @@ final class ClientServices {
      * @param coordinatorReplicas how many replicas the coordinator topic gets
      * @param metadataLeader broker id of the metadata leader, 0 when unknown
      * @param memory for what consumers read from the disk
+     * @param consumerSessionMillis the default session timeout of Kafka's consumer groups
      */
     record Sources(
             ImageView view,
@@ -70,7 +71,8 @@ final class ClientServices {
             NodeGroups groups,
             IntSupplier coordinatorReplicas,
             IntSupplier metadataLeader,
-            Payload.Source memory) {
+            Payload.Source memory,
+            int consumerSessionMillis) {
         ProduceParts produceParts(String listenerName, RequestListener listener) {
             return new ProduceParts(view, partitions, new LeaderHints(view, listenerName), listener, appends, rewrites);
         }
@@ -209,7 +211,7 @@ final class ClientServices {
                 sources.membership().channels(),
                 new LocalSignals(sources.membership()::diskDelayMillis, authorization.activity()),
                 sources.metadataLeader(),
-                listenerName);
+                new AdminEndpoint.Settings(listenerName, sources.consumerSessionMillis()));
     }
 
     private BindableService access() {

@@ -47,6 +47,7 @@ import io.thalweg.metadata.model.BrokerRegistration;
 import io.thalweg.metadata.model.BrokerSecurity;
 import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.GroupSetting;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.Voter;
 import io.thalweg.metadata.model.access.AccessMode;
@@ -54,6 +55,7 @@ import io.thalweg.metadata.planning.CoordinatorGrowth;
 import io.thalweg.proto.v1.CreateTopicRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -355,7 +357,15 @@ final class NodeBuilder {
                 groups,
                 () -> coordinatorReplicas(events),
                 events::metadataLeader,
-                listeners.clientLoops().payloads());
+                listeners.clientLoops().payloads(),
+                consumerSessionMillis());
+    }
+
+    private int consumerSessionMillis() {
+        var kafka = settings.listeners().kafka();
+        return kafka == null
+                ? GroupSetting.SESSION_TIMEOUT.millis(Map.of())
+                : Math.toIntExact(kafka.consumerSessionTimeout().toMillis());
     }
 
     private int coordinatorReplicas(SessionEvents events) {

@@ -110,11 +110,19 @@ public enum GroupSetting {
         SortedMap<String, String> next = new TreeMap<>(stored);
         unset.forEach(key -> next.remove(require(key).key));
         set.forEach((key, value) -> next.put(key, require(key).normalize(value)));
-        if (HEARTBEAT_INTERVAL.millis(next) >= SESSION_TIMEOUT.millis(next)) {
-            throw new IllegalArgumentException(HEARTBEAT_INTERVAL.key + " (" + HEARTBEAT_INTERVAL.millis(next)
-                    + ") must be below " + SESSION_TIMEOUT.key + " (" + SESSION_TIMEOUT.millis(next) + ").");
-        }
+        // The default timeout is a broker setting, on which the metadata log must not depend.
+        checkInterval(next, Integer.MAX_VALUE);
         return next;
+    }
+
+    /** @throws IllegalArgumentException unless the heartbeat interval is below the session timeout */
+    public static void checkInterval(Map<String, String> stored, int defaultTimeoutMillis) {
+        int interval = HEARTBEAT_INTERVAL.millis(stored);
+        int timeout = SESSION_TIMEOUT.millis(stored, defaultTimeoutMillis);
+        if (interval >= timeout) {
+            throw new IllegalArgumentException(HEARTBEAT_INTERVAL.key + " (" + interval + ") must be below "
+                    + SESSION_TIMEOUT.key + " (" + timeout + ").");
+        }
     }
 
     /** Returns the canonical form of a value, or throws {@code IllegalArgumentException}. */

@@ -155,7 +155,7 @@ final class ConsumerGroupHeartbeat {
         return view.image().groupSettings(group.value());
     }
 
-    /** The interval was not validated against this broker's default session timeout. */
+    /** The interval may have been validated against a longer default timeout: another broker's, or an earlier one. */
     private int intervalMillis(HeartbeatRequest request) {
         int configured = GroupSetting.HEARTBEAT_INTERVAL.millis(settings(request.group()));
         int timeout = request.origin().sessionTimeoutMillis();

@@ -112,6 +112,14 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     private final OperatorLog log = new OperatorLog();
 
     /**
+     * The broker settings that the service depends on.
+     *
+     * @param listener name of the listener whose addresses are returned
+     * @param consumerSessionMillis the default session timeout of Kafka's consumer groups
+     */
+    public record Settings(String listener, int consumerSessionMillis) {}
+
+    /**
      * Creates the service.
      *
      * @param security knows this broker, and how it and the others are secured
@@ -122,7 +130,6 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
      * @param leaders asks other brokers for positions
      * @param signals what the health check reports of this broker
      * @param metadataLeader broker id of the metadata leader, 0 when unknown
-     * @param listener name of the listener whose addresses are told
      */
     public AdminEndpoint(
             SecurityCensus security,
@@ -134,7 +141,8 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
             LeaderAsker leaders,
             LocalSignals signals,
             IntSupplier metadataLeader,
-            String listener) {
+            Settings settings) {
+        String listener = settings.listener();
         BrokerId self = security.self();
         ReplicaAsker replicas = security.asker();
         this.security = security;
@@ -151,7 +159,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         this.cluster = new ClusterDescriber(answers);
         this.positions = new LocalPositions(view, partitions, hints, self);
         this.drains = new DrainWait(view);
-        this.groupSettings = new GroupSettingCalls(images, proposals);
+        this.groupSettings = new GroupSettingCalls(images, proposals, settings.consumerSessionMillis());
         this.rates = new BrokerRateChanges(images, proposals);
         this.demotions = new Demotions(images, proposals, drains, log);
         this.recovery = new PartitionRecovery(images, proposals, new ReplicaCensus(replicas));

@@ -8,16 +8,22 @@ import io.thalweg.metadata.apply.Applied;
 import io.thalweg.metadata.apply.CommandApply;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.GroupSetting;
 import io.thalweg.proto.v1.AlterGroupSettingsRequest;
 import io.thalweg.proto.v1.AlterGroupSettingsResponse;
+import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.ListGroupSettingsResponse;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-/** Changes and lists the settings of consumer groups. Thread-safe, never blocks. */
-record GroupSettingCalls(FreshImages images, MetadataChanges proposals) {
+/**
+ * Changes and lists the settings of consumer groups. Thread-safe, never blocks.
+ *
+ * @param defaultTimeoutMillis this broker's session timeout for groups that set none
+ */
+record GroupSettingCalls(FreshImages images, MetadataChanges proposals, int defaultTimeoutMillis) {
     private static final int PAGE_GROUPS = 1_000;
 
     CompletableFuture<AlterGroupSettingsResponse> alter(AlterGroupSettingsRequest request) {
@@ -43,7 +49,16 @@ record GroupSettingCalls(FreshImages images, MetadataChanges proposals) {
     private CompletableFuture<Long> propose(Command.ConfigureGroup command, ClusterImage image, boolean validateOnly) {
         Applied trial = CommandApply.apply(image, command, image.index() + 1);
         Map<String, String> after = new TreeMap<>(trial.image().groupSettings(command.group()));
-        if (validateOnly || after.equals(image.groupSettings(command.group()))) {
+        boolean changes = !after.equals(image.groupSettings(command.group()));
+        if (changes) {
+            try {
+                GroupSetting.checkInterval(after, defaultTimeoutMillis);
+            } catch (IllegalArgumentException e) {
+                return CompletableFuture.failedFuture(new RejectedException(
+                        Failure.of(ErrorReason.ERROR_REASON_INVALID_CONFIG, String.valueOf(e.getMessage()))));
+            }
+        }
+        if (validateOnly || !changes) {
             return Replies.accepted(trial.reply()).thenApply(accepted -> image.index());
         }
         // Canonical values bound the size of the log entry.

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.thalweg.broker.app.TestCluster;
+import io.thalweg.proto.v1.AdminServiceGrpc;
+import io.thalweg.proto.v1.AlterGroupSettingsRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Quotas by client id and settings of groups, on a cluster without logins. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class KafkaClientSettingsIT {
+    private static final String BROKER_TIMEOUT = "kafka.consumer.session.timeout";
     private static final String TIMEOUT = "consumer.session.timeout.ms";
     private static final String INTERVAL = "consumer.heartbeat.interval.ms";
 
@@ -43,7 +47,7 @@ final class KafkaClientSettingsIT {
     private final Admin admin;
 
     KafkaClientSettingsIT(@TempDir Path directory) {
-        cluster = KafkaCluster.start(directory, 1, id -> Map.of("kafka.consumer.session.timeout", "5m"));
+        cluster = KafkaCluster.start(directory, 1, id -> Map.of(BROKER_TIMEOUT, "5m"));
         cluster.createTopic("events", 1, Map.of("max.message.bytes", "4MiB"));
         admin = cluster.admin();
     }
@@ -94,15 +98,9 @@ final class KafkaClientSettingsIT {
     void shouldApplyTheTimeoutAndIntervalOfAGroup() throws Exception {
         configure("quick", Map.of(TIMEOUT, "3000", INTERVAL, "150", "share.assignor.offload.enable", "true"));
         admin.listConsumerGroupOffsets("quick").all().get();
-        var join = new ConsumerGroupHeartbeatRequestData()
-                .setGroupId("quick")
-                .setMemberId("member")
-                .setRebalanceTimeoutMs(60_000)
-                .setSubscribedTopicNames(List.of("events"))
-                .setTopicPartitions(List.of());
 
         try (RawKafka raw = cluster.raw(1)) {
-            assertThat(raw.ask(join, 1, ConsumerGroupHeartbeatResponseData.class)
+            assertThat(raw.ask(join("quick"), 1, ConsumerGroupHeartbeatResponseData.class)
                             .heartbeatIntervalMs())
                     .isEqualTo(150);
             await().atMost(Duration.ofMinutes(1))
@@ -112,6 +110,52 @@ final class KafkaClientSettingsIT {
         assertThat(timeout("quick").value()).isEqualTo("3000");
         assertThat(timeout("quick").source()).isEqualTo(ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG);
         assertThat(admin.listConfigResources().all().get()).contains(group("quick"));
+    }
+
+    @Test
+    void shouldKeepTheIntervalBelowTheSessionTimeoutOfTheBroker(@TempDir Path directory) {
+        try (var own = KafkaCluster.start(directory, 1, id -> Map.of(BROKER_TIMEOUT, "1m"))) {
+            setInterval(own, "50000");
+            assertInterval(own, 50_000);
+
+            own.brokers().stop(1);
+            own.brokers().set(1, Map.of(BROKER_TIMEOUT, "30s", "listener.kafka.bind", "127.0.0.1:" + own.port(1)));
+            own.brokers().startAgain(1);
+
+            assertInterval(own, 10_000);
+            assertThatThrownBy(() -> setInterval(own, "30000"))
+                    .hasMessageContaining("must be below " + TIMEOUT + " (30000)");
+        }
+    }
+
+    private static void setInterval(KafkaCluster target, String millis) {
+        AdminServiceGrpc.newBlockingStub(target.brokers().channel(1))
+                .alterGroupSettings(AlterGroupSettingsRequest.newBuilder()
+                        .setGroup("calm")
+                        .putSet(INTERVAL, millis)
+                        .build());
+    }
+
+    private static void assertInterval(KafkaCluster target, int millis) {
+        TestCluster.soon(() -> {
+            try (Admin client = target.admin();
+                    RawKafka raw = target.raw(1)) {
+                // Waits for the coordinator.
+                client.listConsumerGroupOffsets("calm").all().get();
+                assertThat(raw.ask(join("calm"), 1, ConsumerGroupHeartbeatResponseData.class)
+                                .heartbeatIntervalMs())
+                        .isEqualTo(millis);
+            }
+        });
+    }
+
+    private static ConsumerGroupHeartbeatRequestData join(String group) {
+        return new ConsumerGroupHeartbeatRequestData()
+                .setGroupId(group)
+                .setMemberId("member")
+                .setRebalanceTimeoutMs(60_000)
+                .setSubscribedTopicNames(List.of("events"))
+                .setTopicPartitions(List.of());
     }
 
     @ParameterizedTest

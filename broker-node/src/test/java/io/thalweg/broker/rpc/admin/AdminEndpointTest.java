@@ -8,7 +8,9 @@ import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Endpoint;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.planning.AlterationPlan;
+import io.thalweg.proto.v1.AlterGroupSettingsRequest;
 import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.BrokerCondition;
 import io.thalweg.proto.v1.BrokerSecurityInfo;
@@ -43,7 +45,7 @@ final class AdminEndpointTest implements ReplicaAsker, TopicPlanning, VoterGatew
             (peer, request) -> new CompletableFuture<>(),
             new LocalSignals(() -> 0, new ClientActivity(() -> 0)),
             () -> 2,
-            "peer");
+            new AdminEndpoint.Settings("peer", 45_000));
 
     /**
      * Clients describe the cluster for lists of groups and while they drain: they must not wait for a broker that
@@ -103,6 +105,24 @@ final class AdminEndpointTest implements ReplicaAsker, TopicPlanning, VoterGatew
     @Override
     public CompletableFuture<ChangeVotersResponse> change(ChangeVotersRequest request) {
         throw new AssertionError("these tests plan nothing and ask no voters");
+    }
+
+    @Test
+    void shouldNotProposeGroupSettingsThatOlderVotersCannotRead() {
+        var old = new LaggingMetadata(3, FeatureLevel.GROUP_SETTINGS - 1);
+        var calls = new GroupSettingCalls(new FreshImages(old.changes), old.changes, 45_000);
+
+        var response = calls.alter(AlterGroupSettingsRequest.newBuilder()
+                .setGroup("billing")
+                .putSet("consumer.session.timeout.ms", "50000")
+                .build());
+        old.catchUp();
+
+        assertThat(response)
+                .failsWithin(Duration.ofSeconds(30))
+                .withThrowableThat()
+                .withMessageContaining("--finalise 4");
+        assertThat(old.proposed).hasOnlyElementsOfType(Command.Barrier.class);
     }
 
     @Test
