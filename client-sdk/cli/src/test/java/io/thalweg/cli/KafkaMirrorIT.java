@@ -119,7 +119,10 @@ final class KafkaMirrorIT {
         joinWithTheConsumerProtocol("patient", "tuned");
         var settings = Map.of("consumer.session.timeout.ms", "90000", "consumer.heartbeat.interval.ms", "50000");
         for (String group : List.of("patient", "unrelated")) {
-            source.client().admin().alterGroupSettings(group, settings, Set.of()).join();
+            source.client()
+                    .admin()
+                    .alterGroupSettings(group, settings, Set.of())
+                    .join();
         }
 
         mirror("--topic tuned").ended(0, "\"groups\":1");

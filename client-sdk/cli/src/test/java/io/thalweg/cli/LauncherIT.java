@@ -254,6 +254,17 @@ final class LauncherIT {
         assertThat(process.getInputStream()).asString(StandardCharsets.UTF_8).contains("has no \"moves\" array");
     }
 
+    @Test
+    void shouldReadADeclarationFromAPipe() throws Exception {
+        Process process = launcher("apply", "--file", "-").start();
+
+        try (var input = process.outputWriter(StandardCharsets.UTF_8)) {
+            input.write("mistyped: []");
+        }
+
+        assertThat(process.getInputStream()).asString(StandardCharsets.UTF_8).contains("mistyped");
+    }
+
     private static ProcessBuilder launcher(String... arguments) {
         List<String> command =
                 new ArrayList<>(List.of(HOME.resolve("deploy/bin/thalweg").toString()));

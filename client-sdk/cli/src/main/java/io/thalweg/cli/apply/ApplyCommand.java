@@ -13,6 +13,7 @@ import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.access.Identity;
 import io.thalweg.client.api.copy.ExportedAccess;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -101,7 +102,8 @@ public final class ApplyCommand implements Callable<Integer> {
         Path file = Path.of(path);
         Path directory = Objects.requireNonNullElse(file.toAbsolutePath().getParent(), file);
         try (InputStream in = path.equals(STANDARD_INPUT) ? terminal.in() : Files.newInputStream(file)) {
-            return DeclarationReader.read(in, directory, environment, problems);
+            // In Java 17, FileInputStream.readNBytes seeks, which fails on a pipe.
+            return DeclarationReader.read(new BufferedInputStream(in), directory, environment, problems);
         } catch (IOException e) {
             throw FileFailure.reading(file, e);
         }
