@@ -76,7 +76,7 @@ final class ConsoleIT {
             AccessService/DeleteUser        | {"name":"a"}                       | DeleteUser login-failed
             ConsoleService/IssueToken       | {"user":"a"}                       | CreateToken login-failed
             AccessService/RevokeToken       | {"tokenId":"0123456789abcdef"}     | RevokeToken login-failed
-            ConsoleService/SetLimits        | {"user":"a","produce":"1MiB"}      | SetQuota login-failed
+            ConsoleService/SetLimits        | {"user":"a","produce":"1MiB"}      | SetQuota user:a done
             AccessService/AddRules          | {}                                 | AddRules login-failed
             AccessService/RemoveRules       | {}                                 | RemoveRules login-failed""";
 
