@@ -123,6 +123,7 @@ abstract class RuleDoors {
             "GetMetadata",
             "WatchMetadata",
             "ListGroups",
+            "ListGroupSettings",
             "ListQueues",
             "ListTransactions",
             "ListTokens",
