@@ -34,6 +34,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -276,6 +277,18 @@ abstract class RuleDoors {
             assertThat(client.access().listTokens().join())
                     .extracting(TokenDescription::user)
                     .containsExactly(USER);
+        }
+    }
+
+    @Test
+    void shouldShowOnlyTheSettingsOfOwnGroups() {
+        Map<String, String> settings = Map.of("consumer.session.timeout.ms", "50000");
+        var admin = cluster.admin().admin();
+        admin.alterGroupSettings("shop.readers", settings, Set.of()).join();
+        admin.alterGroupSettings("bank.readers", settings, Set.of()).join();
+
+        try (ThalwegClient client = cluster.client(Credentials.token(token))) {
+            assertThat(client.admin().listGroupSettings().join()).containsOnlyKeys("shop.readers");
         }
     }
 
