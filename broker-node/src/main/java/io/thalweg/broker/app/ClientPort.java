@@ -14,6 +14,7 @@ import io.thalweg.broker.net.ConnectionBound;
 import io.thalweg.broker.net.EventLoops;
 import io.thalweg.broker.net.GrpcPorts;
 import io.thalweg.broker.net.ServingGate;
+import io.thalweg.broker.rpc.AttemptHeader;
 import io.thalweg.broker.rpc.CallerAddress;
 import java.io.IOException;
 import java.time.Duration;
@@ -64,8 +65,8 @@ final class ClientPort {
         all.add(health.getHealthService());
         all.add(reflectionV1Alpha());
         all.add(ProtoReflectionServiceV1.newInstance());
-        List<ServerInterceptor> interceptors =
-                new ArrayList<>(List.of(new CallMeter(services.listener(), nanos), gate, new CallerAddress()));
+        List<ServerInterceptor> interceptors = new ArrayList<>(
+                List.of(new CallMeter(services.listener(), nanos), gate, new CallerAddress(), new AttemptHeader()));
         interceptors.addAll(security.interceptors());
         Server server = GrpcPorts.open(port, loops, all, interceptors);
         connections.put(server, port.connections());

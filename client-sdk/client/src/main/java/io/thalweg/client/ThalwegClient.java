@@ -46,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -99,6 +100,7 @@ public final class ThalwegClient implements AutoCloseable {
                 settings,
                 options,
                 new GrpcNetwork(settings, tls, credentials, clocks, SecureRandom::new),
+                UUID::randomUUID,
                 clocks,
                 name);
         admin = new ClusterAdmin(core);

@@ -178,6 +178,11 @@ public final class CommandApply {
         }
 
         @Override
+        public CommandReply attempt(Command.Attempt command) {
+            return AttemptHandler.handle(edit, command, this);
+        }
+
+        @Override
         public CommandReply undecodable(Command.Undecodable command) {
             return CommandReply.rejected(RejectionReason.INVALID_REQUEST, "undecodable command: " + command.problem());
         }

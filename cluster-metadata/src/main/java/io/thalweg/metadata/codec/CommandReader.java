@@ -9,6 +9,7 @@ import io.thalweg.metadata.command.ReplicaMove;
 import io.thalweg.metadata.command.StoragePosition;
 import io.thalweg.metadata.command.TrimProposal;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.CallAttempt;
 import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.LeaderEpoch;
 import io.thalweg.metadata.model.PartitionUid;
@@ -34,6 +35,7 @@ final class CommandReader {
                 new Command.FenceBrokers(message.getFenceBrokers().getBrokersList().stream()
                         .map(ModelReader::identity)
                         .toList());
+            case ATTEMPT -> attempt(message.getAttempt());
             case DRAIN_BROKER -> drainBroker(message.getDrainBroker());
             case DEGRADE_BROKER -> degradeBroker(message.getDegradeBroker());
             case MOVE_LEADERS ->
@@ -213,5 +215,12 @@ final class CommandReader {
 
     private static Command configureGroup(ConfigureGroup message) {
         return new Command.ConfigureGroup(message.getGroup(), message.getSetMap(), message.getUnsetList());
+    }
+
+    private static Command attempt(io.thalweg.proto.v1.AttemptCommand message) {
+        if (message.getCommand().hasAttempt()) {
+            throw new IllegalArgumentException("attempts cannot be nested");
+        }
+        return new Command.Attempt(CallAttempt.parse(message.getAttempt()), read(message.getCommand()));
     }
 }

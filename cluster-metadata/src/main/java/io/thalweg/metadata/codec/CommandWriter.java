@@ -306,6 +306,15 @@ final class CommandWriter implements Command.Handler<io.thalweg.proto.v1.Command
                 .build();
     }
 
+    @Override
+    public io.thalweg.proto.v1.Command attempt(Command.Attempt command) {
+        var message = io.thalweg.proto.v1.Command.newBuilder();
+        message.getAttemptBuilder()
+                .setAttempt(command.attempt().text())
+                .setCommand(command.command().dispatch(this));
+        return message.build();
+    }
+
     /** Reads back as undecodable: a message without a command. */
     @Override
     public io.thalweg.proto.v1.Command undecodable(Command.Undecodable command) {

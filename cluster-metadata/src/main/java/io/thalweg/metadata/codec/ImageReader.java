@@ -8,6 +8,7 @@ import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerState;
+import io.thalweg.metadata.model.CallAttempt;
 import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Drain;
 import io.thalweg.metadata.model.GroupSetting;
@@ -54,6 +55,8 @@ final class ImageReader {
                         group.getGroup(), GroupSetting.changed(Map.of(), group.getSetMap(), List.of())));
         message.getBrokerRatesList()
                 .forEach(rates -> edit.rates(edit.rates().changed(rates.getBrokerId(), rates.getSetMap(), List.of())));
+        edit.retriedCalls(
+                message.getRetriedCallsList().stream().map(CallAttempt::parse).toList());
         if (message.hasAccess()) {
             edit.access(AccessReader.image(message.getAccess()));
         }

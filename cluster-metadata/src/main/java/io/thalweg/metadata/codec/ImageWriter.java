@@ -49,6 +49,7 @@ final class ImageWriter {
                 .byBroker()
                 .forEach((id, rates) ->
                         message.addBrokerRatesBuilder().setBrokerId(id).putAllSet(rates));
+        image.retriedCalls().forEach(attempt -> message.addRetriedCalls(attempt.text()));
         if (image.access().index() != 0) {
             message.setAccess(AccessWriter.image(image.access()));
         }

@@ -4,6 +4,7 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.BrokerRegistration;
 import io.thalweg.metadata.model.BrokerSecurity;
+import io.thalweg.metadata.model.CallAttempt;
 import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.LeaderEpoch;
@@ -85,6 +86,8 @@ public sealed interface Command {
         R configureGroup(ConfigureGroup command);
 
         R setBrokerRates(SetBrokerRates command);
+
+        R attempt(Attempt command);
 
         R undecodable(Undecodable command);
     }
@@ -466,6 +469,15 @@ public sealed interface Command {
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.setBrokerRates(this);
+        }
+    }
+
+    /** Applies {@code command} unless the client has replaced this attempt with a later one. */
+    record Attempt(CallAttempt attempt, Command command) implements Command {
+
+        @Override
+        public <R> R dispatch(Handler<R> handler) {
+            return handler.attempt(this);
         }
     }
 

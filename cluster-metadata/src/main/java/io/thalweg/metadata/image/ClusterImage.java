@@ -3,6 +3,7 @@ package io.thalweg.metadata.image;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerRates;
+import io.thalweg.metadata.model.CallAttempt;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
@@ -32,6 +33,7 @@ public final class ClusterImage {
     private final ImageCounters counters;
     private final AccessImage access;
     private final BrokerRates rates;
+    private final List<CallAttempt> retriedCalls;
     final TreePMap<BrokerId, Broker> brokers;
     final TreePMap<TopicId, Topic> topics;
     final TreePMap<String, TopicId> topicNames;
@@ -46,6 +48,7 @@ public final class ClusterImage {
         this.counters = edit.counters();
         this.access = edit.access();
         this.rates = edit.rates();
+        this.retriedCalls = edit.retriedCalls();
         this.brokers = edit.brokers;
         this.topics = edit.topics;
         this.topicNames = edit.topicNames;
@@ -61,6 +64,7 @@ public final class ClusterImage {
         this.counters = ImageCounters.INITIAL;
         this.access = AccessImage.EMPTY;
         this.rates = BrokerRates.NONE;
+        this.retriedCalls = List.of();
         this.brokers = TreePMap.empty();
         this.topics = TreePMap.empty();
         this.topicNames = TreePMap.empty();
@@ -104,6 +108,11 @@ public final class ClusterImage {
 
     public BrokerRates rates() {
         return rates;
+    }
+
+    /** The latest attempt of each recently retried call, oldest first. */
+    public List<CallAttempt> retriedCalls() {
+        return retriedCalls;
     }
 
     public Collection<Broker> brokers() {
@@ -252,6 +261,7 @@ public final class ClusterImage {
                 && digest() == that.digest()
                 && access.equals(that.access)
                 && rates.equals(that.rates)
+                && retriedCalls.equals(that.retriedCalls)
                 && brokers.equals(that.brokers)
                 && topics.equals(that.topics)
                 && tombstones.equals(that.tombstones)

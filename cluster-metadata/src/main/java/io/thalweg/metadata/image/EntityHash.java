@@ -6,6 +6,7 @@ import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.model.BrokerRegistration;
 import io.thalweg.metadata.model.BrokerSecurity;
+import io.thalweg.metadata.model.CallAttempt;
 import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.Partition;
@@ -176,6 +177,18 @@ final class EntityHash {
                 new EntityHash(10).add(rule.user()).add(rule.resourceType().name());
         hash.add(rule.patternType().name()).add(rule.resourceName());
         return hash.add(rule.operation().name()).add(rule.permission().name()).value();
+    }
+
+    static long ofRetries(List<CallAttempt> attempts) {
+        long sum = 0;
+        for (CallAttempt attempt : attempts) {
+            sum += new EntityHash(14)
+                    .add(attempt.call().getMostSignificantBits())
+                    .add(attempt.call().getLeastSignificantBits())
+                    .add(attempt.number())
+                    .value();
+        }
+        return sum;
     }
 
     static long ofGroup(String group, Map<String, String> settings) {

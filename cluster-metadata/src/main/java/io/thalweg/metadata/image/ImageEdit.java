@@ -3,6 +3,7 @@ package io.thalweg.metadata.image;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerRates;
+import io.thalweg.metadata.model.CallAttempt;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.LeaderEpoch;
 import io.thalweg.metadata.model.Partition;
@@ -34,6 +35,7 @@ public final class ImageEdit {
     private ImageCounters counters;
     private AccessImage access;
     private BrokerRates rates;
+    private List<CallAttempt> retriedCalls;
     TreePMap<BrokerId, Broker> brokers;
     TreePMap<TopicId, Topic> topics;
     TreePMap<String, TopicId> topicNames;
@@ -65,6 +67,7 @@ public final class ImageEdit {
         this.counters = base.counters();
         this.access = base.access();
         this.rates = base.rates();
+        this.retriedCalls = base.retriedCalls();
         this.brokers = base.brokers;
         this.topics = base.topics;
         this.topicNames = base.topicNames;
@@ -175,6 +178,15 @@ public final class ImageEdit {
     public void access(AccessImage next) {
         digest += EntityHash.of(next) - EntityHash.of(access);
         access = next;
+    }
+
+    public List<CallAttempt> retriedCalls() {
+        return retriedCalls;
+    }
+
+    public void retriedCalls(List<CallAttempt> next) {
+        digest += EntityHash.ofRetries(next) - EntityHash.ofRetries(retriedCalls);
+        retriedCalls = List.copyOf(next);
     }
 
     public BrokerRates rates() {

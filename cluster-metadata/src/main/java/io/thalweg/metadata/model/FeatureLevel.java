@@ -79,6 +79,9 @@ public final class FeatureLevel {
     /** Kafka's replication throttles, and any value of its limits on record timestamps. */
     public static final int KAFKA_RUNBOOKS = 4;
 
+    /** A retry of an admin call fences its earlier attempts. */
+    public static final int CALL_ATTEMPTS = 4;
+
     /** The highest level that this software supports. A new cluster starts at it. */
     public static final int SUPPORTED = 4;
 

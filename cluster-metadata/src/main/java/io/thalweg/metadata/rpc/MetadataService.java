@@ -106,7 +106,8 @@ public final class MetadataService extends MetadataServiceImplBase {
             response.onError(StatusMapper.invalid(undecodable.problem()));
             return;
         }
-        if (command instanceof Command.RemoveBroker removal
+        Command change = command instanceof Command.Attempt attempt ? attempt.command() : command;
+        if (change instanceof Command.RemoveBroker removal
                 && quorum.voters().ofBroker(removal.broker().id().value()) != null) {
             refuse(removal, response);
             return;

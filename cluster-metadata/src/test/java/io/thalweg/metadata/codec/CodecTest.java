@@ -11,6 +11,7 @@ import io.thalweg.metadata.command.ItemOutcome;
 import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerEpoch;
+import io.thalweg.metadata.model.CallAttempt;
 import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.ImageSnapshot;
 import java.util.HashSet;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -34,6 +36,9 @@ final class CodecTest {
             if (!(command instanceof Command.Undecodable)) {
                 assertThat(CommandCodec.decode(CommandCodec.encode(command))).isEqualTo(command);
                 kinds.add(command.getClass());
+                Command marked = new Command.Attempt(new CallAttempt(new UUID(7, at), at + 1), command);
+                assertThat(CommandCodec.decode(CommandCodec.encode(marked))).isEqualTo(marked);
+                kinds.add(marked.getClass());
             }
             cluster.apply(command);
         }

@@ -70,20 +70,26 @@ final class AccessChanges {
         ChangeQueue queue = call.principal().superUser() ? ofSuperUsers : ofOthers;
         return CallStep.run(() -> {
             AccessRights.check(call, change, call.seen());
-            return queue.add(() -> attempt(call, change, kept, 1));
+            return queue.add(() -> proposals.fenced(call.context(), marked -> attempt(marked, call, change, kept, 1)));
         });
     }
 
     private CompletableFuture<ChangeResult> attempt(
-            AccessCall call, AccessChange change, KeptVerifiers kept, int attempt) {
+            MetadataChanges marked, AccessCall call, AccessChange change, KeptVerifiers kept, int attempt) {
         return CallStep.run(() -> {
             requireCaller(call);
-            return images.next().thenCompose(image -> CallStep.run(() -> propose(call, change, kept, image, attempt)));
+            return images.next()
+                    .thenCompose(image -> CallStep.run(() -> propose(marked, call, change, kept, image, attempt)));
         });
     }
 
     private CompletableFuture<ChangeResult> propose(
-            AccessCall call, AccessChange asked, KeptVerifiers kept, ClusterImage image, int attempt)
+            MetadataChanges marked,
+            AccessCall call,
+            AccessChange asked,
+            KeptVerifiers kept,
+            ClusterImage image,
+            int attempt)
             throws RejectedException {
         requireCaller(call);
         AccessImage access = image.access();
@@ -95,10 +101,9 @@ final class AccessChanges {
             return Replies.accepted(trial.reply())
                     .thenApply(accepted -> new ChangeResult(image.index(), change, false, access));
         }
-        return proposals
-                .propose(command, false)
+        return marked.propose(command, false)
                 .thenCompose(proposed -> isStale(proposed.reply()) && attempt < MOST_ATTEMPTS
-                        ? attempt(call, asked, kept, attempt + 1)
+                        ? attempt(marked, call, asked, kept, attempt + 1)
                         : proposals
                                 .accepted(proposed)
                                 .thenApply(index -> new ChangeResult(index, change, true, access)));

@@ -72,6 +72,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 
 /** The admin service. Changes go to the metadata leader; nothing here blocks. */
@@ -90,24 +91,24 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     private final VoterGateway voters;
     private final IntSupplier metadataLeader;
     private final MetadataChanges proposals;
-    private final TopicChanges changes;
+    private final Function<MetadataChanges, TopicChanges> changes;
     private final PartitionTrims trims;
     private final TopicDescriber topics;
     private final ClusterDescriber cluster;
     private final LocalPositions positions;
     private final DrainWait drains;
-    private final Demotions demotions;
-    private final BrokerRateChanges rates;
-    private final GroupSettingCalls groupSettings;
-    private final PartitionRecovery recovery;
+    private final Function<MetadataChanges, Demotions> demotions;
+    private final Function<MetadataChanges, BrokerRateChanges> rates;
+    private final Function<MetadataChanges, GroupSettingCalls> groupSettings;
+    private final Function<MetadataChanges, PartitionRecovery> recovery;
     private final LocalReplicas localReplicas;
     private final LocalCondition condition;
     private final ClusterCheck check;
     private final SecurityCensus security;
-    private final ReplicaMoves moves;
-    private final MoveBatches batches;
+    private final Function<MetadataChanges, ReplicaMoves> moves;
+    private final Function<MetadataChanges, MoveBatches> batches;
     private final RebalancePlans rebalance;
-    private final BrokerRemoval removal;
+    private final Function<MetadataChanges, BrokerRemoval> removal;
     private final Features features;
     private final OperatorLog log = new OperatorLog();
 
@@ -155,14 +156,14 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         FreshImages images = new FreshImages(proposals);
         this.trims = new PartitionTrims(partitions, hints, ForkJoinPool.commonPool());
         this.topics = new TopicDescriber(view, images, answers, hints, leaders);
-        this.changes = new TopicChanges(rules, images, proposals, topics::describe);
+        this.changes = marked -> new TopicChanges(rules, images, marked, topics::describe);
         this.cluster = new ClusterDescriber(answers);
         this.positions = new LocalPositions(view, partitions, hints, self);
         this.drains = new DrainWait(view);
-        this.groupSettings = new GroupSettingCalls(images, proposals, settings.consumerSessionMillis());
-        this.rates = new BrokerRateChanges(images, proposals);
-        this.demotions = new Demotions(images, proposals, drains, log);
-        this.recovery = new PartitionRecovery(images, proposals, new ReplicaCensus(replicas));
+        this.groupSettings = marked -> new GroupSettingCalls(images, marked, settings.consumerSessionMillis());
+        this.rates = marked -> new BrokerRateChanges(images, marked);
+        this.demotions = marked -> new Demotions(images, marked, drains, log);
+        this.recovery = marked -> new PartitionRecovery(images, marked, new ReplicaCensus(replicas));
         this.localReplicas = new LocalReplicas(partitions);
         this.condition = new LocalCondition(
                 self,
@@ -171,11 +172,12 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
                 signals,
                 CompletableFuture.delayedExecutor(LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS));
         this.check = new ClusterCheck(self, condition, replicas);
-        this.moves = new ReplicaMoves(images, proposals);
-        this.batches = new MoveBatches(images, proposals, MOVE_WAIT_MILLIS);
+        this.moves = marked -> new ReplicaMoves(images, marked);
+        this.batches = marked -> new MoveBatches(images, marked, MOVE_WAIT_MILLIS);
         this.rebalance = new RebalancePlans(images);
         this.features = new Features(images, proposals);
-        this.removal = new BrokerRemoval(view, images, proposals, voters, ForkJoinPool.commonPool(), MOVE_WAIT_MILLIS);
+        this.removal =
+                marked -> new BrokerRemoval(view, images, marked, voters, ForkJoinPool.commonPool(), MOVE_WAIT_MILLIS);
         if (CLIENT.equals(listener)) {
             view.subscribe(new PartitionJournal(
                     self, view.image(), CompletableFuture.delayedExecutor(JOURNAL_MILLIS, TimeUnit.MILLISECONDS)));
@@ -184,17 +186,23 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
 
     @Override
     public void createTopic(CreateTopicRequest request, StreamObserver<CreateTopicResponse> client) {
-        Replies.send(log.tell(changes.create(request), done -> Deeds.created(request, done)), client);
+        Replies.send(
+                log.tell(fenced(marked -> changes.apply(marked).create(request)), done -> Deeds.created(request, done)),
+                client);
     }
 
     @Override
     public void alterTopic(AlterTopicRequest request, StreamObserver<AlterTopicResponse> client) {
-        Replies.send(log.tell(changes.alter(request), done -> Deeds.altered(request, done)), client);
+        Replies.send(
+                log.tell(fenced(marked -> changes.apply(marked).alter(request)), done -> Deeds.altered(request, done)),
+                client);
     }
 
     @Override
     public void deleteTopic(DeleteTopicRequest request, StreamObserver<DeleteTopicResponse> client) {
-        Replies.send(log.tell(changes.delete(request), done -> Deeds.deleted(request)), client);
+        Replies.send(
+                log.tell(fenced(marked -> changes.apply(marked).delete(request)), done -> Deeds.deleted(request)),
+                client);
     }
 
     @Override
@@ -251,7 +259,8 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         long waitMillis = request.getDrain() ? waitMillis() : 0;
         Replies.send(
                 log.tell(
-                                proposals.accepted(new Command.DrainBroker(broker, request.getDrain()), false),
+                                fenced(marked ->
+                                        marked.accepted(new Command.DrainBroker(broker, request.getDrain()), false)),
                                 index -> Deeds.drained(request))
                         .thenCompose(index -> drains.untilEmpty(broker, waitMillis))
                         .thenApply(left -> DrainBrokerResponse.newBuilder()
@@ -262,23 +271,27 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
 
     @Override
     public void demoteBroker(DemoteBrokerRequest request, StreamObserver<DemoteBrokerResponse> client) {
-        Replies.send(demotions.change(request, waitMillis()), client);
+        Replies.send(fenced(marked -> demotions.apply(marked).change(request, waitMillis())), client);
     }
 
     @Override
     public void alterGroupSettings(
             AlterGroupSettingsRequest request, StreamObserver<AlterGroupSettingsResponse> client) {
-        Replies.send(groupSettings.alter(request), client);
+        Replies.send(fenced(marked -> groupSettings.apply(marked).alter(request)), client);
     }
 
     @Override
     public void listGroupSettings(ListGroupSettingsRequest request, StreamObserver<ListGroupSettingsResponse> client) {
-        Replies.send(groupSettings.list(request.getPage(), Caller.current().visible(ResourceType.GROUP)), client);
+        Replies.send(
+                groupSettings
+                        .apply(proposals)
+                        .list(request.getPage(), Caller.current().visible(ResourceType.GROUP)),
+                client);
     }
 
     @Override
     public void alterBrokerRates(AlterBrokerRatesRequest request, StreamObserver<AlterBrokerRatesResponse> client) {
-        Replies.send(rates.alter(request), client);
+        Replies.send(fenced(marked -> rates.apply(marked).alter(request)), client);
     }
 
     @Override
@@ -304,7 +317,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
 
     @Override
     public void describeReplicas(DescribeReplicasRequest request, StreamObserver<DescribeReplicasResponse> client) {
-        Replies.send(recovery.describe(request), client);
+        Replies.send(recovery.apply(proposals).describe(request), client);
     }
 
     @Override
@@ -325,18 +338,29 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
 
     @Override
     public void recoverPartition(RecoverPartitionRequest request, StreamObserver<RecoverPartitionResponse> client) {
-        Replies.send(log.tell(recovery.recover(request), done -> Deeds.recovered(request, done)), client);
+        Replies.send(
+                log.tell(
+                        fenced(marked -> recovery.apply(marked).recover(request)),
+                        done -> Deeds.recovered(request, done)),
+                client);
     }
 
     @Override
     public void reassignPartition(ReassignPartitionRequest request, StreamObserver<ReassignPartitionResponse> client) {
-        Replies.send(log.tell(moves.reassign(request), done -> Deeds.reassigned(request, done)), client);
+        Replies.send(
+                log.tell(
+                        fenced(marked -> moves.apply(marked).reassign(request)),
+                        done -> Deeds.reassigned(request, done)),
+                client);
     }
 
     @Override
     public void reassignPartitions(
             ReassignPartitionsRequest request, StreamObserver<ReassignPartitionsResponse> client) {
-        Replies.send(log.tell(batches.step(request), done -> Deeds.reassigned(request, done)), client);
+        Replies.send(
+                log.tell(
+                        fenced(marked -> batches.apply(marked).step(request)), done -> Deeds.reassigned(request, done)),
+                client);
     }
 
     @Override
@@ -347,18 +371,26 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     @Override
     public void cancelReassignment(
             CancelReassignmentRequest request, StreamObserver<CancelReassignmentResponse> client) {
-        Replies.send(log.tell(moves.cancel(request), done -> Deeds.cancelled(request, done)), client);
+        Replies.send(
+                log.tell(fenced(marked -> moves.apply(marked).cancel(request)), done -> Deeds.cancelled(request, done)),
+                client);
     }
 
     @Override
     public void listReassignments(ListReassignmentsRequest request, StreamObserver<ListReassignmentsResponse> client) {
-        Replies.send(moves.list(), client);
+        Replies.send(moves.apply(proposals).list(), client);
     }
 
     @Override
     public void decommissionBroker(
             DecommissionBrokerRequest request, StreamObserver<DecommissionBrokerResponse> client) {
-        Replies.send(log.tell(removal.step(request), done -> Deeds.removed(request, done)), client);
+        Replies.send(
+                log.tell(fenced(marked -> removal.apply(marked).step(request)), done -> Deeds.removed(request, done)),
+                client);
+    }
+
+    private <T> CompletableFuture<T> fenced(Function<MetadataChanges, CompletableFuture<T>> call) {
+        return proposals.fenced(Context.current(), call);
     }
 
     /** A little less than the client waits, so that it hears how far the drain came. */

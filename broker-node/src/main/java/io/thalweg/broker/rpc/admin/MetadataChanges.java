@@ -1,14 +1,20 @@
 package io.thalweg.broker.rpc.admin;
 
+import io.grpc.Context;
+import io.thalweg.broker.rpc.AttemptHeader;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.Replies;
 import io.thalweg.broker.runtime.link.MetadataLink;
 import io.thalweg.broker.runtime.link.Proposed;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.ItemOutcome;
+import io.thalweg.metadata.model.CallAttempt;
+import io.thalweg.metadata.model.FeatureLevel;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Brings changes to the metadata leader and their outcome back to this broker's own image. Thread-safe. */
 public final class MetadataChanges {
@@ -18,8 +24,14 @@ public final class MetadataChanges {
 
     private final MetadataLink metadata;
     private final ImageView view;
+    private final @Nullable CallAttempt mark;
 
     public MetadataChanges(MetadataLink metadata, ImageView view) {
+        this(metadata, view, null);
+    }
+
+    private MetadataChanges(MetadataLink metadata, ImageView view, @Nullable CallAttempt mark) {
+        this.mark = mark;
         this.metadata = metadata;
         this.view = view;
     }
@@ -35,7 +47,31 @@ public final class MetadataChanges {
      * @param waitUntilServed complete after the brokers concerned have acted on it, within a bound
      */
     public CompletableFuture<Proposed> propose(Command command, boolean waitUntilServed) {
-        return metadata.propose(command, waitUntilServed, TIMEOUT_MILLIS);
+        Command proposed = mark != null && supportsAttempts() ? new Command.Attempt(mark, command) : command;
+        return metadata.propose(proposed, waitUntilServed, TIMEOUT_MILLIS);
+    }
+
+    /**
+     * Runs a client's call in its context. A retry first fences the earlier attempts through the log, so that they cannot take effect later, even if the retry itself changes nothing.
+     *
+     * @param call must propose through its argument, which marks the commands with the attempt
+     */
+    public <T> CompletableFuture<T> fenced(Context context, Function<MetadataChanges, CompletableFuture<T>> call) {
+        CallAttempt attempt = AttemptHeader.ATTEMPT.get(context);
+        if (attempt == null) {
+            return call.apply(this);
+        }
+        MetadataChanges marked = new MetadataChanges(metadata, view, attempt);
+        if (attempt.number() == 1 || !supportsAttempts()) {
+            return call.apply(marked);
+        }
+        return marked.accepted(new Command.Barrier(), false)
+                .thenComposeAsync(index -> call.apply(marked), context::run);
+    }
+
+    /** Voters of an older release cannot read the marked command. */
+    private boolean supportsAttempts() {
+        return view.image().counters().featureLevel() >= FeatureLevel.CALL_ATTEMPTS;
     }
 
     /** Outcome of each item of a command with many, in order, and the index of the command. */

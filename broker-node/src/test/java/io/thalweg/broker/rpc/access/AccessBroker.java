@@ -52,22 +52,28 @@ final class AccessBroker {
     static final Principal ROOT = as("root", CredentialKind.PASSWORD);
     static final Principal ALICE = as("alice", CredentialKind.PASSWORD);
 
-    final LaggingMetadata metadata = new LaggingMetadata(1, FeatureLevel.ACCESS);
+    final LaggingMetadata metadata;
     final List<AuditEvent> audit = new ArrayList<>();
     private long nowMillis = 1_000;
-    final AccessEndpoint service = new AccessEndpoint(
-            metadata.changes,
-            new SecurityCensus(
-                    new BrokerId(1),
-                    BrokerSecurityInfo::getDefaultInstance,
-                    (peer, request) -> new CompletableFuture<>()),
-            () -> new ObservedRefusals.Summary(List.of(), 7),
-            audit::add,
-            () -> nowMillis++,
-            () -> new Random(1),
-            Runnable::run);
+    final AccessEndpoint service;
 
     AccessBroker() {
+        this(FeatureLevel.ACCESS);
+    }
+
+    AccessBroker(int featureLevel) {
+        metadata = new LaggingMetadata(1, featureLevel);
+        service = new AccessEndpoint(
+                metadata.changes,
+                new SecurityCensus(
+                        new BrokerId(1),
+                        BrokerSecurityInfo::getDefaultInstance,
+                        (peer, request) -> new CompletableFuture<>()),
+                () -> new ObservedRefusals.Summary(List.of(), 7),
+                audit::add,
+                () -> nowMillis++,
+                () -> new Random(1),
+                Runnable::run);
         for (String name : List.of("root", "alice", "bob")) {
             answer(
                     Principal.ADMIN,

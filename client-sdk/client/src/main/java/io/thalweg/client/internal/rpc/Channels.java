@@ -17,6 +17,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.internal.rpc.security.ChannelSecurity;
+import io.thalweg.client.internal.runtime.port.Attempts;
 import io.thalweg.stream.Dialler;
 import io.thalweg.stream.DirectChannel;
 import java.net.InetSocketAddress;
@@ -47,6 +48,8 @@ final class Channels {
     private static final long CLOSE_CHECK_MILLIS = 10;
     private static final Metadata.Key<String> CLIENT_ID =
             Metadata.Key.of("thalweg-client-id", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Metadata.Key<String> ATTEMPT =
+            Metadata.Key.of("thalweg-attempt", Metadata.ASCII_STRING_MARSHALLER);
 
     private final Map<BrokerAddress, Link> channels = new ConcurrentHashMap<>();
     private final Map<BrokerAddress, ManagedChannel> streams = new ConcurrentHashMap<>();
@@ -84,7 +87,14 @@ final class Channels {
 
     Channel to(BrokerAddress broker) {
         Link link = link(broker);
-        return ClientInterceptors.intercept(link.grpc, link.credentials);
+        Channel channel = ClientInterceptors.intercept(link.grpc, link.credentials);
+        String attempt = Attempts.current();
+        if (attempt == null) {
+            return channel;
+        }
+        Metadata headers = new Metadata();
+        headers.put(ATTEMPT, attempt);
+        return ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
     private Link link(BrokerAddress broker) {

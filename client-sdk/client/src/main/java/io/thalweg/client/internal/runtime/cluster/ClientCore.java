@@ -11,14 +11,17 @@ import io.thalweg.client.internal.routing.PartitionRoute;
 import io.thalweg.client.internal.routing.TopicRoute;
 import io.thalweg.client.internal.runtime.observe.Interceptors;
 import io.thalweg.client.internal.runtime.observe.Meters;
+import io.thalweg.client.internal.runtime.port.Attempts;
 import io.thalweg.client.internal.runtime.port.Network;
 import io.thalweg.client.internal.runtime.port.ProducerIdentity;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What producers, consumers and the admin service of one client share. Thread-safe. */
@@ -32,6 +35,7 @@ public final class ClientCore {
     private final Interceptors interceptors;
     private final ConnectionState connection;
     private final Network network;
+    private final Supplier<UUID> callIds;
     private final Clocks clocks;
     private final Loop loop;
     private final Callbacks callbacks;
@@ -41,12 +45,19 @@ public final class ClientCore {
     private final AtomicLong nextCall = new AtomicLong();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-    public ClientCore(ClientSettings settings, ClientOptions options, Network network, Clocks clocks, String name) {
+    public ClientCore(
+            ClientSettings settings,
+            ClientOptions options,
+            Network network,
+            Supplier<UUID> callIds,
+            Clocks clocks,
+            String name) {
         this.settings = settings;
         this.options = options;
         this.meters = new Meters(settings.clientId());
         this.interceptors = new Interceptors(options.interceptors());
         this.network = network;
+        this.callIds = callIds;
         this.clocks = clocks;
         this.loop = new Loop(name + "-loop");
         this.callbacks = new Callbacks(name + "-callbacks");
@@ -121,7 +132,7 @@ public final class ClientCore {
 
     /** A change that any broker brings about. */
     public <T> CompletableFuture<T> changeOnAny(Function<BrokerAddress, CompletableFuture<T>> call) {
-        return change(new AnyBroker(), call);
+        return change(new AnyBroker(), Attempts.numbered(callIds.get(), call));
     }
 
     /** A change on a condition: once this reason says that it is not met, the same request can never succeed. */
@@ -134,7 +145,7 @@ public final class ClientCore {
                         return error.reason() == conditionNotMet || super.isFinal(error);
                     }
                 },
-                call);
+                Attempts.numbered(callIds.get(), call));
     }
 
     /** A question that the leader of a partition answers; its topic must be watched. */

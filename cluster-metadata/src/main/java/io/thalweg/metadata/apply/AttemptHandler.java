@@ -1,0 +1,42 @@
+package io.thalweg.metadata.apply;
+
+import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.command.CommandReply;
+import io.thalweg.metadata.command.RejectionReason;
+import io.thalweg.metadata.image.ImageEdit;
+import io.thalweg.metadata.model.CallAttempt;
+import io.thalweg.metadata.model.FeatureLevel;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Rejects the commands of an attempt once a later attempt of the same call is in the log. */
+final class AttemptHandler {
+
+    /** Part of the state machine: a different value needs a new feature level. */
+    static final int MAX_RETRIED_CALLS = 4096;
+
+    private AttemptHandler() {}
+
+    static CommandReply handle(ImageEdit edit, Command.Attempt command, Command.Handler<CommandReply> handlers) {
+        if (edit.counters().featureLevel() < FeatureLevel.CALL_ATTEMPTS) {
+            return FinaliseFeaturesHandler.notFinalised(FeatureLevel.CALL_ATTEMPTS);
+        }
+        CallAttempt attempt = command.attempt();
+        CallAttempt latest = edit.retriedCalls().stream()
+                .filter(each -> each.call().equals(attempt.call()))
+                .findFirst()
+                .orElseGet(() -> new CallAttempt(attempt.call(), 1));
+        if (attempt.number() < latest.number()) {
+            return CommandReply.rejected(
+                    RejectionReason.TIMED_OUT, "the client has retried this call; use the result of the retry");
+        }
+        CommandReply reply = command.command().dispatch(handlers);
+        if (reply.accepted() && attempt.number() > latest.number()) {
+            List<CallAttempt> calls = new ArrayList<>(edit.retriedCalls());
+            calls.remove(latest);
+            calls.add(attempt);
+            edit.retriedCalls(calls.subList(Math.max(0, calls.size() - MAX_RETRIED_CALLS), calls.size()));
+        }
+        return reply;
+    }
+}
