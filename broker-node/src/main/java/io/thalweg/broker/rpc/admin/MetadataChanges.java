@@ -52,7 +52,8 @@ public final class MetadataChanges {
     }
 
     /**
-     * Runs a client's call in its context. A retry first fences the earlier attempts through the log, so that they cannot take effect later, even if the retry itself changes nothing.
+     * Runs a client's call in its context. A retry first fences the earlier attempts through the log, so that they
+     * cannot take effect later, even if the retry itself changes nothing.
      *
      * @param call must propose through its argument, which marks the commands with the attempt
      */
