@@ -32,7 +32,7 @@ public final class Fleet implements AutoCloseable {
     private static final Duration MAX_OVERHEAD = Duration.ofMinutes(3);
 
     private static final long MIN_BYTES_PER_SECOND = 10_000_000;
-    private static final int SLOW_JOB_SECONDS = 100;
+    private static final int SLOW_JOB_SECONDS = 300;
     private static final int MAX_DELETION_SECONDS = 30;
     private static final long SIGNAL_MILLIS = 500;
 

@@ -24,16 +24,11 @@ record ScaleRun(Driver driver, Workload workload, ProcessSet processes, Faults f
             writeToAll(producer, topics);
             awaitInSync(topics);
             measureIdle();
-            int controller = driver.controller();
-            victim = driver.leaders(topics.get(0)).stream()
-                    .filter(leader ->
-                            leader != controller && processes.brokers().contains(leader))
-                    .findFirst()
-                    .orElseThrow();
-            LoadProcess.report(Map.of(Metric.HEAP_MEGABYTES, processes.liveHeapMegabytes(victim)));
+            LoadProcess.report(Map.of(Metric.HEAP_MEGABYTES, processes.liveHeapMegabytes(metadataFollower())));
             writeToAll(producer, topics);
             awaitInSync(topics);
 
+            victim = metadataFollower();
             long killed = System.nanoTime();
             faults.inject(LoadProcess.KILL, victim);
             writeToAll(producer, topics);
@@ -43,6 +38,15 @@ record ScaleRun(Driver driver, Workload workload, ProcessSet processes, Faults f
         faults.inject(LoadProcess.RESTART, victim);
         awaitInSync(topics);
         return new EnumMap<>(Map.of(Metric.REJOIN, (System.nanoTime() - started) / 1e9));
+    }
+
+    /** Returns a broker that leads partitions, but not the metadata. */
+    private int metadataFollower() {
+        int controller = driver.controller();
+        return driver.leaders(workload.topic().name()).stream()
+                .filter(leader -> leader != controller && processes.brokers().contains(leader))
+                .findFirst()
+                .orElseThrow();
     }
 
     private List<String> createTopics() {

@@ -22,7 +22,7 @@ public record Timing(int warmUp, int leadIn, int seconds) {
             case SUSTAINED -> new Span(0, SUSTAINED_SECONDS);
             case START -> new Span(0, START_SECONDS);
             case STORED -> new Span(0, restSeconds());
-            case SCALE -> new Span(3 * seconds, seconds);
+            case SCALE -> new Span(5 * seconds, seconds);
             case RETENTION -> new Span(leadIn, retentionSeconds());
             // These have no warm-up of their own, and follow the creation of thousands of partitions.
             case IDLE -> new Span(warmUp / 3, seconds);
