@@ -36,6 +36,12 @@ final class MethodNotes {
                         + timing.restSeconds() + " s after the last write, when its garbage collector has run.",
                 "Disk bytes include a final sync. Latency is measured from the time at which a record is due, or from"
                         + " `send` for a saturated producer."));
+        if (timing.warmsUpMemory()) {
+            notes.add(
+                    "In a virtual machine, the first access to free memory can be slow, which penalizes Kafka's"
+                            + " writes to the page cache. The harness therefore touches up to 8 GiB before each saturated write"
+                            + " with batches. This covers the short tests, but not the first minute or the middle of the 20 GB.");
+        }
         if (!site.lasting()) {
             notes.add("This was a quick run with a fraction of the data"
                     + (site.isQuick() ? ", and without the JVM's optimizing compiler." : "."));

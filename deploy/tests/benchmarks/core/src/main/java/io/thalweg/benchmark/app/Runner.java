@@ -4,6 +4,7 @@ import io.thalweg.benchmark.cluster.BrokerSetup;
 import io.thalweg.benchmark.cluster.Fleet;
 import io.thalweg.benchmark.cluster.SystemUnderTest;
 import io.thalweg.benchmark.load.CpuTime;
+import io.thalweg.benchmark.load.FreeMemory;
 import io.thalweg.benchmark.load.Metric;
 import io.thalweg.benchmark.load.Workload;
 import io.thalweg.benchmark.load.Workload.Span;
@@ -213,6 +214,10 @@ final class Runner {
         Scenario scenario = step.scenario();
         fleet.awaitIdle(Duration.ofSeconds(Math.min(MAX_WAIT_SECONDS, timing.warmUp())));
         Map<Metric, Double> figures = new EnumMap<>(Metric.class);
+        if (scenario.section().fillsPageCache() && timing.warmsUpMemory()) {
+            fleet.awaitDiskSpace();
+            figures.put(Metric.MEMORY_WARM_UP, FreeMemory.touch());
+        }
         try {
             fleet.run(step.system(), workload(step.system(), scenario, timing.span(scenario)), figures);
         } catch (IOException e) {

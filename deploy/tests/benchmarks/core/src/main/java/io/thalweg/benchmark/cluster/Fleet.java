@@ -143,7 +143,7 @@ public final class Fleet implements AutoCloseable {
     }
 
     /** Brokers delete the topics of earlier jobs in the background, and a fast writer could fill the disk first. */
-    private void awaitDiskSpace() throws IOException, InterruptedException {
+    public void awaitDiskSpace() throws IOException, InterruptedException {
         FileStore disk = Files.getFileStore(site.folder());
         for (int second = 0; second < MAX_DELETION_SECONDS; second++) {
             if (disk.getUsableSpace() >= freeBytes * 0.8) {

@@ -60,6 +60,8 @@ public enum Metric {
     STANDBY_CORES("CPUs of idle systems", false),
     /** Used by everything else, including the kernel's writeback. */
     FOREIGN_CORES("CPUs of other processes", false),
+    /** The rate of {@link FreeMemory#touch} before the measurement. */
+    MEMORY_WARM_UP("MB/s of the memory warm-up", true),
     FAILED_RECORDS("failed records", false);
 
     private final String title;
@@ -72,7 +74,7 @@ public enum Metric {
 
     /** Returns the metrics that show whether a measurement was disturbed. */
     public static List<Metric> conditions() {
-        return List.of(COMPILER_CORES, STANDBY_CORES, FOREIGN_CORES);
+        return List.of(COMPILER_CORES, STANDBY_CORES, FOREIGN_CORES, MEMORY_WARM_UP);
     }
 
     /** Name and unit. */

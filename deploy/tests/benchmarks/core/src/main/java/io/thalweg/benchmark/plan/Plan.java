@@ -55,10 +55,12 @@ public final class Plan {
                 "large-1kb-12p",
                 "consume-hot-1kb");
         plan.add(pair, 1, 1, "stored", "scale");
-        plan.add(pair, 2, tries, "first-minute");
+        List<String> scales =
+                catalogue.named(List.of("scale")).stream().map(Scenario::name).toList();
+        plan.add(pair, 2, tries, scales.get(0), "stored", "first-minute");
         plan.add(List.of(port, kafka), 1, tries, "transactions-32", "transactions-1");
         plan.add(pair, 1, tries, "queue-8");
-        plan.add(pair, 2, tries, "scale", "stored");
+        scales.stream().skip(1).forEach(name -> plan.add(pair, 2, tries, name));
         return plan.steps;
     }
 

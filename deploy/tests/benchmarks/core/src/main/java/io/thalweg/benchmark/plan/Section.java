@@ -120,6 +120,14 @@ public enum Section {
         };
     }
 
+    /** Whether its scenarios write gigabytes during the measurement. */
+    public boolean fillsPageCache() {
+        return switch (this) {
+            case PRODUCE, PRODUCE_LARGE, PARTITIONS, RETENTION, DAY, SUSTAINED, START -> true;
+            default -> false;
+        };
+    }
+
     /** Whether its scenarios measure brokers that have just started. */
     public boolean needsNewBrokers() {
         return this == SUSTAINED || this == IDLE || this == RESTART || this == START || this == STORED || this == SCALE;

@@ -31,6 +31,11 @@ public record Timing(int warmUp, int leadIn, int seconds) {
         };
     }
 
+    /** Whether the run is thorough enough to spend seconds on warming up the memory before a measurement. */
+    public boolean warmsUpMemory() {
+        return warmUp > seconds;
+    }
+
     /** Returns the duration of a measurement with mixed retention. */
     public int retentionSeconds() {
         return RETENTION_FACTOR * seconds;
