@@ -93,6 +93,8 @@ final class RoundTripIT {
             "members join again",
             "ClusterImage.rates",
             "they throttle reassignments between the brokers of the source",
+            "ClusterImage.retriedCalls",
+            "they fence attempts of calls that were sent to the source",
             "TRANSACTIONAL_ID TRANSACTION PARTICIPANT PENDING_OFFSET ENDED_TRANSACTION",
             "a copy waits for open transactions, and has only their outcome",
             "ClusterImage.brokers ClusterImage.tombstones Topic.internal ImageCounters.featureLevel AccessImage.mode",
