@@ -221,7 +221,7 @@ final class Runner {
         try {
             fleet.run(step.system(), workload(step.system(), scenario, timing.span(scenario)), figures);
         } catch (IOException e) {
-            if (scenario.section() == Section.SCALE) {
+            if (scenario.section() == Section.SCALE || scenario.section() == Section.DAY) {
                 // The phases before the failure are valid.
                 results.add(title(step), step.attempt(), scenario.name(), figures);
             }

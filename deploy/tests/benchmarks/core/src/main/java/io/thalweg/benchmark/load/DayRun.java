@@ -42,6 +42,7 @@ final class DayRun {
         results.put(Metric.LAST_PART, rates.get(rates.size() - 1));
         results.put(Metric.SLOWEST_PART, Collections.min(rates));
         results.put(Metric.BROKER_MEGABYTES, processes.brokerMegabytes());
+        LoadProcess.report(results);
         results.put(Metric.DELETION_ACK_MAX, delete());
         return results;
     }

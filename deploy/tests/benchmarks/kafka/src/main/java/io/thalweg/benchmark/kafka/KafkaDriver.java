@@ -31,6 +31,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -107,7 +108,7 @@ final class KafkaDriver implements Driver {
             config.put("segment.bytes", Long.toString(topic.retentionBytes() / 2));
         }
         NewTopic wanted = new NewTopic(topic.name(), topic.partitions(), (short) topic.replicas()).configs(config);
-        get(admin.createTopics(List.of(wanted)).all());
+        change(admin.createTopics(List.of(wanted)).all(), TopicExistsException.class);
         await(
                 () -> description(topic.name()).partitions().stream().allMatch(each -> hasLeader(each)),
                 "partitions without a leader");
@@ -138,12 +139,15 @@ final class KafkaDriver implements Driver {
 
     @Override
     public void deleteTopic(String topic) {
+        change(admin.deleteTopics(List.of(topic)).all(), UnknownTopicOrPartitionException.class);
+    }
+
+    /** The client repeats a request that a busy controller answers late, and then fails with {@code alreadyDone}. */
+    private static void change(KafkaFuture<Void> request, Class<? extends Exception> alreadyDone) {
         try {
-            get(admin.deleteTopics(List.of(topic)).all());
+            get(request);
         } catch (IllegalStateException e) {
-            // The client repeats a request that a busy controller answers late, and then finds the topic deleted.
-            if (!(e.getCause() instanceof ExecutionException failed
-                    && failed.getCause() instanceof UnknownTopicOrPartitionException)) {
+            if (!(e.getCause() instanceof ExecutionException failed && alreadyDone.isInstance(failed.getCause()))) {
                 throw e;
             }
         }
