@@ -42,7 +42,7 @@ public final class Page {
             timeouts of each system. *Restart* lasts from the start of that broker until all replicas are in sync.""";
     private static final String DATA = """
             [Every try](%1$s/results.tsv) and a [summary](%1$s/figures.tsv) are available as data, with the CPU
-            use of JIT compilers and other processes. This command repeats the run in a little over an hour, and
+            use of JIT compilers and other processes. This command repeats the run in two to three hours, and
             rewrites its tables and the chart. It resumes a stopped run, and `--minutes` limits its duration.""";
     private static final String KAFKA_CLIENT = """
             Kafka's Java client ran against the [Kafka port](kafka.md) and against Kafka, with the method of the
