@@ -1,5 +1,7 @@
 package io.thalweg.broker.rpc.queue;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import io.thalweg.proto.v1.AckOutcome;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.ImageView;
@@ -151,15 +153,21 @@ public final class AckRouter {
             List<RecordAck> acks = entries.stream().map(Entry::ack).toList();
             Predicate<Failure> retriable = failure ->
                     QueueFailures.isTransient(failure) && view.image().partition(key.partition()) != null;
-            return retries.run(patienceNanos, retriable, left -> leaders.acknowledge(key, acks, left))
+            var attempts = new AtomicInteger();
+            return retries.run(patienceNanos, retriable, left -> {
+                        attempts.incrementAndGet();
+                        return leaders.acknowledge(key, acks, left);
+                    })
                     .thenAccept(failures -> {
                         for (int i = 0; i < entries.size(); i++) {
                             int index = entries.get(i).index();
-                            failures.get(i).ifPresent(failure -> results[index] = failed(failure));
+                            // A worker must learn at once that it cannot renew, whatever an earlier attempt did.
+                            boolean inDoubt = attempts.get() > 1 && acks.get(i).getOutcome() != AckOutcome.RENEW;
+                            failures.get(i).ifPresent(failure -> results[index] = failed(inDoubt ? ofRepetition(failure) : failure));
                         }
                     })
                     .exceptionally(problem -> {
-                        failAll(entries, finalFailure(key.partition(), QueueFailures.of(problem, group)));
+                        failAll(entries, finalFailure(key.partition(), QueueFailures.of(problem, group), attempts.get() > 1));
                         return null;
                     });
         }
@@ -187,15 +195,25 @@ public final class AckRouter {
     }
 
     /** Any of the attempts that ended with a transient failure may have taken effect. */
-    private Failure finalFailure(PartitionId partition, Failure last) {
+    private Failure finalFailure(PartitionId partition, Failure last, boolean repeated) {
         if (!QueueFailures.isTransient(last)) {
-            return last;
+            return repeated ? ofRepetition(last) : last;
         }
         return view.image().partition(partition) == null
                 ? deletedTopic(partition)
                 : Failure.of(
                         ErrorReason.ERROR_REASON_TIMED_OUT,
                         "The acknowledgement was not confirmed in time. " + last.message());
+    }
+
+    /** These rejections do not prove that the earlier attempts failed: one of them may have ended the lock. */
+    private static Failure ofRepetition(Failure last) {
+        return switch (last.reason()) {
+            case ERROR_REASON_LOCK_LOST, ERROR_REASON_DISK_FULL, ERROR_REASON_OVERLOADED -> Failure.of(
+                    ErrorReason.ERROR_REASON_TIMED_OUT,
+                    "The acknowledgement may have taken effect, but its repetition failed. " + last.message());
+            default -> last;
+        };
     }
 
     private AckResult failed(Failure failure) {

@@ -134,6 +134,18 @@ final class AckRouterTest {
     }
 
     @Test
+    void shouldNotRefuseAnOutcomeThatAnEarlierAttemptMayHaveApplied() throws RejectedException {
+        shares.ackResult = io.thalweg.broker.share.AckResult.LOCK_LOST;
+        shares.failures.put(1, ShareError.NOT_LEADER);
+        var response = send(TwoBrokers.TIMEOUT, ack(topic, 1, AckOutcome.REJECT), ack(topic, 1, AckOutcome.RENEW));
+        soon(() -> assertThat(shares.ackCalls).hasValueGreaterThan(1));
+
+        shares.failures.clear();
+
+        assertThat(reasons(response)).containsExactly("TIMED_OUT", "LOCK_LOST");
+    }
+
+    @Test
     void shouldSplitTheLargestRequestAndRefuseALargerOne() throws RejectedException {
         shares.ackResult = io.thalweg.broker.share.AckResult.LOCK_LOST;
         RecordAck.Builder[] acks = new RecordAck.Builder[10_001];
