@@ -26,8 +26,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings commands to the metadata leader, wherever it is, and tries again until the deadline: every command is a
- * compare-and-set that does no harm when applied twice. Thread-safe; nothing blocks.
+ * Brings commands to the metadata leader, wherever it is, and tries again until the deadline. A command can
+ * therefore be applied more than once: see {@link Proposed#duplicated}. Thread-safe; nothing blocks.
  */
 public final class Proposer implements MetadataLink {
 
@@ -152,15 +152,17 @@ public final class Proposer implements MetadataLink {
                 return;
             }
             if (response != null) {
-                outcome.complete(new Proposed(response.getIndex(), ReplyCodec.decode(response.getReply())));
+                outcome.complete(new Proposed(response.getIndex(), ReplyCodec.decode(response.getReply()), inDoubt()));
                 return;
             }
             Throwable cause = problem instanceof CompletionException ? problem.getCause() : problem;
             if (cause instanceof VoterRefusal refusal) {
                 RejectionReason last = last(refusal.reason());
                 if (last != null) {
-                    outcome.completeExceptionally(new UnansweredException(
-                            new CommandReply.Rejected(last, String.valueOf(refusal.getMessage()), refusal.details())));
+                    var rejected =
+                            new CommandReply.Rejected(last, String.valueOf(refusal.getMessage()), refusal.details());
+                    outcome.completeExceptionally(
+                            new UnansweredException(inDoubt() ? Proposed.unknown(rejected) : rejected));
                     return;
                 }
             }
@@ -170,9 +172,13 @@ public final class Proposer implements MetadataLink {
             }
         }
 
+        private boolean inDoubt() {
+            return maybeDone || !silent.isEmpty();
+        }
+
         private void fail() {
             outcome.completeExceptionally(
-                    maybeDone || !silent.isEmpty()
+                    inDoubt()
                             ? unanswered(
                                     RejectionReason.TIMED_OUT,
                                     "It is not known whether the metadata changed: no metadata leader responded in"

@@ -2,6 +2,7 @@ package io.thalweg.broker.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.runtime.link.Proposed;
 import io.thalweg.broker.runtime.link.UnansweredException;
 import io.thalweg.metadata.codec.ReplyCodec;
 import io.thalweg.metadata.command.Command;
@@ -74,6 +75,14 @@ final class ProposerTest {
     }
 
     @Test
+    void shouldPassOnAFinalRefusalOnlyIfNoOtherCopyMayBeLogged() {
+        assertThat(outcomeAfter(ErrorReason.ERROR_REASON_NOT_METADATA_LEADER, ErrorReason.ERROR_REASON_INVALID_REQUEST))
+                .isEqualTo(RejectionReason.INVALID_REQUEST);
+        assertThat(outcomeAfter(ErrorReason.ERROR_REASON_TIMED_OUT, ErrorReason.ERROR_REASON_INVALID_REQUEST))
+                .isEqualTo(RejectionReason.TIMED_OUT);
+    }
+
+    @Test
     void shouldAskTheNextVoterWhileOneIsFrozen() {
         Endpoint frozen = new Endpoint("frozen", 1);
         Endpoint leader = new Endpoint("leader", 2);
@@ -82,8 +91,12 @@ final class ProposerTest {
                 new Proposer(transport, List.of(frozen, leader), executor, System::nanoTime, () -> new Random(1));
         proposer.onLeader(frozen);
 
-        assertThat(proposer.propose(COMMAND, false, 25_000)).succeedsWithin(10, TimeUnit.SECONDS);
+        assertThat(proposer.propose(COMMAND, false, 25_000))
+                .succeedsWithin(10, TimeUnit.SECONDS)
+                .matches(Proposed::duplicated);
         assertThat(transport.asked).containsExactly(frozen, leader);
+        proposer.onLeader(leader);
+        assertThat(proposer.propose(COMMAND, false, 25_000).join().duplicated()).isFalse();
     }
 
     /** A voter that takes requests and never answers, beside one that does. */

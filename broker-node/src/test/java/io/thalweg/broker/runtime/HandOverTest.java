@@ -6,7 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.thalweg.broker.log.testing.MemoryLogStore;
 import io.thalweg.broker.replication.action.Acks;
+import io.thalweg.broker.replication.action.Rejection;
+import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionPositions;
+import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.testing.Appends;
 import io.thalweg.broker.runtime.testing.DirectMetadata;
 import io.thalweg.broker.runtime.testing.LocalBroker;
@@ -65,6 +68,20 @@ final class HandOverTest {
         assertThat(handOffs)
                 .singleElement()
                 .satisfies(command -> assertThat(command.items()).hasSize(PARTITIONS));
+    }
+
+    @Test
+    void shouldNotRefuseATrimThatWasAppliedBeforeTheLeaderChanged() {
+        metadata.reportDuplicates();
+        metadata.beforeProposal(command -> {
+            if (command instanceof Command.TrimPartitions trim) {
+                metadata.apply(trim);
+                metadata.apply(new Command.FenceBrokers(List.of(trim.proposer())));
+            }
+        });
+
+        assertThat(brokers.get(0).access().trim(new PartitionId(TOPIC, 0), 1).join())
+                .isEqualTo(new Outcome.Refused<Long>(new Refusal.ByReplica(new Rejection.TimedOut())));
     }
 
     @Test

@@ -218,8 +218,8 @@ final class CommandReader {
     }
 
     private static Command attempt(io.thalweg.proto.v1.AttemptCommand message) {
-        if (message.getCommand().hasAttempt()) {
-            throw new IllegalArgumentException("attempts cannot be nested");
+        if (message.getCommand().getAttempt().getCommand().hasAttempt()) {
+            throw new IllegalArgumentException("attempts can be nested only once");
         }
         return new Command.Attempt(CallAttempt.parse(message.getAttempt()), read(message.getCommand()));
     }

@@ -106,7 +106,10 @@ public final class MetadataService extends MetadataServiceImplBase {
             response.onError(StatusMapper.invalid(undecodable.problem()));
             return;
         }
-        Command change = command instanceof Command.Attempt attempt ? attempt.command() : command;
+        Command change = command;
+        while (change instanceof Command.Attempt attempt) {
+            change = attempt.command();
+        }
         if (change instanceof Command.RemoveBroker removal
                 && quorum.voters().ofBroker(removal.broker().id().value()) != null) {
             refuse(removal, response);

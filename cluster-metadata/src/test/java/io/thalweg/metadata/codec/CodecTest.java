@@ -38,6 +38,8 @@ final class CodecTest {
                 kinds.add(command.getClass());
                 Command marked = new Command.Attempt(new CallAttempt(new UUID(7, at), at + 1), command);
                 assertThat(CommandCodec.decode(CommandCodec.encode(marked))).isEqualTo(marked);
+                Command nested = new Command.Attempt(new CallAttempt(new UUID(8, at), 1), marked);
+                assertThat(CommandCodec.decode(CommandCodec.encode(nested))).isEqualTo(nested);
                 kinds.add(marked.getClass());
             }
             cluster.apply(command);

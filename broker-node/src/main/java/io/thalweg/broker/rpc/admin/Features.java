@@ -22,7 +22,9 @@ final class Features {
     }
 
     CompletableFuture<DescribeFeaturesResponse> finalise(int level) {
-        return proposals.accepted(new Command.FinaliseFeatures(level), false).thenCompose(index -> describe());
+        return proposals
+                .accepted(new Command.FinaliseFeatures(level), false)
+                .thenCompose(index -> describe().exceptionallyCompose(MetadataChanges::unconfirmed));
     }
 
     private static DescribeFeaturesResponse describe(ClusterImage image) {

@@ -2,15 +2,20 @@ package io.thalweg.broker.rpc.admin;
 
 import io.grpc.Context;
 import io.thalweg.broker.rpc.AttemptHeader;
+import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.ImageView;
+import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.Replies;
 import io.thalweg.broker.runtime.link.MetadataLink;
 import io.thalweg.broker.runtime.link.Proposed;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.ItemOutcome;
+import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.CallAttempt;
 import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.proto.v1.ErrorReason;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -42,13 +47,50 @@ public final class MetadataChanges {
     }
 
     /**
-     * Proposes a command, whatever the apply says to it.
+     * Proposes a command, whatever the apply says to it. A rejection other than {@code TIMED_OUT}, of the command or of
+     * an item, means that no copy of it takes effect.
      *
      * @param waitUntilServed complete after the brokers concerned have acted on it, within a bound
      */
     public CompletableFuture<Proposed> propose(Command command, boolean waitUntilServed) {
         Command proposed = mark != null && supportsAttempts() ? new Command.Attempt(mark, command) : command;
-        return metadata.propose(proposed, waitUntilServed, TIMEOUT_MILLIS);
+        if (command instanceof Command.Barrier) {
+            return metadata.propose(proposed, waitUntilServed, TIMEOUT_MILLIS);
+        }
+        // If two concurrent proposals get the same id, the worst result is that one is fenced, with TIMED_OUT.
+        UUID id = new UUID(view.image().index(), proposed.hashCode());
+        boolean fences = supportsAttempts();
+        Command sent = fences ? new Command.Attempt(new CallAttempt(id, 1), proposed) : proposed;
+        return metadata.propose(sent, waitUntilServed, TIMEOUT_MILLIS).thenCompose(outcome -> {
+            if (!outcome.duplicated()) {
+                return CompletableFuture.completedFuture(outcome);
+            }
+            return (fences ? fenceCopies(id) : CompletableFuture.allOf())
+                    .thenCompose(fenced -> ownImage(outcome.index()))
+                    .thenApply(image -> new Proposed(
+                            outcome.index(), DuplicateReplies.resolve(command, outcome.reply(), image), true));
+        });
+    }
+
+    /** Keeps a copy that is still in transit from undoing a change that follows the response. */
+    private CompletableFuture<Void> fenceCopies(UUID id) {
+        Command fence = new Command.Attempt(new CallAttempt(id, 2), new Command.Barrier());
+        return metadata.propose(fence, false, TIMEOUT_MILLIS)
+                .thenAccept(outcome -> {})
+                .exceptionallyCompose(MetadataChanges::unconfirmed);
+    }
+
+    /** A step that follows a change must not fail with a reason that says that nothing has changed. */
+    static <T> CompletableFuture<T> unconfirmed(Throwable problem) {
+        return CompletableFuture.failedFuture(new RejectedException(Failure.of(
+                ErrorReason.ERROR_REASON_TIMED_OUT,
+                "The change may have taken effect; check the current state. "
+                        + Replies.failure(problem).message())));
+    }
+
+    /** Waits for the index, and returns an older image if that takes too long. */
+    private CompletableFuture<ClusterImage> ownImage(long index) {
+        return view.atLeast(index).completeOnTimeout(view.image(), OWN_IMAGE_WAIT_SECONDS, TimeUnit.SECONDS);
     }
 
     /**
@@ -96,8 +138,6 @@ public final class MetadataChanges {
      */
     public CompletableFuture<Long> accepted(Proposed outcome) {
         return Replies.accepted(outcome.reply())
-                .thenCompose(accepted -> view.atLeast(outcome.index())
-                        .completeOnTimeout(view.image(), OWN_IMAGE_WAIT_SECONDS, TimeUnit.SECONDS)
-                        .thenApply(image -> outcome.index()));
+                .thenCompose(accepted -> ownImage(outcome.index()).thenApply(image -> outcome.index()));
     }
 }

@@ -1,7 +1,5 @@
 package io.thalweg.broker.rpc.queue;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import io.thalweg.proto.v1.AckOutcome;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.ImageView;
@@ -20,6 +18,7 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
+import io.thalweg.proto.v1.AckOutcome;
 import io.thalweg.proto.v1.AckResult;
 import io.thalweg.proto.v1.AcknowledgeRequest;
 import io.thalweg.proto.v1.AcknowledgeResponse;
@@ -32,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 /**
@@ -163,11 +163,15 @@ public final class AckRouter {
                             int index = entries.get(i).index();
                             // A worker must learn at once that it cannot renew, whatever an earlier attempt did.
                             boolean inDoubt = attempts.get() > 1 && acks.get(i).getOutcome() != AckOutcome.RENEW;
-                            failures.get(i).ifPresent(failure -> results[index] = failed(inDoubt ? ofRepetition(failure) : failure));
+                            failures.get(i)
+                                    .ifPresent(failure ->
+                                            results[index] = failed(inDoubt ? ofRepetition(failure) : failure));
                         }
                     })
                     .exceptionally(problem -> {
-                        failAll(entries, finalFailure(key.partition(), QueueFailures.of(problem, group), attempts.get() > 1));
+                        failAll(
+                                entries,
+                                finalFailure(key.partition(), QueueFailures.of(problem, group), attempts.get() > 1));
                         return null;
                     });
         }
@@ -209,9 +213,10 @@ public final class AckRouter {
     /** These rejections do not prove that the earlier attempts failed: one of them may have ended the lock. */
     private static Failure ofRepetition(Failure last) {
         return switch (last.reason()) {
-            case ERROR_REASON_LOCK_LOST, ERROR_REASON_DISK_FULL, ERROR_REASON_OVERLOADED -> Failure.of(
-                    ErrorReason.ERROR_REASON_TIMED_OUT,
-                    "The acknowledgement may have taken effect, but its repetition failed. " + last.message());
+            case ERROR_REASON_LOCK_LOST, ERROR_REASON_DISK_FULL, ERROR_REASON_OVERLOADED ->
+                Failure.of(
+                        ErrorReason.ERROR_REASON_TIMED_OUT,
+                        "The acknowledgement may have taken effect, but its repetition failed. " + last.message());
             default -> last;
         };
     }

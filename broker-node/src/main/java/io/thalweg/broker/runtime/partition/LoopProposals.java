@@ -93,9 +93,14 @@ public final class LoopProposals {
             List<Consumer<ProposalOutcome>> listeners = List.copyOf(waiting);
             items.clear();
             waiting.clear();
-            metadata.propose(proposed).whenComplete((reply, failure) -> {
+            metadata.propose(proposed, false, MetadataLink.USUAL_TIMEOUT_MILLIS).whenComplete((result, failure) -> {
+                // A client takes the rejection of a trim as definite. Replicas take their outcomes from the image.
+                boolean inDoubt = result != null && result.duplicated() && proposed instanceof Command.TrimPartitions;
                 for (int i = 0; i < listeners.size(); i++) {
-                    listeners.get(i).accept(outcome(reply, i));
+                    ProposalOutcome outcome = outcome(result == null ? null : result.reply(), i);
+                    listeners
+                            .get(i)
+                            .accept(inDoubt && outcome == ProposalOutcome.REJECTED ? ProposalOutcome.UNKNOWN : outcome);
                 }
             });
         }

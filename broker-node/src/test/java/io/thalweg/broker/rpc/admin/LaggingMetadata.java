@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** A metadata log, and a broker whose image of it stays behind until it is told to catch up. */
 public final class LaggingMetadata implements MetadataLink {
@@ -37,6 +38,9 @@ public final class LaggingMetadata implements MetadataLink {
     public final List<Command> proposed = new ArrayList<>();
     /** What others do just before this broker's next proposals that are no barriers. */
     public final Deque<Command> meanwhile = new ArrayDeque<>();
+
+    /** Each receives an unanswered copy of one of the next proposals that are not barriers. */
+    public final Deque<Consumer<Command>> earlierCopies = new ArrayDeque<>();
 
     public boolean reachable = true;
     /** Answers are held back until they are completed here. */
@@ -85,8 +89,12 @@ public final class LaggingMetadata implements MetadataLink {
         if (!(command instanceof Command.Barrier) && !meanwhile.isEmpty()) {
             elsewhere(meanwhile.removeFirst());
         }
+        boolean duplicated = !(command instanceof Command.Barrier) && !earlierCopies.isEmpty();
+        if (duplicated) {
+            earlierCopies.removeFirst().accept(command);
+        }
         CommandReply reply = apply(command);
-        Proposed outcome = new Proposed(image.index(), reply);
+        Proposed outcome = new Proposed(image.index(), reply, duplicated);
         CompletableFuture<Proposed> answer = new CompletableFuture<>();
         Runnable complete = () -> answer.complete(outcome);
         if (holds) {
@@ -105,7 +113,7 @@ public final class LaggingMetadata implements MetadataLink {
         }
     }
 
-    private CommandReply apply(Command command) {
+    CommandReply apply(Command command) {
         Applied applied = CommandApply.apply(image, command, image.index() + 1);
         image = applied.image();
         return applied.reply();

@@ -8,10 +8,20 @@ import io.thalweg.broker.rpc.AttemptHeader;
 import io.thalweg.broker.rpc.ScriptedClient;
 import io.thalweg.broker.security.quota.ClientActivity;
 import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.command.CommandReply;
+import io.thalweg.metadata.command.ItemOutcome;
+import io.thalweg.metadata.command.RejectionReason;
+import io.thalweg.metadata.command.ReplicaMove;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.CallAttempt;
 import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.RecoveryEvidence;
+import io.thalweg.metadata.model.Topic;
+import io.thalweg.metadata.model.TopicId;
 import io.thalweg.metadata.planning.AlterationPlan;
 import io.thalweg.proto.v1.AlterGroupSettingsRequest;
 import io.thalweg.proto.v1.AlterTopicRequest;
@@ -19,16 +29,21 @@ import io.thalweg.proto.v1.BrokerSecurityInfo;
 import io.thalweg.proto.v1.ChangeVotersRequest;
 import io.thalweg.proto.v1.ChangeVotersResponse;
 import io.thalweg.proto.v1.CreateTopicRequest;
+import io.thalweg.proto.v1.CreateTopicResponse;
 import io.thalweg.proto.v1.DeleteTopicRequest;
 import io.thalweg.proto.v1.DescribeVotersResponse;
+import io.thalweg.proto.v1.FinaliseFeatureLevelRequest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** An attempt that the client abandoned is executed after its retry, and after a later change. */
+/** An attempt that a client or its broker abandoned is executed, before or after its retry. */
 final class LateAttemptTest implements TopicPlanning, VoterGateway {
 
     private static final CreateTopicRequest CREATE =
@@ -82,6 +97,108 @@ final class LateAttemptTest implements TopicPlanning, VoterGateway {
 
         assertThat(call(1, 2, broker()::createTopic, CREATE).completed).isTrue();
         assertThat(metadata.proposed).noneMatch(Command.Attempt.class::isInstance);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, FeatureLevel.CALL_ATTEMPTS})
+    void shouldConfirmADeletionThatAnEarlierCopyApplied(int level) {
+        metadata = new LaggingMetadata(3, level);
+        Command.CreateTopic creation = metadata.creation("t");
+        metadata.elsewhere(creation);
+        metadata.earlierCopies.add(copy -> {
+            metadata.elsewhere(copy);
+            metadata.elsewhere(new Command.ForgetTopic(creation.topic()));
+        });
+
+        assertThat(call(1, 1, broker()::deleteTopic, DELETE).completed).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, FeatureLevel.CALL_ATTEMPTS})
+    void shouldNotRefuseACreationThatAnEarlierCopyApplied(int level) {
+        metadata = new LaggingMetadata(3, level);
+        metadata.earlierCopies.add(copy -> {
+            metadata.elsewhere(copy);
+            metadata.elsewhere(new Command.DeleteTopic(metadata.topic("t").id()));
+        });
+
+        assertThat(call(1, 1, broker()::createTopic, CREATE).failure).hasMessageContaining("may have taken effect");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldFenceACopyThatIsStillInTransit(boolean withHeader) {
+        List<Command> late = new ArrayList<>();
+        metadata.earlierCopies.add(late::add);
+        BiConsumer<CreateTopicRequest, StreamObserver<CreateTopicResponse>> create = (request, client) ->
+                (withHeader ? Context.current() : Context.ROOT).run(() -> broker().createTopic(request, client));
+        assertThat(call(1, 1, create, CREATE).completed).isTrue();
+        TopicId topic = metadata.topic("t").id();
+        metadata.elsewhere(new Command.DeleteTopic(topic));
+        metadata.elsewhere(new Command.ForgetTopic(topic));
+
+        metadata.apply(late.get(0));
+
+        assertThat(metadata.image().topic("t")).isNull();
+    }
+
+    @Test
+    void shouldReportAnUnknownOutcomeIfTheFenceIsNotCommitted() {
+        metadata.earlierCopies.add(copy -> metadata.reachable = false);
+
+        assertThat(call(1, 1, broker()::createTopic, CREATE).failure).hasMessageContaining("may have taken effect");
+    }
+
+    @Test
+    void shouldNotRefuseAFeatureLevelThatIsFinalised() {
+        metadata.holds = true;
+        var request = FinaliseFeatureLevelRequest.newBuilder()
+                .setLevel(FeatureLevel.CALL_ATTEMPTS)
+                .build();
+        var client = call(1, 1, broker()::finaliseFeatureLevel, request);
+        metadata.reachable = false;
+
+        metadata.held.removeFirst().run();
+
+        assertThat(client.failure).hasMessageContaining("may have taken effect");
+    }
+
+    @Test
+    void shouldNotRefuseAnItemThatAnEarlierCopyApplied() {
+        metadata.elsewhere(metadata.creation("t"));
+        Topic topic = metadata.topic("t");
+        var move = new ReplicaMove(
+                topic.partitions().get(0), topic.version(), List.of(new BrokerId(1), new BrokerId(2)), 0);
+        metadata.earlierCopies.add(copy -> {
+            assertThat(metadata.apply(copy)).isEqualTo(CommandReply.items(List.of(ItemOutcome.ACCEPTED)));
+            metadata.elsewhere(new Command.DeleteTopic(topic.id()));
+        });
+
+        var outcome = metadata.changes.items(new Command.Reassign(List.of(move)));
+        metadata.catchUp();
+
+        assertThat(outcome.join().items()).containsExactly(ItemOutcome.rejected(RejectionReason.TIMED_OUT));
+    }
+
+    @Test
+    void shouldConfirmARecoveryThatAnEarlierCopyApplied() {
+        metadata.elsewhere(metadata.creation("t"));
+        List<BrokerIdentity> brokers =
+                metadata.image().brokers().stream().map(Broker::identity).toList();
+        metadata.elsewhere(new Command.FenceBrokers(brokers.subList(0, 1)));
+        metadata.elsewhere(new Command.FenceBrokers(brokers.subList(1, 3)));
+        metadata.elsewhere(new Command.ActivateBroker(brokers.get(0)));
+        Partition partition = metadata.image().partitions().iterator().next();
+        var evidence = List.of(new RecoveryEvidence(brokers.get(0), 0, 0, 0, 0, false));
+        metadata.earlierCopies.add(metadata::elsewhere);
+
+        var outcome = metadata.changes.propose(
+                new Command.RecoverLeader(
+                        partition.uid(), partition.leaderEpoch(), partition.version(), evidence, true, "lost", null),
+                true);
+        metadata.catchUp();
+
+        assertThat(outcome.join().reply()).isEqualTo(CommandReply.done());
     }
 
     private <Q, A> ScriptedClient<A> call(int id, int number, BiConsumer<Q, StreamObserver<A>> method, Q request) {

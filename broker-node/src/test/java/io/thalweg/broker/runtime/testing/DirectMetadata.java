@@ -25,6 +25,7 @@ public final class DirectMetadata {
     private ClusterImage image;
     private Consumer<Command> beforeProposal = command -> {};
     private int faultReportsToLose;
+    private volatile boolean duplicates;
 
     /** Hears of images in order. */
     @FunctionalInterface
@@ -60,13 +61,18 @@ public final class DirectMetadata {
             CommandReply reply = proposeFrom(broker, command);
             return reply == null
                     ? CompletableFuture.failedFuture(new IllegalStateException("cut off"))
-                    : CompletableFuture.completedFuture(new Proposed(image().index(), reply));
+                    : CompletableFuture.completedFuture(new Proposed(image().index(), reply, duplicates));
         };
     }
 
     /** Runs before each command of a broker is applied, so that a test can let another command overtake it. */
     public synchronized void beforeProposal(Consumer<Command> action) {
         beforeProposal = action;
+    }
+
+    /** From now on, each reply says that another copy of its command may have been applied. */
+    public void reportDuplicates() {
+        duplicates = true;
     }
 
     /** The next reports of a replica's fault fail without effect. */
