@@ -35,6 +35,7 @@ final class ConsumerGroup {
     private final SortedMap<MemberId, GroupMember> members = new TreeMap<>();
     private SortedMap<PartitionId, CommittedOffset> offsets = new TreeMap<>(PartitionOrder.BY_TOPIC_AND_INDEX);
     private final Map<MemberId, Session> sessions = new HashMap<>();
+    private final Map<MemberId, Long> commitSequences = new HashMap<>();
     private final Map<MemberId, HeartbeatSession> heartbeats = new HashMap<>();
 
     /** Whether a description refers to {@link #offsets}, which must then be copied before a change. */
@@ -149,6 +150,10 @@ final class ConsumerGroup {
         sessions.put(member.id(), new Session(null, nowMillis + member.origin().sessionTimeoutMillis()));
     }
 
+    boolean admitCommit(MemberId member, long sequence) {
+        return !members.containsKey(member) || commitSequences.merge(member, sequence, Math::max) == sequence;
+    }
+
     HeartbeatSession heartbeatsOf(GroupMember member) {
         return heartbeats.computeIfAbsent(member.id(), unknown -> new HeartbeatSession(member));
     }
@@ -165,6 +170,7 @@ final class ConsumerGroup {
     void remove(MemberId member, DecisionBuilder decision) {
         heartbeatBytes -= HeartbeatBudget.bytes(members.remove(member));
         sessions.remove(member);
+        commitSequences.remove(member);
         heartbeats.remove(member);
         decision.remove(id, member);
     }

@@ -41,7 +41,7 @@ public record GroupDecision(
         return removed;
     }
 
-    static GroupDecision refused(GroupRejection rejection) {
+    public static GroupDecision refused(GroupRejection rejection) {
         return new GroupDecision(List.of(), List.of(), List.of(), rejection);
     }
 }

@@ -46,6 +46,13 @@ public record GroupRejection(Reason reason, String message, Map<String, String> 
                 Map.of("group", group.value()));
     }
 
+    /** A delayed commit would overwrite a newer one. */
+    public static GroupRejection overtakenCommit() {
+        return new GroupRejection(
+                Reason.INVALID_REQUEST,
+                "the member has sent a commit with a higher sequence; use the result of that commit");
+    }
+
     /** No topic has this id. */
     static GroupRejection noTopic(TopicId topic) {
         return new GroupRejection(

@@ -315,6 +315,12 @@ public final class GroupShard {
         return commit(groupId, member, memberEpoch, offsets);
     }
 
+    /** Records the sequence number of a commit, if it has one. Returns false if a later commit has overtaken it. */
+    public boolean admitCommit(GroupId groupId, @Nullable MemberId member, long sequence) {
+        ConsumerGroup group = groups.get(groupId);
+        return sequence == 0 || member == null || group == null || group.admitCommit(member, sequence);
+    }
+
     /** Commits positions of a classic member, whose generation the caller has checked. */
     public GroupDecision onClassicCommit(GroupId groupId, Map<PartitionId, CommittedOffset> offsets) {
         return commit(groupId, null, 0, offsets);

@@ -11,8 +11,12 @@ import io.thalweg.proto.v1.CommitOffsetsRequest;
 import io.thalweg.proto.v1.FetchOffsetsRequest;
 import io.thalweg.proto.v1.FindCoordinatorRequest;
 import io.thalweg.proto.v1.GroupServiceGrpc;
+import io.thalweg.proto.v1.JoinGroup;
+import io.thalweg.proto.v1.LeaveGroup;
 import io.thalweg.proto.v1.ListOffsetsRequest;
 import io.thalweg.proto.v1.ListOffsetsResponse;
+import io.thalweg.proto.v1.MemberCommand;
+import io.thalweg.proto.v1.MemberEvent;
 import io.thalweg.proto.v1.OffsetCommit;
 import io.thalweg.proto.v1.ResetOffsetsRequest;
 import io.thalweg.proto.v1.TopicPartitions;
@@ -116,6 +120,36 @@ class GroupPositionsIT {
         assertThat(all.getHighWatermark()).isEqualTo(3);
         assertThat(from(first + 1).getRecords()).isEqualTo(2);
         assertThat(from(all.getHighWatermark())).matches(last -> last.hasRecords() && last.getRecords() == 0);
+    }
+
+    @Test
+    void shouldNotLetADelayedCommitOverwriteANewerOne() throws InterruptedException {
+        ByteString orders = client.createTopic(topic, 1, 1).getTopicId();
+        findCoordinator();
+        var fetch = fetch(orders, 0).toBuilder().setGroup("delayed").build();
+        soon(() -> groups().fetchOffsets(fetch));
+        var member = new RawStream<>(client, GroupServiceGrpc.getMembershipMethod());
+        var join = JoinGroup.newBuilder().setGroup("delayed").addTopics(topic).setSessionTimeoutMillis(60_000);
+        member.send(MemberCommand.newBuilder().setJoin(join).build());
+        var commit = commit(orders, 0).toBuilder()
+                .setGroup("delayed")
+                .setMemberId(member.next(MemberEvent::hasJoined).getJoined().getMemberId())
+                .setMemberEpoch(member.next(event -> event.getAssignment().getOwnedCount() > 0)
+                        .getAssignment()
+                        .getMemberEpoch());
+        groups().commitOffsets(commit.setSequence(2).build());
+        commit.getOffsetsBuilder(0).setOffset(3);
+
+        assertThat(reasonOf(() -> groups().commitOffsets(commit.setSequence(1).build()))
+                        .getReason())
+                .isEqualTo("INVALID_REQUEST");
+        assertThat(groups().fetchOffsets(fetch).getOffsets(0).getOffset()).isEqualTo(7);
+
+        groups().commitOffsets(commit.setSequence(3).build());
+        assertThat(groups().fetchOffsets(fetch).getOffsets(0).getOffset()).isEqualTo(3);
+        member.send(MemberCommand.newBuilder()
+                .setLeave(LeaveGroup.getDefaultInstance())
+                .build());
     }
 
     private void restart() {

@@ -165,6 +165,7 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
                             group,
                             member,
                             request.getMemberEpoch(),
+                            request.getSequence(),
                             offsets,
                             outcome.attributed(caller::record, caller::recordRejected))))
                     .thenApply(done -> CommitOffsetsResponse.getDefaultInstance());

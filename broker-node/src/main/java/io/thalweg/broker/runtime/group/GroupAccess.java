@@ -50,11 +50,13 @@ public interface GroupAccess {
      * Commits positions.
      *
      * @param member null for a commit from outside, taken only while the group has no members
+     * @param sequence orders the member's commits; 0 if it does not number them
      */
     void commit(
             GroupId group,
             @Nullable MemberId member,
             long memberEpoch,
+            long sequence,
             Map<PartitionId, CommittedOffset> offsets,
             GroupListener<Boolean> listener);
 

@@ -184,11 +184,16 @@ public final class GroupCoordinators implements GroupAccess {
             GroupId group,
             @Nullable MemberId member,
             long memberEpoch,
+            long sequence,
             Map<PartitionId, CommittedOffset> offsets,
             GroupListener<Boolean> listener) {
         route.toGroup(group, DiskUse.NEEDS_SPACE, listener, (driver, reply) -> {
-            Runnable commit =
-                    () -> driver.respond(reply, driver.shard().onCommit(group, member, memberEpoch, offsets), true);
+            Runnable commit = () -> driver.respond(
+                    reply,
+                    driver.shard().admitCommit(group, member, sequence)
+                            ? driver.shard().onCommit(group, member, memberEpoch, offsets)
+                            : GroupDecision.refused(GroupRejection.overtakenCommit()),
+                    true);
             driver.admission(group, reply).commit(member != null, offsets, commit);
         });
     }

@@ -112,7 +112,7 @@ final class GroupAdmissionTest {
 
     @Test
     void shouldCountRequestsThatWaitForAFollowerAndReleaseThemWhenTheyFail() {
-        flood(n -> broker.groups.commit(generated(n), null, 0, offsets(6), new Response<>()));
+        flood(n -> broker.groups.commit(generated(n), null, 0, 0, offsets(6), new Response<>()));
         assertThat(broker.percent(StateKind.GROUPS)).isBetween(74L, 75L);
 
         broker.hosted.forEach(CoordinatorPartition::onLeadingEnded);
@@ -291,7 +291,7 @@ final class GroupAdmissionTest {
     }
 
     private Response<Boolean> commit(GroupId group, int partitions) {
-        return broker.call(to -> broker.groups.commit(group, null, 0, offsets(partitions), to));
+        return broker.call(to -> broker.groups.commit(group, null, 0, 0, offsets(partitions), to));
     }
 
     private Response<Boolean> join(GroupId group, String staticId, int member) {

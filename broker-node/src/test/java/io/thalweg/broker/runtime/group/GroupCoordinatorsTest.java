@@ -164,7 +164,7 @@ final class GroupCoordinatorsTest {
         log.nearlyFull(true);
 
         var position = Map.of(new PartitionId(ORDERS, 0), new CommittedOffset(8, 3, ""));
-        groups.commit(GROUP, null, 0, position, GroupListener.of(done -> {}, refusals::add));
+        groups.commit(GROUP, null, 0, 0, position, GroupListener.of(done -> {}, refusals::add));
 
         assertThat(refusals).containsExactly(new GroupRefusal.ByPartition(partition, new Refusal.DiskFull(0)));
         assertThat(log.handOffRequests()).isOne();

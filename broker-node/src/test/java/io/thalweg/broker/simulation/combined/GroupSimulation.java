@@ -88,6 +88,7 @@ final class GroupSimulation implements Workload {
                 COUNTER,
                 null,
                 0,
+                0,
                 Map.of(COUNTED, new CommittedOffset(offset, -1, "")),
                 process.listener("commit", seen.andThen(done), refusal -> {}));
     }

@@ -27,11 +27,14 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** The group calls on gRPC. */
 final class GrpcGroupCalls implements GroupCalls {
     private final Channels channels;
     private final long attemptMillis;
+    /** Shared by all members, each of which sends one commit at a time. */
+    private final AtomicLong commitSequence = new AtomicLong();
 
     GrpcGroupCalls(Channels channels, long attemptMillis) {
         this.channels = channels;
@@ -62,6 +65,7 @@ final class GrpcGroupCalls implements GroupCalls {
                 .setGroup(group)
                 .setMemberId(member.memberId())
                 .setMemberEpoch(member.memberEpoch())
+                .setSequence(commitSequence.incrementAndGet())
                 .addAllOffsets(GroupMapping.toWire(offsets, topicIds))
                 .build();
         return UnaryCall.<CommitOffsetsResponse, Boolean>start(
