@@ -14,9 +14,9 @@ public final class Page {
             A figure with a range is the median, minimum and maximum of up to %d tries. Any other figure comes from one try.""";
 
     private static final String INTRODUCTION = """
-            Each system ran three brokers on the same machine. Records have 1 KB, and topics have 12 partitions
-            with three replicas, unless a row says otherwise. Thalweg syncs each write to disk, and Kafka does
-            not.""";
+            Each system ran three brokers on the same machine. Records have 1 KB, topics have 12 partitions with
+            three replicas, and producers send as fast as they can, unless a row says otherwise. Thalweg syncs each
+            write to disk, and Kafka does not.""";
     private static final String SINGLE = """
             *Single writes* come from 200 producers with their own connections. Each writes to the partitions in
             turn, and waits for each acknowledgement.""";
@@ -32,8 +32,8 @@ public final class Page {
             uses 16 KB batches.""";
     private static final String READS = """
             The cold read follows a write of 500 KB to each partition, in 16 KB batches, and a drop of the page
-            cache. Each try is the mean of five partitions. The same brokers have run the shorter write tests
-            before, which also affects their memory.""";
+            cache. Each try is the mean of five partitions. Memory also depends on the earlier tests of the same
+            brokers: the single writes come first, and the reads follow writes with large batches.""";
     private static final String SCALE = """
             Each try starts new brokers, creates topics of 1,000 partitions, and writes a record to each
             partition. *Idle CPU* is the sum of the three brokers, without their JIT compilers. *Live heap* is

@@ -23,6 +23,7 @@ record PageTable(List<Row> rows) {
     private static final Row LARGE_COST = new Row("Writes with 256 KB batches, CPU seconds per GB", LARGE, COST);
     private static final Row SUSTAINED = new Row("Writes, the last GB of 20, records/s", "day-20gb", Metric.LAST_PART);
     private static final Row ZSTD = new Row("Writes with zstd, records/s", LARGE + "-zstd", RATE);
+    private static final Row ZSTD_P99 = new Row("Writes with zstd, p99 latency in ms", LARGE + "-zstd", Metric.ACK_P99);
     private static final Row UNSYNCED = new Row("Writes without fsync, records/s", LARGE + "-os", RATE);
     private static final Row START = new Row("Writes in the first minute, records/s", "first-minute", RATE);
     private static final Row PACED_P50 =
@@ -34,6 +35,8 @@ record PageTable(List<Row> rows) {
     private static final Row COLD_TIME =
             new Row("Cold read of one among 1,000 partitions, ms", COLD, Metric.PARTITION_READ);
     private static final Row MEMORY = new Row("Broker memory after cached reads, MB", HOT, Metric.BROKER_MEGABYTES);
+    private static final Row SINGLE_MEMORY =
+            new Row("Broker memory after single writes, MB", SINGLE, Metric.BROKER_MEGABYTES);
     private static final Row AT_REST =
             new Row("Single 100-byte records, bytes at rest per replica", "stored-100b", Metric.STORED_BYTES);
 
@@ -45,6 +48,7 @@ record PageTable(List<Row> rows) {
             LARGE_RATE,
             SUSTAINED,
             ZSTD,
+            ZSTD_P99,
             UNSYNCED,
             START,
             LARGE_RATE.withTls(),
@@ -54,8 +58,11 @@ record PageTable(List<Row> rows) {
             HOT_COST.onPort(),
             HOT_RATE.withTls(),
             COLD_TIME,
+            SINGLE_MEMORY,
             MEMORY,
-            AT_REST);
+            AT_REST,
+            new Row("10,000 partitions, idle CPU ms per second", "scale-10000p", Metric.BROKER_CPU_MILLIS),
+            new Row("10,000 partitions, failover in s", "scale-10000p", Metric.FAILOVER));
 
     static final PageTable WRITES = of(
             new Row("Single 100-byte writes, records/s", SINGLE, RATE),
@@ -72,7 +79,10 @@ record PageTable(List<Row> rows) {
             new Row("Writes with 256 KB batches, p99 latency in ms", LARGE, Metric.ACK_P99),
             new Row("Writes with 256 KB batches, disk bytes per byte and replica", LARGE, Metric.DISK_BYTES),
             ZSTD,
+            ZSTD_P99,
+            new Row("Writes with zstd, disk bytes per byte and replica", LARGE + "-zstd", Metric.DISK_BYTES),
             UNSYNCED,
+            new Row("Writes without fsync, p99 latency in ms", LARGE + "-os", Metric.ACK_P99),
             new Row("Writes, the first GB of 20, records/s", "day-20gb", Metric.FIRST_PART),
             SUSTAINED,
             new Row("Writes, the slowest GB of 20, records/s", "day-20gb", Metric.SLOWEST_PART),
@@ -83,6 +93,7 @@ record PageTable(List<Row> rows) {
             HOT_RATE,
             HOT_COST,
             COLD_TIME,
+            SINGLE_MEMORY,
             MEMORY,
             new Row("Broker memory with 1,000 partitions, MB", COLD, Metric.BROKER_MEGABYTES));
 

@@ -53,14 +53,6 @@ final class PageTableTest {
     @Test
     void shouldPublishOnlyWhatThePublishedTriesSupport() throws IOException {
         Path tries = HOME.resolve("docs/performance/results.tsv");
-        if (!Files.exists(tries)) {
-            for (String document : List.of("README.md", "docs/performance.md")) {
-                assertThat(Files.readString(HOME.resolve(document)))
-                        .as("a paired ratio or a chart needs its tries")
-                        .doesNotContain(") times better", ") times worse", "chart.svg");
-            }
-            return;
-        }
         Page page = new Page(new Results(tries), List.of());
         page.write(directory.resolve("page.md"), "");
         page.writeReadme(directory.resolve("README.md"));
