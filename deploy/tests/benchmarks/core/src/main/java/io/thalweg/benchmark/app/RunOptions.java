@@ -221,8 +221,8 @@ final class RunOptions {
             double rate = DiskRate.measure(directory(), Duration.ofSeconds(timing.seconds()));
             String text = String.format(
                     Locale.ROOT,
-                    "In a short test before the run, the disk took %,.0f MB/s of sequential, synced writes, which equals"
-                            + " %,.0f records/s with three replicas. One sync of 4 KiB took %.2f ms (median).",
+                    "In a short test before the run, the disk took %,.0f MB/s of sequential, synced writes, which"
+                            + " equals %,.0f records/s with three replicas. One sync of 4 KiB took %.2f ms (median).",
                     rate,
                     Math.floor(rate / Site.BROKERS) * 1_000,
                     DiskRate.syncMillis(directory()));

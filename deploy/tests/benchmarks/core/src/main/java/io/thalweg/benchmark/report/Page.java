@@ -11,7 +11,8 @@ import java.util.List;
 /** The generated sections of the performance page and the README, and the data file. */
 public final class Page {
     private static final String RANGES = """
-            A figure with a range is the median, minimum and maximum of up to %d tries. Any other figure comes from one try.""";
+            A figure with a range is the median, minimum and maximum of up to %d tries.
+            Any other figure comes from one try.""";
 
     private static final String INTRODUCTION = """
             Each system ran three brokers on the same machine. Records have 1 KB, topics have 12 partitions with
