@@ -174,7 +174,7 @@ final class TransactionRequestsTest {
         log.nearlyFull(true);
         var plain = new Heard<Boolean>();
 
-        groups.commit(GROUP, null, 0, offsets(3), plain);
+        groups.commit(GROUP, null, 0, 0, offsets(3), plain);
         assertThat(init(TransactionalId.named("other")).refusal).asString().contains("nearly full");
         TransactionRef next = end(NAMED, ref, Map.of()).result();
 
@@ -192,7 +192,7 @@ final class TransactionRequestsTest {
         Heard<TransactionRef> first = init(NAMED);
         tick(100);
         Heard<TransactionRef> retried = init(NAMED);
-        Heard<Boolean> commit = call(heard -> groups.commit(GROUP, null, 0, offsets(3), heard));
+        Heard<Boolean> commit = call(heard -> groups.commit(GROUP, null, 0, 0, offsets(3), heard));
         log.nearlyFull(false);
         tick(100);
 
@@ -226,7 +226,7 @@ final class TransactionRequestsTest {
         CompletableFuture<Boolean> first = transactions.writeMarker(0, marker);
         commitAll();
         tick(100);
-        groups.commit(GROUP, null, 0, offsets(3), new Heard<>());
+        groups.commit(GROUP, null, 0, 0, offsets(3), new Heard<>());
         CompletableFuture<Boolean> second = transactions.writeMarker(0, marker);
         commitAll();
 
