@@ -1,6 +1,7 @@
 package io.thalweg.broker.runtime.loop;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -11,7 +12,8 @@ import java.util.Set;
 /**
  * Decides which members of a loop get which tick. An awake member gets every twelfth tick, and others on request. A
  * member that has been idle for 15 seconds becomes dormant, and dormant members share a few ticks in rotation. The cost
- * of an idle loop therefore hardly depends on its number of members. Only for the loop's thread.
+ * of an idle loop therefore hardly depends on its number of members. With more than 12,000 awake
+ * members, each gets fewer ticks, so that the loop has time for messages. Only for the loop's thread.
  */
 final class TickSchedule {
     private static final int SOON_TICKS = 4;
@@ -95,15 +97,23 @@ final class TickSchedule {
         int slot = (int) (ticks % LATER_TICKS);
         Set<TurnMember> due = new LinkedHashSet<>(take(atOnce, MAX_AT_ONCE));
         if (ticks % SOON_TICKS == 0) {
-            due.addAll(take(soon, soon.size()));
+            due.addAll(take(soon, SOON_TICKS * MAX_AT_ONCE));
         }
-        due.addAll(slots.get(slot));
+        due.addAll(rotate(slots.get(slot), MAX_AT_ONCE));
         int limit = Math.max(DORMANT_PER_TICK, dormant.size() / MAX_DORMANT_TICKS + 1);
         // Below the limit, twelve ticks cover each dormant member exactly once.
-        List<TurnMember> rotated = take(dormant, Math.min(limit, (dormant.size() + slot) / LATER_TICKS));
-        dormant.addAll(rotated);
-        due.addAll(rotated);
+        due.addAll(rotate(dormant, Math.min(limit, (dormant.size() + slot) / LATER_TICKS)));
         return due;
+    }
+
+    /** Returns the members that have waited longest, and moves them to the end. */
+    private static Collection<TurnMember> rotate(Set<TurnMember> members, int limit) {
+        if (members.size() <= limit) {
+            return members;
+        }
+        List<TurnMember> rotated = take(members, limit);
+        members.addAll(rotated);
+        return rotated;
     }
 
     /** Removes the oldest members. Unlike {@code clear}, this does not take longer if the set was once large. */

@@ -58,6 +58,16 @@ final class TickScheduleTest {
         assertThat(waiting).allMatch(member -> member.ticks > 0);
     }
 
+    @Test
+    void shouldBoundTheWorkOfATickWithFiftyThousandAwakeMembers() {
+        List<Member> awake = add(50_000, Next.LATER);
+        advance(60);
+        awake.forEach(member -> member.ticks = 0);
+
+        assertThat(advance(60)).isLessThanOrEqualTo(60_000);
+        assertThat(awake).allMatch(member -> member.ticks > 0);
+    }
+
     private List<Member> add(int count, Next next) {
         List<Member> members =
                 Stream.generate(() -> new Member(next)).limit(count).toList();
