@@ -16,7 +16,9 @@ import io.thalweg.client.internal.runtime.port.MetadataStream;
 import io.thalweg.client.internal.runtime.port.Network;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +70,9 @@ public final class ClusterWatch {
     private final OpenAttempts openAttempts = new OpenAttempts();
     private final Backoff backoff = new Backoff();
     private final Set<String> watched = new LinkedHashSet<>();
+    /** Topics that are about to be requested, with the metadata index that each needs. */
+    private final Map<String, Long> unrequested = new LinkedHashMap<>();
+
     private final List<Consumer<ClusterView>> listeners = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> connected = new CompletableFuture<>();
     private final CompletableFuture<Void> dialled = new CompletableFuture<>();
@@ -127,9 +132,18 @@ public final class ClusterWatch {
         loop.execute(() -> {
             boolean news = watched.add(topic);
             if ((news || atLeastIndex > view.index()) && attempt != null) {
-                attempt.watch(List.of(topic), atLeastIndex);
+                unrequested.merge(topic, atLeastIndex, Math::max);
+                loop.execute(this::requestTopics);
             }
         });
+    }
+
+    /** Combines requests, because the broker responds to each with all watched topics. */
+    private void requestTopics() {
+        if (attempt != null && !unrequested.isEmpty()) {
+            attempt.watch(unrequested.keySet(), Collections.max(unrequested.values()));
+        }
+        unrequested.clear();
     }
 
     /** A broker that probably lives; another one with each call. */
@@ -205,7 +219,8 @@ public final class ClusterWatch {
                 doubtedAtNanos = clocks.nowNanos();
                 now.close();
                 lost(now, DOUBTED);
-            } else {
+            } else if (awaitingReport.size() == 1) {
+                // Thousands of partitions may doubt a broker at once, and one report answers them all.
                 now.watch(watched, 0);
             }
         });

@@ -30,6 +30,12 @@ final class BrokerConnection {
     /** Answers that are handled before other tasks of the loop have their turn. */
     private static final int ANSWERS_AT_ONCE = 64;
 
+    /**
+     * Limits by bytes would let a flush or a retry send one small batch for each of 50,000 partitions at once. The
+     * broker would reject most of them, and the producer would send them all again.
+     */
+    static final int MAX_BATCHES_IN_FLIGHT = 2_048;
+
     /** Other streams of the user draw on the same quota, so the next answer may come later than the broker said. */
     private static final long THROTTLE_SLACK_MILLIS = 1_000;
 
@@ -50,6 +56,9 @@ final class BrokerConnection {
     private boolean reconnecting;
     /** Why the last connection ended, until the next one stands. */
     private @Nullable BrokerError problem;
+
+    /** Set at the limit of batches in flight. Only {@link #resume} clears it, so blocked senders go first. */
+    private boolean full;
 
     private boolean closed;
 
@@ -84,7 +93,7 @@ final class BrokerConnection {
     }
 
     boolean isReady() {
-        return open != null && open.stream.isReady();
+        return !full && open != null && open.stream.isReady();
     }
 
     /** Whether this response leaves nothing to send, so that handling it cannot hold up a network thread. */
@@ -136,6 +145,7 @@ final class BrokerConnection {
         }
         batch.sent(command.correlationId());
         inFlight.put(command.correlationId(), new InFlight(sender, batch));
+        full = inFlight.size() >= MAX_BATCHES_IN_FLIGHT;
         now.stream.send(command);
     }
 
@@ -143,7 +153,16 @@ final class BrokerConnection {
     void forget(ProducerBatch batch) {
         if (inFlight.remove(batch.attempt()) != null) {
             partialBatches.ended(batch);
-            loop.execute(partialBatches::resumeWaiting);
+            loop.execute(this::batchEnded);
+        }
+    }
+
+    private void batchEnded() {
+        if (full) {
+            resume();
+        }
+        if (!full) {
+            partialBatches.resumeWaiting();
         }
     }
 
@@ -163,9 +182,12 @@ final class BrokerConnection {
     }
 
     private void resume() {
-        List<PartialBatchLimiter.Sender> senders = List.copyOf(blocked);
-        blocked.clear();
-        senders.forEach(PartialBatchLimiter.Sender::pump);
+        full = inFlight.size() >= MAX_BATCHES_IN_FLIGHT;
+        for (int left = blocked.size(); left > 0 && !blocked.isEmpty() && isReady(); left--) {
+            PartialBatchLimiter.Sender next = blocked.iterator().next();
+            blocked.remove(next);
+            next.pump();
+        }
     }
 
     private void answered(OpenStream from, ProduceAnswer answer) {
@@ -186,7 +208,7 @@ final class BrokerConnection {
             }
             partialBatches.ended(known.batch);
             known.sender.answered(known.batch, answer.baseOffset(), answer.error());
-            partialBatches.resumeWaiting();
+            batchEnded();
         }
     }
 
@@ -207,6 +229,7 @@ final class BrokerConnection {
         reconnectLater(error);
         List<InFlight> unanswered = List.copyOf(inFlight.values());
         inFlight.clear();
+        full = false;
         blocked.addAll(partialBatches.clear());
         // A broker that ends a stream because of its credential says so if it has answered all that it took.
         BrokerError outcome = error.number("unanswered") == 0

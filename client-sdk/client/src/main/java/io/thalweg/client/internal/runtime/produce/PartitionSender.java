@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  *   <li>in flight per partition: 16 batches and 4 MiB, but at least two batches ({@link Outstanding});
- *   <li>in flight per broker: 32 batches that were sent before they were full ({@link PartialBatchLimiter});
+ *   <li>in flight per broker: 2,048 batches ({@link BrokerConnection}), and 32 that were sent before they were full
+ *       ({@link PartialBatchLimiter});
  *   <li>buffered per producer: the amount that brokers acknowledge in 100 ms, or more if latency is high, and at least
  *       2 MiB ({@link InFlightLimit});
  *   <li>buffered per producer, as a hard limit: {@code bufferMemory} ({@link MemoryBudget}).
@@ -331,6 +332,9 @@ final class PartitionSender implements PartialBatchLimiter.Sender {
 
     /** Fails the records whose time is over, and those that wait in vain. */
     void expire() {
+        if (isIdle()) {
+            return;
+        }
         deadline.failRefused();
         deadline.expire(loop.sentBeforeDeadline());
         pump();

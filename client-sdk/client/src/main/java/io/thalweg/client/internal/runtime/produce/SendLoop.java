@@ -42,6 +42,8 @@ final class SendLoop {
     private static final int MIN_FILLING_BATCHES = 128;
 
     private static final long TICK_MILLIS = 100;
+    /** A producer with more partitions checks them less often, which bounds the average cost of a tick. */
+    private static final int PARTITIONS_PER_TICK = 4_096;
     /** A partition without an acknowledgement for so long, or for twice the usual delay, is stalled. */
     private static final long STALLED_NANOS = 150_000_000;
     /** What a batch that waits anyway may grow to before its records count towards the in-flight limit. */
@@ -64,6 +66,7 @@ final class SendLoop {
     private final Map<String, TopicQueue> topics = new ConcurrentHashMap<>();
     private final ConcurrentLinkedQueue<PartitionQueue> ready = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean draining = new AtomicBoolean();
+    private final AtomicBoolean viewPending = new AtomicBoolean();
     private final Map<TopicPartition, PartitionSender> senders = new LinkedHashMap<>();
     private final Map<BrokerAddress, BrokerConnection> connections = new HashMap<>();
     private final Map<String, Compression> compressions = new ConcurrentHashMap<>();
@@ -75,8 +78,10 @@ final class SendLoop {
     /** Set before the loop looks at the topics for the last time. Other threads look at it after they added a topic. */
     private volatile boolean stopped;
 
-    private final Consumer<ClusterView> viewListener = this::viewChanged;
+    private final Consumer<ClusterView> viewListener = view -> viewChanged();
     private long nextCorrelation = 1;
+    private long ticks;
+    private long stalledBytes;
 
     SendLoop(
             ClientCore core, ProducerSettings<?, ?> settings, MemoryBudget budget, ProducerMeters meters, String name) {
@@ -234,10 +239,14 @@ final class SendLoop {
         return leader != null && leader.isReady();
     }
 
-    private void viewChanged(ClusterView view) {
+    private void viewChanged() {
+        if (viewPending.getAndSet(true)) {
+            return;
+        }
         loop.execute(() -> {
+            viewPending.set(false);
             topics.values().forEach(this::topicChanged);
-            view.brokers().values().forEach(broker -> {
+            view().brokers().values().forEach(broker -> {
                 BrokerConnection known = connections.get(broker);
                 if (known != null) {
                     known.prepare();
@@ -296,12 +305,11 @@ final class SendLoop {
     }
 
     private void tick() {
-        updateLimits();
+        boolean checkPartitions = ticks++ % (1 + senders.size() / PARTITIONS_PER_TICK) == 0;
+        updateLimits(checkPartitions);
         topics.values().forEach(this::expireWaiting);
-        for (PartitionSender sender : List.copyOf(senders.values())) {
-            if (!sender.isIdle()) {
-                sender.expire();
-            }
+        if (checkPartitions) {
+            List.copyOf(senders.values()).forEach(PartitionSender::expire);
         }
     }
 
@@ -310,11 +318,17 @@ final class SendLoop {
      * unknown topics, to stalled partitions and to partial batches that wait. Also frees the slots that stalled partial
      * batches take at their brokers.
      */
-    private void updateLimits() {
+    private void updateLimits(boolean checkPartitions) {
         long now = now();
         long stalledSince = now - Math.max(STALLED_NANOS, 2 * inFlightLimit.meanDelayNanos(now));
-        senders.values().forEach(sender -> sender.updateStalled(stalledSince));
-        long uncounted = unknownTopicBytes() + stalledBytes() + (inFlightLimit.isProbingRtt(now) ? 0 : fillingBytes());
+        if (checkPartitions) {
+            stalledBytes = 0;
+            for (PartitionSender sender : senders.values()) {
+                sender.updateStalled(stalledSince);
+                stalledBytes += sender.stalledBytes();
+            }
+        }
+        long uncounted = unknownTopicBytes() + stalledBytes + (inFlightLimit.isProbingRtt(now) ? 0 : fillingBytes());
         budget.setSoftLimit(inFlightLimit.limit(now) + uncounted);
         for (BrokerConnection connection : List.copyOf(connections.values())) {
             connection.partialBatches().dropSentBefore(stalledSince);
@@ -324,12 +338,6 @@ final class SendLoop {
 
     private long unknownTopicBytes() {
         return topics.values().stream().mapToLong(TopicQueue::waitingBytes).sum();
-    }
-
-    private long stalledBytes() {
-        return senders.values().stream()
-                .mapToLong(PartitionSender::stalledBytes)
-                .sum();
     }
 
     /** Partial batches that wait for others may fill until they are worth sending. */
