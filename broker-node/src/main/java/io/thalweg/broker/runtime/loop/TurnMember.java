@@ -15,7 +15,7 @@ public interface TurnMember {
      */
     Next onTick(Turn turn);
 
-    /** When a member must hear of the time, in ticks of the loop. */
+    /** When a member must hear of the time, in ticks of the loop. Thousands of awake members extend these limits. */
     enum Next {
         /** With the next tick, unless more than a thousand members want it: something is to be tried or retried. */
         AT_ONCE,
