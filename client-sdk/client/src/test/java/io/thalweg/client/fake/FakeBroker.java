@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.awaitility.Awaitility;
@@ -41,10 +42,11 @@ public final class FakeBroker {
     private final AtomicInteger refusals = new AtomicInteger();
     private final AtomicInteger lookupRefusals = new AtomicInteger();
     private final AtomicInteger requests = new AtomicInteger();
+    private final AtomicInteger watchRequests = new AtomicInteger();
     private final AtomicInteger appends = new AtomicInteger();
     private volatile ErrorReason refusal = ErrorReason.ERROR_REASON_NOT_ENOUGH_REPLICAS;
     private volatile boolean swallowing;
-    private volatile boolean ignoring;
+    private volatile IntPredicate ignoredPartitions = partition -> false;
     private volatile MemberCommand.CommandCase ignoredCommand = MemberCommand.CommandCase.COMMAND_NOT_SET;
     private final Set<MemberCommand.CommandCase> memberCommands = ConcurrentHashMap.newKeySet();
     private volatile boolean watchesLate;
@@ -187,6 +189,20 @@ public final class FakeBroker {
         return appends.get();
     }
 
+    void watchRequested() {
+        watchRequests.incrementAndGet();
+    }
+
+    /** Requests received on metadata streams. */
+    public int watchRequests() {
+        return watchRequests.get();
+    }
+
+    /** Appends that were stored, refused or ignored. */
+    public int requests() {
+        return requests.get();
+    }
+
     /** Waits until that many appends were stored, refused or ignored. */
     public void awaitRequests(int count) {
         Awaitility.await().forever().pollInterval(Duration.ofMillis(10)).until(() -> requests.get() >= count);
@@ -217,7 +233,12 @@ public final class FakeBroker {
 
     /** Appends are neither stored nor answered. */
     public void ignoreAppends(boolean on) {
-        ignoring = on;
+        ignoreAppendsTo(partition -> on);
+    }
+
+    /** As {@link #ignoreAppends}, for some partitions of every topic. */
+    public void ignoreAppendsTo(IntPredicate partitions) {
+        ignoredPartitions = partitions;
     }
 
     /** Commands of that kind get no answer, and their streams stay open. */
@@ -261,7 +282,7 @@ public final class FakeBroker {
     }
 
     void append(ProduceRequest request, StreamObserver<ProduceResponse> out) {
-        if (!ignoring) {
+        if (!ignoredPartitions.test(request.getPartition())) {
             boolean answering = !swallowing; // the test may change it as soon as it sees the append
             ProduceResponse answer = store(request);
             if (answering) {
@@ -282,7 +303,7 @@ public final class FakeBroker {
             FakeTopic topic = cluster.topic(request.getTopic(), request.getTopicId());
             FakePartition partition = cluster.led(id, topic, request.getPartition());
             byte[] batch = request.getBatch().toByteArray();
-            int limit = Integer.parseInt(topic.toInfo().getConfigOrDefault("max.message.bytes", "1048576"));
+            int limit = Integer.parseInt(topic.config().getOrDefault("max.message.bytes", "1048576"));
             if (batch.length > limit) {
                 throw new Refused(ErrorReason.ERROR_REASON_RECORD_TOO_LARGE, batch.length + " bytes");
             }

@@ -43,6 +43,7 @@ final class FakeClusterService extends ClusterServiceGrpc.ClusterServiceImplBase
         return new StreamObserver<>() {
             @Override
             public void onNext(MetadataRequest request) {
+                broker.watchRequested();
                 watched.addAll(request.getTopicsList());
                 if (watched.size() > 10_000
                         || watched.stream().mapToInt(String::length).sum() > 1 << 20) {

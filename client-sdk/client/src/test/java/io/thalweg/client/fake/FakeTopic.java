@@ -30,6 +30,10 @@ final class FakeTopic {
         return name;
     }
 
+    Map<String, String> config() {
+        return config;
+    }
+
     void configure(Map<String, String> settings) {
         config = settings;
     }

@@ -96,6 +96,14 @@ final class BrokerConnection {
         return !full && open != null && open.stream.isReady();
     }
 
+    /**
+     * Whether a partition with a batch in flight may send a new one. Half of the limit is reserved for the other
+     * partitions, because 128 stalled partitions could otherwise use all of it.
+     */
+    boolean allowsPipelining() {
+        return inFlight.size() < MAX_BATCHES_IN_FLIGHT / 2;
+    }
+
     /** Whether this response leaves nothing to send, so that handling it cannot hold up a network thread. */
     private boolean isLast(ProduceAnswer answer) {
         InFlight only = inFlight.size() == 1 ? inFlight.get(answer.correlationId()) : null;

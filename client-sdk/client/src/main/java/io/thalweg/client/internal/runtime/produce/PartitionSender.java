@@ -173,6 +173,7 @@ final class PartitionSender implements PartialBatchLimiter.Sender {
             }
             if (!batch.isSent()) {
                 meters.retried();
+                recovery.resent();
                 transmit(leader, batch);
             }
         }
@@ -188,6 +189,9 @@ final class PartitionSender implements PartialBatchLimiter.Sender {
             }
             if (leader == null || !recovery.identify() || !leader.prepareFor(this)) {
                 return;
+            }
+            if (!outstanding.isEmpty() && !leader.allowsPipelining()) {
+                return; // the partition's next response pumps this sender
             }
             deadline.expireWaiting(loop.sentBeforeDeadline());
             boolean full = queue.waiting() > 1;

@@ -31,6 +31,8 @@ final class SequenceRecovery {
     private final DeliveryErrors errors;
     private final Backoff backoff = new Backoff();
     private long retryAtNanos;
+    /** A retry needs a new pause if it fails, even if the connection had room for only some of the batches. */
+    private boolean resentSincePause;
     /** Of the producer id that the partition had last. It never gets the same one again. */
     private int identityGeneration;
     /** The batches in flight get another sequence as soon as there is a producer id. */
@@ -53,9 +55,15 @@ final class SequenceRecovery {
         doubt = Doubt.NONE;
     }
 
+    /** A batch is sent again. */
+    void resent() {
+        resentSincePause = true;
+    }
+
     /** An attempt failed. After a pause, everything in flight is sent again. */
     void failed() {
-        if (!outstanding.isRewinding()) {
+        if (!outstanding.isRewinding() || resentSincePause) {
+            resentSincePause = false;
             retryAtNanos = loop.now() + backoff.nextMillis() * 1_000_000;
         }
         outstanding.failedForNow();
