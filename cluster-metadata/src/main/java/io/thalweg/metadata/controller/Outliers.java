@@ -33,6 +33,11 @@ final class Outliers {
     /** A new process responds slowly while it loads classes and compiles code. */
     private static final long WARM_UP_MILLIS = 10_000;
 
+    /** How long after a pause of this process its peers may still report the pause as a link delay. */
+    private static final long OWN_PAUSE_MILLIS = 2_000;
+    /** Pauses of different brokers within this time are taken to have a common cause, such as overload. */
+    private static final long SHARED_PAUSE_MILLIS = 15_000;
+
     private final Supervision settings;
     private final TermStart start;
     private Map<BrokerIdentity, Subject> subjects = Map.of();
@@ -55,6 +60,8 @@ final class Outliers {
         private Broker broker;
         private Vitals vitals = Vitals.NONE;
         private boolean reporting;
+        private long lateAtMillis = Long.MIN_VALUE;
+        private boolean paused;
 
         Subject(Broker broker, long warmMillis) {
             this.broker = broker;
@@ -63,8 +70,7 @@ final class Outliers {
 
         /** A peer that pauses responds late over a good link too. */
         long delayTo(Subject peer) {
-            boolean paused = 2 * peer.silence.peakMillis() >= LATE_HEARTBEAT_MILLIS;
-            return paused
+            return peer.paused
                     ? 0
                     : vitals.linkMillis().getOrDefault(peer.broker.id().value(), 0L);
         }
@@ -112,9 +118,24 @@ final class Outliers {
             subject.disk.sample(subject.vitals.diskMillis(), elapsed);
             long silent = sampledMillis - Math.max(session.heardMillis(), listeningSinceMillis);
             subject.silence.sample(Math.max(0, silent - settings.heartbeatMillis()), elapsed);
+            if (subject.silence.millis() >= LATE_HEARTBEAT_MILLIS) {
+                subject.lateAtMillis = sampledMillis;
+            }
             next.put(broker.identity(), subject);
         }
         subjects = next;
+        subjects.values().forEach(subject -> subject.paused = hasPaused(subject));
+    }
+
+    /**
+     * The metadata leader's own pauses do not make its heartbeats late, and appear only as link delays. If its peers
+     * pause too, they must be discounted as well, or every leader of an overloaded cluster would demote itself.
+     */
+    private boolean hasPaused(Subject subject) {
+        return 2 * subject.silence.peakMillis() >= LATE_HEARTBEAT_MILLIS
+                || (subject.broker.id().value() == start.self()
+                        && sampledMillis - listeningSinceMillis < OWN_PAUSE_MILLIS
+                        && ofPeers(subject, peer -> peer.lateAtMillis) > sampledMillis - SHARED_PAUSE_MILLIS);
     }
 
     private Subject subjectOf(Broker broker) {

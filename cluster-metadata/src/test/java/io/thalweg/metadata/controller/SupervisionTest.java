@@ -23,6 +23,7 @@ final class SupervisionTest {
     private static final long SILENT = -1;
 
     private final LeaderFixture cluster = new LeaderFixture();
+    private Map<Integer, Long> linkMillis = Map.of();
     private long now;
 
     private LeaderDuties lead(Supervision settings, int level, int brokers) {
@@ -39,7 +40,7 @@ final class SupervisionTest {
                 if (delay != SILENT) {
                     duties.opened(broker.identity(), now);
                     duties.sessions().heartbeat(broker.identity(), cluster.image.index(), broker.storage(), now);
-                    duties.sessions().measured(broker.identity(), new Vitals(delay, Map.of()));
+                    duties.sessions().measured(broker.identity(), new Vitals(delay, linkMillis));
                 }
             }
             duties.due(cluster.image, now, now).forEach(cluster::apply);
@@ -81,6 +82,39 @@ final class SupervisionTest {
                 id -> random.nextInt(5) < 2 ? SILENT : (long) (900 * Math.pow(random.nextDouble(), 20)));
 
         assertNeverDemoted();
+    }
+
+    @Test
+    void shouldNotDemoteItselfWhenAllBrokersPause() {
+        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        for (int round = 0; round < 60; round++) {
+            pause(duties, 1 + round % 3);
+        }
+
+        assertNeverDemoted();
+    }
+
+    @Test
+    void shouldDemoteItselfWhenItAlonePauses() {
+        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        for (int round = 0; round < 20; round++) {
+            pause(duties, 1);
+        }
+
+        assertThat(cluster.image.brokers()).filteredOn(Broker::degraded).containsExactly(broker(1));
+    }
+
+    /** Pauses a broker, as a garbage collection does. Its peers report the pause as a link delay. */
+    private void pause(LeaderDuties duties, int paused) {
+        if (paused == 1) {
+            now += 600;
+        } else {
+            pass(duties, 600, id -> id == paused ? SILENT : 2);
+        }
+        linkMillis = Map.of(paused, 600L);
+        pass(duties, 600, id -> 2);
+        linkMillis = Map.of();
+        pass(duties, 600, id -> 2);
     }
 
     @Test
