@@ -63,6 +63,9 @@ final class AlterTopicHandler {
             refusal = TopicSettings.refusal(
                     config, replicas, command.firstAdded() + command.added().size());
         }
+        if (refusal == null) {
+            refusal = TopicSettings.tierRefusal(edit.base(), topic, config);
+        }
         if (refusal != null) {
             return refusal;
         }

@@ -178,6 +178,11 @@ public final class CommandApply {
         }
 
         @Override
+        public CommandReply changeTier(Command.ChangeTier command) {
+            return ChangeTierHandler.handle(edit, command);
+        }
+
+        @Override
         public CommandReply attempt(Command.Attempt command) {
             return AttemptHandler.handle(edit, command, this);
         }

@@ -7,6 +7,8 @@ import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.InertSettings;
 import io.thalweg.metadata.model.InvalidSetting;
 import io.thalweg.metadata.model.ThrottledReplicas;
+import io.thalweg.metadata.model.TierConfig;
+import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicNames;
 import io.thalweg.metadata.model.TopicSetting;
@@ -58,6 +60,21 @@ public final class TopicSettings {
         boolean early = image.counters().featureLevel() < FeatureLevel.COMPACTION
                 && TopicConfig.namesCompaction(changes, reset);
         return early ? FinaliseFeaturesHandler.notFinalised("log compaction", FeatureLevel.COMPACTION) : null;
+    }
+
+    /** Why the topic's segments in object storage rule out these settings, or null. */
+    public static @Nullable CommandReply tierRefusal(ClusterImage image, Topic topic, TopicConfig next) {
+        if (!next.cleanupPolicy().compacts()
+                || topic.partitions().stream()
+                        .map(image::partition)
+                        .allMatch(partition ->
+                                partition == null || partition.tier().isEmpty())) {
+            return null;
+        }
+        String key = TopicConfig.CLEANUP_POLICY;
+        String message = "topic '" + topic.name() + "' cannot be compacted while it has records in object storage; set "
+                + TierConfig.ENABLE + "=false, and trim those records or let them expire";
+        return refusal(new InvalidSetting(key, key, message));
     }
 
     /** Why a topic with so many replicas and partitions can't have these settings, or null. */

@@ -48,6 +48,7 @@ final class CommandReader {
                 new Command.FinaliseFeatures(message.getFinaliseFeatures().getLevel());
             case REPORT_SECURITY -> reportSecurity(message.getReportSecurity());
             case CHANGE_ACCESS -> AccessReader.command(message.getChangeAccess());
+            case CHANGE_TIER -> TierCodec.change(message.getChangeTier()).command();
             case CONFIGURE_GROUP -> configureGroup(message.getConfigureGroup());
             case SET_BROKER_RATES -> setBrokerRates(message.getSetBrokerRates());
             case CREATE_TOPIC -> createTopic(message.getCreateTopic());
@@ -72,10 +73,7 @@ final class CommandReader {
                 new Command.Digest(
                         message.getDigest().getIndex(), message.getDigest().getHash());
             case RECOVER_LEADER -> recoverLeader(message.getRecoverLeader());
-            case REASSIGN ->
-                new Command.Reassign(message.getReassign().getItemsList().stream()
-                        .map(CommandReader::move)
-                        .toList());
+            case REASSIGN -> reassign(message.getReassign());
             case CANCEL_REASSIGN -> cancelReassign(message.getCancelReassign());
             case REMOVE_BROKER ->
                 new Command.RemoveBroker(
@@ -95,6 +93,11 @@ final class CommandReader {
                 Degradation.Cause.valueOf(message.getCause()),
                 message.getDetail(),
                 message.getPlannedIndex());
+    }
+
+    private static Command reassign(io.thalweg.proto.v1.Reassign message) {
+        return new Command.Reassign(
+                message.getItemsList().stream().map(CommandReader::move).toList());
     }
 
     private static Command cancelReassign(io.thalweg.proto.v1.CancelReassign message) {

@@ -307,6 +307,11 @@ final class CommandWriter implements Command.Handler<io.thalweg.proto.v1.Command
     }
 
     @Override
+    public io.thalweg.proto.v1.Command changeTier(Command.ChangeTier command) {
+        return message().setChangeTier(TierCodec.write(command.change())).build();
+    }
+
+    @Override
     public io.thalweg.proto.v1.Command attempt(Command.Attempt command) {
         var message = io.thalweg.proto.v1.Command.newBuilder();
         message.getAttemptBuilder()

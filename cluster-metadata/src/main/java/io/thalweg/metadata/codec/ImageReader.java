@@ -19,6 +19,7 @@ import io.thalweg.metadata.model.Reassignment;
 import io.thalweg.metadata.model.Recovery;
 import io.thalweg.metadata.model.ReplicaFault;
 import io.thalweg.metadata.model.StorageSequences;
+import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.Tombstone;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicConfig;
@@ -57,6 +58,9 @@ final class ImageReader {
                 .forEach(rates -> edit.rates(edit.rates().changed(rates.getBrokerId(), rates.getSetMap(), List.of())));
         edit.retriedCalls(
                 message.getRetriedCallsList().stream().map(CallAttempt::parse).toList());
+        if (message.hasTiering()) {
+            edit.tiering(TierCodec.tiering(message.getTiering()));
+        }
         if (message.hasAccess()) {
             edit.access(AccessReader.image(message.getAccess()));
         }
@@ -156,7 +160,8 @@ final class ImageReader {
                         .toList(),
                 message.hasReassignment() ? reassignment(message.getReassignment()) : null,
                 message.getRemovalIndex(),
-                message.getTrimmedTo());
+                message.getTrimmedTo(),
+                message.hasTier() ? TierCodec.root(message.getTier()) : TierRoot.NONE);
     }
 
     private static @Nullable BrokerId leader(List<BrokerId> replicas, int id) {

@@ -10,6 +10,8 @@ import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.Reassignment;
 import io.thalweg.metadata.model.Recovery;
+import io.thalweg.metadata.model.TierRoot;
+import io.thalweg.metadata.model.Tiering;
 import io.thalweg.metadata.model.Tombstone;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.proto.v1.ImageSnapshot;
@@ -50,6 +52,10 @@ final class ImageWriter {
                 .forEach((id, rates) ->
                         message.addBrokerRatesBuilder().setBrokerId(id).putAllSet(rates));
         image.retriedCalls().forEach(attempt -> message.addRetriedCalls(attempt.text()));
+        Tiering tiering = image.tiering();
+        if (tiering != null) {
+            message.setTiering(TierCodec.write(tiering));
+        }
         if (image.access().index() != 0) {
             message.setAccess(AccessWriter.image(image.access()));
         }
@@ -112,6 +118,9 @@ final class ImageWriter {
                         .setBrokerId(fault.broker().value())
                         .setIndex(fault.index())));
         partition.recoveries().forEach(recovery -> message.addRecoveries(write(recovery)));
+        if (!partition.tier().equals(TierRoot.NONE)) {
+            message.setTier(TierCodec.write(partition.tier()));
+        }
         Reassignment move = partition.reassignment();
         if (move != null) {
             message.setReassignment(write(move));

@@ -87,6 +87,8 @@ public sealed interface Command {
 
         R setBrokerRates(SetBrokerRates command);
 
+        R changeTier(ChangeTier command);
+
         R attempt(Attempt command);
 
         R undecodable(Undecodable command);
@@ -253,9 +255,7 @@ public sealed interface Command {
         }
     }
 
-    /**
-     * Moves the leadership of partitions that the proposer leads to other holders; each item is decided separately.
-     */
+    /** Hands partitions that the proposer leads to other holders; each item is decided separately. */
     record HandOff(BrokerIdentity proposer, List<HandOffProposal> items) implements Command {
 
         /** Copies the collections. */
@@ -469,6 +469,14 @@ public sealed interface Command {
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.setBrokerRates(this);
+        }
+    }
+
+    /** Changes the state of the object storage tier. */
+    record ChangeTier(TierChange change) implements Command {
+        @Override
+        public <R> R dispatch(Handler<R> handler) {
+            return handler.changeTier(this);
         }
     }
 

@@ -9,6 +9,7 @@ import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.Reassignment;
+import io.thalweg.metadata.model.Tiering;
 import io.thalweg.metadata.model.Tombstone;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
@@ -17,6 +18,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -33,6 +35,7 @@ public final class ClusterImage {
     private final ImageCounters counters;
     private final AccessImage access;
     private final BrokerRates rates;
+    private final @Nullable Tiering tiering;
     private final List<CallAttempt> retriedCalls;
     final TreePMap<BrokerId, Broker> brokers;
     final TreePMap<TopicId, Topic> topics;
@@ -48,6 +51,7 @@ public final class ClusterImage {
         this.counters = edit.counters();
         this.access = edit.access();
         this.rates = edit.rates();
+        this.tiering = edit.tiering();
         this.retriedCalls = edit.retriedCalls();
         this.brokers = edit.brokers;
         this.topics = edit.topics;
@@ -64,6 +68,7 @@ public final class ClusterImage {
         this.counters = ImageCounters.INITIAL;
         this.access = AccessImage.EMPTY;
         this.rates = BrokerRates.NONE;
+        this.tiering = null;
         this.retriedCalls = List.of();
         this.brokers = TreePMap.empty();
         this.topics = TreePMap.empty();
@@ -108,6 +113,18 @@ public final class ClusterImage {
 
     public BrokerRates rates() {
         return rates;
+    }
+
+    /** The object storage tier, or null if tiering is not enabled. */
+    public @Nullable Tiering tiering() {
+        return tiering;
+    }
+
+    /** Whether leaders upload the topic's records. A topic can still have segments after its uploads were stopped. */
+    public boolean uploadsToTier(Topic topic) {
+        return tiering != null
+                && topic.supportsTiering()
+                && topic.config().tier().uploads();
     }
 
     /** The latest attempt of each recently retried call, oldest first. */
@@ -261,6 +278,7 @@ public final class ClusterImage {
                 && digest() == that.digest()
                 && access.equals(that.access)
                 && rates.equals(that.rates)
+                && Objects.equals(tiering, that.tiering)
                 && retriedCalls.equals(that.retriedCalls)
                 && brokers.equals(that.brokers)
                 && topics.equals(that.topics)

@@ -14,6 +14,10 @@ import io.thalweg.metadata.model.Reassignment;
 import io.thalweg.metadata.model.Recovery;
 import io.thalweg.metadata.model.RecoveryEvidence;
 import io.thalweg.metadata.model.ReplicaFault;
+import io.thalweg.metadata.model.TierLocation;
+import io.thalweg.metadata.model.TierRoot;
+import io.thalweg.metadata.model.TierSegment;
+import io.thalweg.metadata.model.Tiering;
 import io.thalweg.metadata.model.Tombstone;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
@@ -116,6 +120,12 @@ final class EntityHash {
         if (partition.trimmedTo() != 0) {
             hash.add(partition.trimmedTo());
         }
+        // Brokers below feature level 4 know no tier, and must find the same digest.
+        TierRoot root = partition.tier();
+        if (root.version() != 0) {
+            hash.add(root.version()).add(root.endOffset()).add(root.endChain());
+            hash.add(root.first()).add(root.last());
+        }
         Reassignment move = partition.reassignment();
         if (move != null) {
             hash.add(move.from()).add(move.to()).add(move.cancelled() ? 1 : 0);
@@ -135,6 +145,7 @@ final class EntityHash {
                 && old.recoveries().equals(next.recoveries())
                 && old.removalIndex() == next.removalIndex()
                 && old.trimmedTo() == next.trimmedTo()
+                && Objects.equals(old.tier(), next.tier())
                 && Objects.equals(old.reassignment(), next.reassignment());
     }
 
@@ -216,6 +227,29 @@ final class EntityHash {
         EntityHash hash = new EntityHash(11).add(quota.key()).add(quota.connections());
         hash.add(quota.produceBytesPerSecond()).add(quota.fetchBytesPerSecond());
         return hash.value();
+    }
+
+    static long of(Tiering tiering) {
+        TierLocation location = tiering.location();
+        EntityHash hash = new EntityHash(15).add(tiering.id()).add(tiering.catalogIndex());
+        return hash.add(location.place())
+                .add(location.endpoint())
+                .add(location.region())
+                .value();
+    }
+
+    private EntityHash add(@Nullable TierSegment segment) {
+        if (segment == null) {
+            return add(0);
+        }
+        add(segment.version()).add(segment.nonce()).add(segment.baseOffset()).add(segment.nextOffset());
+        TierSegment.Layout layout = segment.layout();
+        add(layout.dataBytes()).add(layout.indexBytes()).add(layout.indexCrc());
+        add(layout.directoryBytes()).add(layout.directoryCrc());
+        TierSegment.Times times = segment.times();
+        add(times.minAppendMillis()).add(times.maxAppendMillis()).add(times.maxCreateMillis());
+        TierSegment.Totals totals = segment.totals();
+        return add(totals.bytesEnd()).add(totals.recordsBefore()).add(totals.recordsEnd());
     }
 
     private EntityHash add(SecretBytes bytes) {

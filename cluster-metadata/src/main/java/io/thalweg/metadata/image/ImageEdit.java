@@ -8,6 +8,7 @@ import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.LeaderEpoch;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.Tiering;
 import io.thalweg.metadata.model.Tombstone;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
@@ -35,6 +36,7 @@ public final class ImageEdit {
     private ImageCounters counters;
     private AccessImage access;
     private BrokerRates rates;
+    private @Nullable Tiering tiering;
     private List<CallAttempt> retriedCalls;
     TreePMap<BrokerId, Broker> brokers;
     TreePMap<TopicId, Topic> topics;
@@ -67,6 +69,7 @@ public final class ImageEdit {
         this.counters = base.counters();
         this.access = base.access();
         this.rates = base.rates();
+        this.tiering = base.tiering();
         this.retriedCalls = base.retriedCalls();
         this.brokers = base.brokers;
         this.topics = base.topics;
@@ -187,6 +190,16 @@ public final class ImageEdit {
     public void retriedCalls(List<CallAttempt> next) {
         digest += EntityHash.ofRetries(next) - EntityHash.ofRetries(retriedCalls);
         retriedCalls = List.copyOf(next);
+    }
+
+    public @Nullable Tiering tiering() {
+        return tiering;
+    }
+
+    /** Replaces the state of the tier. It is read on each use, so {@link #changes} omits it. */
+    public void tiering(Tiering next) {
+        digest += EntityHash.of(next) - (tiering == null ? 0 : EntityHash.of(tiering));
+        tiering = next;
     }
 
     public BrokerRates rates() {

@@ -82,6 +82,9 @@ public final class FeatureLevel {
     /** A retry of an admin call fences its earlier attempts. */
     public static final int CALL_ATTEMPTS = 4;
 
+    /** Tiering to object storage. */
+    public static final int TIERING = 4;
+
     /** The highest level that this software supports. A new cluster starts at it. */
     public static final int SUPPORTED = 4;
 

@@ -17,14 +17,15 @@ import org.jspecify.annotations.Nullable;
  * @param replicas brokers in order of preference; during a reassignment the old ones and the new ones
  * @param leader the broker that leads, or null while no holder is electable
  * @param leaderEpoch log index of the last election or hand-off, also of one that found no leader
- * @param version log index of the last change of this record other than a trim; proposals compare it
+ * @param version log index of the last change of this record other than a trim or a new root; proposals compare it
  * @param holders the holder set, one entry per broker, in order of preference of the replicas
  * @param faults replicas that were reported faulty in their broker's present life, with the newest report
  * @param recoveryEpoch log index of the last recovery that may have lost committed records, 0 for never
  * @param recoveries the last five recoveries, oldest first
  * @param reassignment the change of replicas that is under way, or null
  * @param removalIndex log index at which replicas last left, 0 for never
- * @param trimmedTo the offset below which a trim has deleted the records, 0 for none
+ * @param trimmedTo the offset below which a trim or the tier's retention has deleted the records, 0 for none
+ * @param tier the part of the log that is in object storage
  */
 public record Partition(
         int number,
@@ -40,7 +41,8 @@ public record Partition(
         List<Recovery> recoveries,
         @Nullable Reassignment reassignment,
         long removalIndex,
-        long trimmedTo) {
+        long trimmedTo,
+        TierRoot tier) {
 
     private static final int RECOVERIES_KEPT = 5;
 
@@ -80,7 +82,8 @@ public record Partition(
                 List.of(),
                 null,
                 0,
-                0);
+                0,
+                TierRoot.NONE);
     }
 
     public PartitionUid uid() {
@@ -133,7 +136,8 @@ public record Partition(
                 recoveries,
                 reassignment,
                 removalIndex,
-                trimmedTo);
+                trimmedTo,
+                tier);
     }
 
     /** The same partition with a fault of this broker's replica, reported at {@code index}. */
@@ -174,7 +178,8 @@ public record Partition(
                 recoveries,
                 reassignment,
                 removalIndex,
-                trimmedTo);
+                trimmedTo,
+                tier);
     }
 
     /** The same partition after a recovery at {@code index}, with the set that the recovery left. */
@@ -189,9 +194,10 @@ public record Partition(
         changed.recoveryEpoch = index;
         changed.recoveries = last;
         // The offsets above the winner's log end are assigned again, and the trim must not hide those records.
+        // A log that ends below the tier end restarts there.
         changed.trimmedTo = recovery.evidence().stream()
                 .filter(evidence -> evidence.broker().id().equals(winner))
-                .mapToLong(RecoveryEvidence::logEnd)
+                .mapToLong(evidence -> Math.max(evidence.logEnd(), tier.endOffset()))
                 .reduce(trimmedTo, Math::min);
         return changed.build(index);
     }
@@ -200,6 +206,14 @@ public record Partition(
     public Partition trimmed(long offset) {
         Builder changed = new Builder(this);
         changed.trimmedTo = offset;
+        return changed.build(version);
+    }
+
+    /** The same partition with another root, and trimmed to at least {@code logStart}. The version stays. */
+    public Partition tiered(TierRoot root, long logStart) {
+        Builder changed = new Builder(this);
+        changed.tier = root;
+        changed.trimmedTo = Math.max(trimmedTo, logStart);
         return changed.build(version);
     }
 
@@ -259,6 +273,7 @@ public record Partition(
         private @Nullable Reassignment reassignment;
         private long removalIndex;
         private long trimmedTo;
+        private TierRoot tier;
 
         Builder(Partition previous) {
             this.previous = previous;
@@ -272,6 +287,7 @@ public record Partition(
             reassignment = previous.reassignment;
             removalIndex = previous.removalIndex;
             trimmedTo = previous.trimmedTo;
+            tier = previous.tier;
         }
 
         Partition build(long version) {
@@ -289,7 +305,8 @@ public record Partition(
                     recoveries,
                     reassignment,
                     removalIndex,
-                    trimmedTo);
+                    trimmedTo,
+                    tier);
         }
     }
 

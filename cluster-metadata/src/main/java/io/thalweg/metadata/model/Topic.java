@@ -29,6 +29,11 @@ public record Topic(
         partitions = List.copyOf(partitions);
     }
 
+    /** Internal and compacted topics stay local, because each cleaning rewrites the whole log. */
+    public boolean supportsTiering() {
+        return !internal && !config.cleanupPolicy().compacts();
+    }
+
     /** The same topic with other settings and more partitions, at a new version. */
     public Topic altered(TopicConfig next, List<PartitionUid> all, long index) {
         return new Topic(id, name, internal, next, createdIndex, index, all);

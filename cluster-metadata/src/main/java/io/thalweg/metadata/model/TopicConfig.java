@@ -114,6 +114,10 @@ public record TopicConfig(
         return map;
     }
 
+    public TierConfig tier() {
+        return TierConfig.read(inert);
+    }
+
     public TopicConfig withMinInsyncReplicas(int next) {
         return new TopicConfig(
                 retentionMillis,

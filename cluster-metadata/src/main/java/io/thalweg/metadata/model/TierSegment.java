@@ -1,0 +1,36 @@
+package io.thalweg.metadata.model;
+
+/**
+ * Describes an immutable object with consecutive batches of one partition.
+ *
+ * @param version the root version for which the segment was uploaded; part of its key
+ * @param nonce the random part of its key
+ * @param nextOffset the offset after its last record
+ */
+public record TierSegment(
+        long version, long nonce, long baseOffset, long nextOffset, Layout layout, Times times, Totals totals) {
+
+    /** The sizes of the object's three consecutive sections, and the CRC-32C of the last two. */
+    public record Layout(int dataBytes, int indexBytes, int indexCrc, int directoryBytes, int directoryCrc) {
+        public Layout {
+            Require.that(dataBytes >= 0 && indexBytes >= 0 && directoryBytes >= 0, "a section has a negative size");
+        }
+    }
+
+    /** The bounds of the batches' timestamps, in milliseconds since 1970. */
+    public record Times(long minAppendMillis, long maxAppendMillis, long maxCreateMillis) {}
+
+    /** Running totals over the partition's segments, before and after this one. */
+    public record Totals(long bytesEnd, long recordsBefore, long recordsEnd) {}
+
+    public TierSegment {
+        Require.atLeast(version, 1, "segment version");
+        Require.atLeast(baseOffset, 0, "segment base offset");
+        Require.atLeast(nextOffset, baseOffset, "segment end offset");
+    }
+
+    /** The running total of bytes before this segment. */
+    public long bytesBefore() {
+        return totals.bytesEnd() - layout.dataBytes();
+    }
+}
