@@ -28,6 +28,7 @@
     <module>proto/test-support/fuzzing</module>
     <module>proto/codec</module>
     <module>proto/transport</module>
+    <module>proto/object-store</module>
     <module>cluster-metadata</module>
     <module>broker-node</module>
     <module>client-sdk</module>
@@ -224,6 +225,11 @@
       <dependency>
         <groupId>io.thalweg</groupId>
         <artifactId>thalweg-codec</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.thalweg</groupId>
+        <artifactId>thalweg-object-store</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -455,7 +461,7 @@
         <version>${hdrhistogram.version}</version>
       </dependency>
 
-      <!-- Backups in S3. The SDK's only transport is url-connection-client. -->
+      <!-- Backups and tiering in S3. The SDK's only transport is url-connection-client. -->
       <dependency>
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>bom</artifactId>

@@ -34,6 +34,10 @@
     </dependency>
     <dependency>
       <groupId>io.thalweg</groupId>
+      <artifactId>thalweg-object-store</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.thalweg</groupId>
       <artifactId>thalweg-streams</artifactId>
     </dependency>
     <dependency>

@@ -25,7 +25,7 @@ build_if_needed() {
   local jar newer=
   jar=$(find "$lib" -name 'thalweg-cli-*.jar' 2>/dev/null | head -n 1 || true)
   if [ -n "$jar" ]; then
-    newer=$(find "$home"/{proto,proto/codec,proto/transport,cluster-metadata,broker-node}/src/main \
+    newer=$(find "$home"/{proto,proto/{codec,transport,object-store},cluster-metadata,broker-node}/src/main \
       "$home"/client-sdk/{client,cli}/src/main "$home/client-sdk/cli/console/src" "$home/pom.xml" -newer "$jar" -type f -print -quit)
     [ -n "$newer" ] || return 0
   fi

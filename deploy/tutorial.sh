@@ -23,7 +23,7 @@ is_current() { # JAR_PATTERN SOURCE...
 }
 
 if ! is_current "$home/client-sdk/cli/target/thalweg/lib/thalweg-cli-*.jar" \
-  "$home"/{proto,proto/codec,proto/transport,cluster-metadata,broker-node,client-sdk/client,client-sdk/cli}/src/main ||
+  "$home"/{proto,proto/{codec,transport,object-store},cluster-metadata,broker-node,client-sdk/client,client-sdk/cli}/src/main ||
   ! is_current "$examples/thalweg-examples-*.jar" "$home"/client-sdk/{client,serde-json,examples}/src/main; then
   say "building"
   (cd "$home" && mvn -B -ntp -Dmaven.test.skip=true -Dthalweg.shade.skip=true -Dstyle.color=never \

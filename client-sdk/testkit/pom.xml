@@ -159,6 +159,8 @@
                 <includes>
                   <include>io.thalweg:thalweg-broker-node</include>
                   <include>io.thalweg:thalweg-cluster-metadata</include>
+                  <!-- Without the AWS SDK, so these brokers tier only to a directory. -->
+                  <include>io.thalweg:thalweg-object-store</include>
                   <include>io.grpc:grpc-services</include>
                   <include>io.micrometer:*</include>
                   <include>io.prometheus:*</include>
@@ -196,6 +198,7 @@
             <exclude>io.thalweg:thalweg-broker-node</exclude>
             <exclude>io.thalweg:thalweg-cluster-metadata</exclude>
             <exclude>io.thalweg:thalweg-codec</exclude>
+            <exclude>io.thalweg:thalweg-object-store</exclude>
             <exclude>io.thalweg:thalweg-proto</exclude>
             <exclude>io.thalweg:thalweg-streams</exclude>
             <exclude>io.grpc:*</exclude>
@@ -204,6 +207,7 @@
             <exclude>com.google.guava:*</exclude>
             <exclude>com.google.protobuf:*</exclude>
             <exclude>com.nimbusds:*</exclude>
+            <exclude>software.amazon.awssdk:*</exclude>
           </classpathDependencyExcludes>
         </configuration>
       </plugin>

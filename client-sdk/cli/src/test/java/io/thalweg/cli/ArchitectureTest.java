@@ -20,6 +20,7 @@ final class ArchitectureTest implements ArchitectureRules {
                         "io.thalweg.broker.net.certificate",
                         "io.thalweg.broker.quarantine",
                         "io.thalweg.broker.share",
+                        "io.thalweg.objectstore",
                         "io.thalweg.stream.deadline",
                         "io.thalweg.stream.tls",
                         "io.thalweg.proto..")

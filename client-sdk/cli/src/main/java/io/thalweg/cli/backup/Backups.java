@@ -1,9 +1,9 @@
 package io.thalweg.cli.backup;
 
-import io.thalweg.cli.backup.store.ObjectStore;
 import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
+import io.thalweg.objectstore.ObjectStore;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

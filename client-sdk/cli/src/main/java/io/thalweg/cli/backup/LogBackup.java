@@ -1,6 +1,5 @@
 package io.thalweg.cli.backup;
 
-import io.thalweg.cli.backup.store.ObjectStore;
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
@@ -10,6 +9,7 @@ import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
+import io.thalweg.objectstore.ObjectStore;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,6 +5,7 @@ import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
+import io.thalweg.objectstore.ObjectStoreException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -49,7 +50,7 @@ public final class CopyReport implements AutoCloseable {
         try {
             work.run();
             return true;
-        } catch (CommandFailure | ThalwegException e) {
+        } catch (CommandFailure | ObjectStoreException | ThalwegException e) {
             if (continuous || e instanceof RetriableException) {
                 throw e;
             }

@@ -1,6 +1,7 @@
 package io.thalweg.cli.terminal;
 
 import io.thalweg.client.api.ThalwegException;
+import io.thalweg.objectstore.ObjectStoreException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -37,6 +38,9 @@ public record FailureReport(
         if (thrown instanceof CommandFailure own) {
             return new FailureReport(own.exitCode(), own.reason(), message(own), own.remedy(), own.details());
         }
+        if (thrown instanceof ObjectStoreException store) {
+            return ofStore(store);
+        }
         if (thrown instanceof IllegalArgumentException wrong) {
             return usage(message(wrong), help);
         }
@@ -48,6 +52,16 @@ public record FailureReport(
                 ours ? message(known) : thrown.toString(),
                 ours ? Remedies.of(known) : REPORT_IT,
                 known.details());
+    }
+
+    private static FailureReport ofStore(ObjectStoreException failure) {
+        ExitCode exitCode = switch (failure.kind()) {
+            case DENIED, INVALID_CONFIG -> ExitCode.REFUSED;
+            case UNREACHABLE -> ExitCode.UNREACHABLE;
+            case FAILED -> ExitCode.FAILED;
+        };
+        String reason = failure.kind() == ObjectStoreException.Kind.INVALID_CONFIG ? "INVALID_CONFIG" : "STORE_FAILED";
+        return new FailureReport(exitCode, reason, message(failure), failure.remedy(), Map.of());
     }
 
     /** The command line is wrong. */

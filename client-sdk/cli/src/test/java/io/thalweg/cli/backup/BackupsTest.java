@@ -5,10 +5,13 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.thalweg.cli.backup.store.ObjectStore;
 import io.thalweg.cli.copy.GroupSettings;
 import io.thalweg.cli.copy.MemoryLog;
 import io.thalweg.cli.copy.TopicShape;
+import io.thalweg.objectstore.ObjectStore;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -228,9 +232,23 @@ final class BackupsTest {
         private final AtomicInteger changesLeft = new AtomicInteger(Integer.MAX_VALUE);
 
         @Override
-        public void put(String key, byte[] content) {
+        public void put(String key, long length, byte[] md5, Supplier<InputStream> content) {
             delete(key);
-            objects.put(key, content);
+            try (InputStream in = content.get()) {
+                objects.put(key, in.readAllBytes());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        @Override
+        public byte[] get(String key, long position, int length) {
+            throw new UnsupportedOperationException("backups read whole objects");
+        }
+
+        @Override
+        public SortedMap<String, Long> list(String prefix, String after, int limit) {
+            throw new UnsupportedOperationException("backups list whole prefixes");
         }
 
         @Override

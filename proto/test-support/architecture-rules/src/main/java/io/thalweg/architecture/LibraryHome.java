@@ -33,7 +33,7 @@ record LibraryHome(String library, List<String> homes) {
             new LibraryHome("net.jpountz.lz4..", List.of("io.thalweg.codec.compression..")),
             new LibraryHome("org.xerial.snappy..", List.of("io.thalweg.codec.compression..")),
             new LibraryHome("io.prometheus..", List.of("io.thalweg.broker.metrics..")),
-            new LibraryHome("software.amazon.awssdk..", List.of("io.thalweg.cli.backup.store..")),
+            new LibraryHome("software.amazon.awssdk..", List.of("io.thalweg.objectstore..")),
             new LibraryHome("org.snakeyaml..", List.of("io.thalweg.cli.apply.file..")),
             new LibraryHome("com.nimbusds..", List.of("io.thalweg.broker.security.authentication.jwt..")),
             new LibraryHome("io.opentelemetry..", List.of("io.thalweg.client.tracing..")),

@@ -18,6 +18,8 @@ import java.util.concurrent.TimeUnit;
 public final class BoundedCall {
     private final Duration timeout;
     private final Semaphore progress = new Semaphore(0);
+    private final boolean interrupts;
+    private volatile boolean abandoned;
 
     /** The blocking work. */
     public interface Exchange<T> {
@@ -34,7 +36,24 @@ public final class BoundedCall {
     }
 
     public BoundedCall(Duration timeout) {
+        this(timeout, true);
+    }
+
+    private BoundedCall(Duration timeout, boolean interrupts) {
         this.timeout = timeout;
+        this.interrupts = interrupts;
+    }
+
+    /**
+     * For an exchange that may read a shared file channel, which an interrupt would close. The exchange checks {@link
+     * #isAbandoned} instead.
+     */
+    public static BoundedCall withoutInterrupt(Duration timeout) {
+        return new BoundedCall(timeout, false);
+    }
+
+    public boolean isAbandoned() {
+        return abandoned;
     }
 
     /** Restarts the timeout. A transfer calls this after each fixed amount, so that its deadline follows its size. */
@@ -73,7 +92,8 @@ public final class BoundedCall {
             }
             throw e.getCause() instanceof IOException failure ? failure : new IOException(e);
         } finally {
-            if (task.cancel(true)) {
+            if (task.cancel(interrupts)) {
+                abandoned = true;
                 start(abort);
             }
         }

@@ -1,12 +1,10 @@
 package io.thalweg.cli.backup.store;
 
 import io.thalweg.cli.connection.Invocation;
-import java.net.URI;
-import java.nio.file.Path;
+import io.thalweg.objectstore.ObjectStore;
+import io.thalweg.objectstore.RequestLimits;
+import io.thalweg.objectstore.StoreLocation;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -15,10 +13,6 @@ import picocli.CommandLine.Spec;
 
 /** The argument and the options that say where backups lie. */
 public final class StoreOptions {
-
-    private static final Pattern BUCKET = Pattern.compile("s3://([\\w.-]+)((?:/[\\w-][\\w.-]*)*)/?");
-    private static final Pattern ENDPOINT = Pattern.compile("https?://[^\\s/@?#]+(/[\\w./-]*)?");
-    private static final Pattern OTHER_SCHEME = Pattern.compile("\\w+:/.*");
 
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec command;
@@ -48,37 +42,12 @@ public final class StoreOptions {
 
     /** Resolves the credentials for a bucket, but does not access the store yet. */
     public ObjectStore open() {
-        Matcher bucket = BUCKET.matcher(place);
-        if (bucket.matches()) {
-            return bucket(bucket.group(1), (bucket.group(2) + "/").substring(1));
-        }
-        if (place.isBlank() || OTHER_SCHEME.matcher(place).matches()) {
-            throw new IllegalArgumentException("the store must be a directory, or s3://BUCKET/PREFIX with"
-                    + " only letters, digits, dots, underscores and dashes");
-        }
-        if (endpoint != null || credentials != null) {
-            throw new IllegalArgumentException(place + " is a directory; for a bucket, use s3://BUCKET/PREFIX");
-        }
-        return new FolderStore(Path.of(place));
+        return location().open(Invocation.of(command).environment(), credentials, RequestLimits.COMMAND);
     }
 
-    private ObjectStore bucket(String name, String root) {
-        String url = first(endpoint, "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL").orElse("");
-        if (!ENDPOINT.matcher(url).matches()) {
-            throw new IllegalArgumentException(
-                    "specify the S3 server as https://HOST[:PORT] with --s3-endpoint or AWS_ENDPOINT_URL");
-        }
-        S3Credentials found = S3Credentials.find(Invocation.of(command), credentials);
-        String signedRegion = first(region, "AWS_REGION", "AWS_DEFAULT_REGION")
-                .or(() -> S3Regions.ofEndpoint(url))
-                .orElse(Objects.requireNonNullElse(found.region(), "us-east-1"));
-        return new S3Store(URI.create(url), signedRegion, found.provider(), name, root);
-    }
-
-    private Optional<String> first(@Nullable String option, String variable, String otherVariable) {
-        Invocation invocation = Invocation.of(command);
-        return Optional.ofNullable(option)
-                .or(() -> Optional.ofNullable(invocation.variable(variable)))
-                .or(() -> Optional.ofNullable(invocation.variable(otherVariable)));
+    public StoreLocation location() {
+        return new StoreLocation(
+                        place, Objects.requireNonNullElse(endpoint, ""), Objects.requireNonNullElse(region, ""))
+                .resolved(Invocation.of(command).environment());
     }
 }

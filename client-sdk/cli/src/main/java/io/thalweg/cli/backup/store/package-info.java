@@ -1,4 +1,4 @@
-/** Where backups lie: a folder, or a bucket of an S3-compatible server. */
+/** The command-line options that select a backup store. */
 @NullMarked
 package io.thalweg.cli.backup.store;
 

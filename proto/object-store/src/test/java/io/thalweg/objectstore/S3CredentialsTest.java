@@ -1,16 +1,9 @@
-package io.thalweg.cli.backup.store;
+package io.thalweg.objectstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.thalweg.cli.connection.Invocation;
-import io.thalweg.cli.secret.PasswordPrompt;
-import io.thalweg.cli.terminal.Terminal;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -130,8 +123,6 @@ final class S3CredentialsTest {
     }
 
     private S3Credentials find(@Nullable String option) {
-        var discard = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
-        Terminal terminal = Terminal.of(InputStream.nullInputStream(), discard, discard, false, false);
-        return S3Credentials.find(new Invocation(terminal, variables, PasswordPrompt.NOBODY), option);
+        return S3Credentials.find(new Environment(variables), option);
     }
 }

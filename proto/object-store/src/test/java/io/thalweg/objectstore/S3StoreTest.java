@@ -1,4 +1,4 @@
-package io.thalweg.cli.backup.store;
+package io.thalweg.objectstore;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,8 +8,7 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
-import io.thalweg.cli.terminal.CommandFailure;
-import io.thalweg.cli.terminal.ExitCode;
+import io.thalweg.objectstore.ObjectStoreException.Kind;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -58,7 +57,13 @@ final class S3StoreTest {
     }
 
     private static S3Store store(String endpoint) {
-        return new S3Store(URI.create(endpoint), "r", () -> AwsBasicCredentials.create("key", "secret"), "bucket", "");
+        return new S3Store(
+                URI.create(endpoint),
+                "r",
+                () -> AwsBasicCredentials.create("key", "secret"),
+                "bucket",
+                "",
+                RequestLimits.COMMAND);
     }
 
     private static void respond(HttpExchange exchange, int status, String body) throws IOException {
@@ -91,10 +96,10 @@ final class S3StoreTest {
         server.start();
         AwsCredentialsProvider counted = () -> AwsBasicCredentials.create("key" + requests.incrementAndGet(), "secret");
         URI endpoint = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-        var store = new S3Store(endpoint, "r", counted, "bucket", "", Duration.ofMillis(100));
+        var store = new S3Store(endpoint, "r", counted, "bucket", "", new RequestLimits(Duration.ofMillis(100), 8, 3));
 
         assertThatThrownBy(upload ? () -> store.put("a", new byte[8 << 20]) : () -> store.get("a"))
-                .isInstanceOf(CommandFailure.class)
+                .isInstanceOf(ObjectStoreException.class)
                 .hasMessageContaining("timed out");
         assertThat(requests).as("attempts").hasValue(3);
     }
@@ -211,8 +216,8 @@ final class S3StoreTest {
         assertThatThrownBy(() -> store.put("a", new byte[2 << 20]))
                 .hasMessage("cannot write s3://bucket/a: HTTP 403 AccessDenied")
                 .isInstanceOfSatisfying(
-                        CommandFailure.class,
-                        failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.REFUSED));
+                        ObjectStoreException.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(Kind.DENIED));
         assertThat(requests).hasValue(1);
     }
 

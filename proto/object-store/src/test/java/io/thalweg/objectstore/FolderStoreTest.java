@@ -1,4 +1,4 @@
-package io.thalweg.cli.backup.store;
+package io.thalweg.objectstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

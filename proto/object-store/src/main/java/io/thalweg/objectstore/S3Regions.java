@@ -1,4 +1,4 @@
-package io.thalweg.cli.backup.store;
+package io.thalweg.objectstore;
 
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,14 +1,15 @@
-package io.thalweg.cli.backup.store;
+package io.thalweg.objectstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.thalweg.broker.net.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,8 @@ import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 /** Against {@code rclone serve s3}, which checks signatures. Skipped without rclone on the path. */
 final class S3StoreIT implements ObjectStoreContract {
 
+    private static final Pattern LISTENING = Pattern.compile("http://(127.0.0.1:\\d+)/");
+
     private static @Nullable Process server;
     private static String address = "";
 
@@ -34,13 +37,16 @@ final class S3StoreIT implements ObjectStoreContract {
         for (int i = 0; i < 1_100; i++) {
             Files.writeString(many.resolve("object-" + i), "x");
         }
-        address = "127.0.0.1:" + FreePorts.find(1).get(0);
         server = new ProcessBuilder(
-                        "rclone", "serve", "s3", "--config=", "--auth-key=key,secret", "--addr=" + address, "data")
+                        "rclone", "serve", "s3", "--config=", "--auth-key=key,secret", "--addr=127.0.0.1:0", "data")
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("log").toFile())
                 .start();
+        address = Awaitility.await()
+                .atMost(Duration.ofMinutes(2))
+                .until(() -> LISTENING.matcher(Files.readString(folder.resolve("log"))), Matcher::find)
+                .group(1);
         Awaitility.await()
                 .atMost(Duration.ofMinutes(2))
                 .ignoreExceptions()
@@ -65,7 +71,8 @@ final class S3StoreIT implements ObjectStoreContract {
                 "us-east-1",
                 () -> AwsBasicCredentials.create("key", secret),
                 bucket,
-                "pre/fix/");
+                "pre/fix/",
+                RequestLimits.COMMAND);
     }
 
     @Test

@@ -1,22 +1,23 @@
-package io.thalweg.cli.backup.store;
+package io.thalweg.objectstore;
 
-import io.thalweg.cli.terminal.CommandFailure;
-import io.thalweg.cli.terminal.ExitCode;
-import java.io.ByteArrayInputStream;
+import io.thalweg.objectstore.ObjectStoreException.Kind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.time.Duration;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.xml.stream.XMLStreamException;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.core.ResponseBytes;
 import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -27,84 +28,98 @@ import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
-import software.amazon.awssdk.utils.Md5Utils;
 
 /** Objects in an S3 bucket. Transient failures are retried. */
 final class S3Store implements ObjectStore {
 
-    private static final String FAILED = "STORE_FAILED";
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
-    private static final int MAX_ATTEMPTS = 3;
+    private static final int MAX_REGION_CHANGES = 2;
+    private static final int MAX_PAGE_KEYS = 1000;
     private static final int BAD_REQUEST = 400;
     private static final int FORBIDDEN = 403;
+    private static final int RANGE_NOT_SATISFIABLE = 416;
     private static final int SERVER_ERROR = 500;
 
     private final Map<String, S3Client> clientsByRegion = new HashMap<>();
     private final AwsCredentialsProvider credentials;
-    private final Duration timeout;
+    private final RequestLimits limits;
     private final URI endpoint;
     private final String bucket;
     private final String root;
     private volatile String region;
 
     /** @param root empty, or ends with a slash */
-    S3Store(URI endpoint, String region, AwsCredentialsProvider credentials, String bucket, String root) {
-        this(endpoint, region, credentials, bucket, root, TIMEOUT);
-    }
-
     S3Store(
             URI endpoint,
             String region,
             AwsCredentialsProvider credentials,
             String bucket,
             String root,
-            Duration timeout) {
+            RequestLimits limits) {
         this.region = region;
         this.credentials = credentials;
-        this.timeout = timeout;
+        this.limits = limits;
         this.endpoint = endpoint;
         this.bucket = bucket;
         this.root = root;
         var unused = client(region); // Rejects an invalid endpoint before the command begins its work.
     }
 
+    static ObjectStore open(
+            StoreLocation resolved, Environment environment, @Nullable String credentialsFile, RequestLimits limits) {
+        S3Credentials found = S3Credentials.find(environment, credentialsFile);
+        String region = resolved.region().isEmpty()
+                ? S3Regions.ofEndpoint(resolved.endpoint())
+                        .orElse(Objects.requireNonNullElse(found.region(), "us-east-1"))
+                : resolved.region();
+        URI place = URI.create(resolved.place() + "/");
+        return new S3Store(
+                URI.create(resolved.endpoint()),
+                region,
+                found.provider(),
+                place.getAuthority(),
+                place.getPath().substring(1),
+                limits);
+    }
+
     private synchronized S3Client client(String signedRegion) {
         return clientsByRegion.computeIfAbsent(
-                signedRegion, name -> S3Clients.create(endpoint, name, credentials, timeout));
+                signedRegion, name -> S3Clients.create(endpoint, name, credentials, limits));
     }
 
     /** Repeats a request that timed out or was signed for the wrong region. The SDK retries the other failures. */
     private <T> T call(Function<S3Client, T> request) {
-        for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
+        int stalls = 0;
+        int regionChanges = 0;
+        while (stalls < limits.stalledAttempts()) {
             String signed = region;
             try {
                 return request.apply(client(signed));
             } catch (BoundedHttpClient.StalledException e) {
-                // The next attempt uses another connection.
+                stalls++; // The next attempt uses another connection.
             } catch (S3Exception e) {
                 String expected = S3Regions.ofError(e).orElse(signed);
-                if (e.statusCode() != BAD_REQUEST || expected.equals(signed) || attempt == MAX_ATTEMPTS) {
+                if (e.statusCode() != BAD_REQUEST || expected.equals(signed) || ++regionChanges > MAX_REGION_CHANGES) {
                     throw e;
                 }
                 region = expected;
             }
         }
-        throw new CommandFailure(
-                ExitCode.UNREACHABLE,
-                FAILED,
-                "no response from " + endpoint + ": a request for " + this + " timed out after " + timeout.toSeconds()
-                        + " s (" + MAX_ATTEMPTS + " attempts)",
-                "check the S3 server, the network and any proxy; then run the command again");
+        throw new ObjectStoreException(
+                Kind.UNREACHABLE,
+                "no response from " + endpoint + ": a request for " + this + " timed out after "
+                        + limits.timeout().toSeconds() + " s" + (stalls > 1 ? " (" + stalls + " attempts)" : ""),
+                "check the S3 server, the network and any proxy; then try again");
     }
 
     /** A bucket with Object Lock requires a checksum, and Content-MD5 is the one that every server knows. */
     @Override
-    public void put(String key, byte[] content) {
+    public void put(String key, long length, byte[] md5, Supplier<InputStream> content) {
         try {
             call(client -> client.putObject(
-                    request -> request.bucket(bucket).key(root + key).contentMD5(Md5Utils.md5AsBase64(content)),
-                    RequestBody.fromContentProvider(
-                            () -> new ByteArrayInputStream(content), content.length, "application/octet-stream")));
+                    request -> request.bucket(bucket)
+                            .key(root + key)
+                            .contentMD5(Base64.getEncoder().encodeToString(md5)),
+                    RequestBody.fromContentProvider(content::get, length, "application/octet-stream")));
         } catch (SdkException e) {
             throw failure("write", key, e);
         }
@@ -118,6 +133,34 @@ final class S3Store implements ObjectStore {
         } catch (SdkException e) {
             if (isAbsent(e)) {
                 return null;
+            }
+            throw failure("read", key, e);
+        }
+    }
+
+    @Override
+    public byte @Nullable [] get(String key, long position, int length) {
+        String range = "bytes=" + position + "-" + (position + length - 1);
+        try {
+            ResponseBytes<GetObjectResponse> read = call(client -> client.getObject(
+                    request -> request.bucket(bucket).key(root + key).range(range),
+                    (response, body) -> ResponseBytes.fromByteArrayUnsafe(response, readWhole(response, body))));
+            byte[] content = read.asByteArrayUnsafe();
+            // A response without this header has the whole object.
+            String returned = Objects.requireNonNullElse(read.response().contentRange(), "bytes 0-");
+            if (content.length > length || (content.length > 0 && !returned.startsWith("bytes " + position + "-"))) {
+                throw new ObjectStoreException(
+                        Kind.FAILED,
+                        "cannot read " + this + key + ": " + endpoint + " did not return the requested range",
+                        "check that the S3 server and any proxy support the Range header");
+            }
+            return content;
+        } catch (SdkException e) {
+            if (isAbsent(e)) {
+                return null;
+            }
+            if (e instanceof S3Exception response && response.statusCode() == RANGE_NOT_SATISFIABLE) {
+                return new byte[0];
             }
             throw failure("read", key, e);
         }
@@ -137,12 +180,16 @@ final class S3Store implements ObjectStore {
     }
 
     @Override
-    public SortedMap<String, Long> list(String prefix) {
+    public SortedMap<String, Long> list(String prefix, String after, int limit) {
         SortedMap<String, Long> found = new TreeMap<>();
         Set<String> tokens = new HashSet<>();
         var request = ListObjectsV2Request.builder().bucket(bucket).prefix(root + prefix);
+        if (!after.isEmpty()) {
+            request.startAfter(root + after);
+        }
         try {
-            while (true) {
+            while (found.size() < limit) {
+                request.maxKeys(Math.min(MAX_PAGE_KEYS, limit - found.size()));
                 ListObjectsV2Response page = call(client -> client.listObjectsV2(request.build()));
                 // An incomplete list must not pass for a complete one, nor a web page for an empty bucket.
                 String next = page.nextContinuationToken();
@@ -154,12 +201,16 @@ final class S3Store implements ObjectStore {
                     if (object.key() == null || !object.key().startsWith(root) || object.size() == null) {
                         throw notS3();
                     }
-                    found.put(object.key().substring(root.length()), object.size());
+                    String key = object.key().substring(root.length());
+                    // Callers delete what they list, so they must not depend on the server's filter.
+                    if (key.startsWith(prefix) && key.compareTo(after) > 0) {
+                        found.put(key, object.size());
+                    }
                 }
                 if (!page.isTruncated()) {
                     break;
                 }
-                request.continuationToken(next);
+                request.startAfter(null).continuationToken(next);
             }
         } catch (SdkException e) {
             throw failure("list", prefix, e);
@@ -191,13 +242,12 @@ final class S3Store implements ObjectStore {
         return code != null && code.matches("\\w{1,80}") ? code : "";
     }
 
-    private CommandFailure failure(String verb, String key, SdkException failure) {
+    private ObjectStoreException failure(String verb, String key, SdkException failure) {
         String action = "cannot " + verb + " " + this + key + ": ";
         if (failure instanceof S3Exception response) {
             int status = response.statusCode();
-            return new CommandFailure(
-                    status == FORBIDDEN ? ExitCode.REFUSED : ExitCode.FAILED,
-                    FAILED,
+            return new ObjectStoreException(
+                    status == FORBIDDEN ? Kind.DENIED : Kind.FAILED,
                     (action + "HTTP " + status + " " + code(response)).strip(),
                     S3Regions.ofError(response)
                             .filter(named -> status < BAD_REQUEST || !named.equals(region))
@@ -207,9 +257,8 @@ final class S3Store implements ObjectStore {
         }
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof IOException) {
-                return new CommandFailure(
-                        ExitCode.UNREACHABLE,
-                        FAILED,
+                return new ObjectStoreException(
+                        Kind.UNREACHABLE,
                         "no response from " + endpoint + ": " + cause,
                         "check the endpoint, that the server is running, and that Java trusts its certificate");
             }
@@ -217,8 +266,8 @@ final class S3Store implements ObjectStore {
                 return notS3();
             }
         }
-        return new CommandFailure(
-                ExitCode.FAILED, FAILED, action + failure.getMessage(), "check the endpoint, region and bucket name");
+        return new ObjectStoreException(
+                Kind.FAILED, action + failure.getMessage(), "check the endpoint, region and bucket name");
     }
 
     private static String remedy(int status) {
@@ -226,16 +275,13 @@ final class S3Store implements ObjectStore {
             return "check the credentials, their permissions on the bucket, and this machine's clock";
         }
         return status >= SERVER_ERROR
-                ? "check the S3 server, its free space and any proxy in front of it; then run the command again"
+                ? "check the S3 server, its free space and any proxy in front of it; then try again"
                 : "check that the bucket exists at this endpoint and in this region, and has free space";
     }
 
-    private CommandFailure notS3() {
-        return new CommandFailure(
-                ExitCode.FAILED,
-                FAILED,
-                endpoint + " did not return a valid S3 response",
-                "check the endpoint and its port");
+    private ObjectStoreException notS3() {
+        return new ObjectStoreException(
+                Kind.FAILED, endpoint + " did not return a valid S3 response", "check the endpoint and its port");
     }
 
     @Override

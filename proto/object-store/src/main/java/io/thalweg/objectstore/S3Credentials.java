@@ -1,8 +1,6 @@
-package io.thalweg.cli.backup.store;
+package io.thalweg.objectstore;
 
-import io.thalweg.cli.connection.Invocation;
-import io.thalweg.cli.terminal.CommandFailure;
-import io.thalweg.cli.terminal.ExitCode;
+import io.thalweg.objectstore.ObjectStoreException.Kind;
 import io.thalweg.stream.deadline.BoundedCall;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,7 +22,7 @@ import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsPr
  * in an explicitly named file precedes the web identity.
  *
  * <p>Unlike in the SDK's default chain, the first source that is configured is the only one used. If it fails, the
- * command reports why instead of continuing under another identity.
+ * caller reports why instead of continuing under another identity.
  *
  * @param provider renews temporary credentials before they expire
  * @param region the region of the profile, wherever the credentials come from
@@ -35,35 +33,36 @@ record S3Credentials(
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String KEY = "AWS_ACCESS_KEY_ID";
     private static final String SECRET = "AWS_SECRET_ACCESS_KEY";
-    private static final String NONE = "no S3 credentials: set " + KEY + " and " + SECRET + ", or use --s3-credentials";
+    private static final String USE_FILE = "name a credentials file in AWS_SHARED_CREDENTIALS_FILE";
+    private static final String NONE = "no S3 credentials: set " + KEY + " and " + SECRET + ", or " + USE_FILE;
 
     /** @param option the file that {@code --s3-credentials} names */
-    static S3Credentials find(Invocation invocation, @Nullable String option) {
-        if (option == null && invocation.variable(KEY) != null) {
-            AwsCredentials key = accessKey(invocation.environment());
+    static S3Credentials find(Environment environment, @Nullable String option) {
+        if (option == null && environment.variable(KEY) != null) {
+            AwsCredentials key = accessKey(environment.variables());
             if (key == null) {
                 throw new IllegalArgumentException(NONE);
             }
-            return new S3Credentials(StaticCredentialsProvider.create(key), profileRegion(invocation));
+            return new S3Credentials(StaticCredentialsProvider.create(key), profileRegion(environment));
         }
-        var profile = new AwsProfile(invocation, option == null ? null : Path.of(option));
+        var profile = new AwsProfile(environment, option == null ? null : Path.of(option));
         AwsCredentials key = accessKey(profile.inNamedFile());
         if (key != null && !profile.assumesRole()) {
             return new S3Credentials(StaticCredentialsProvider.create(key), profile.region());
         }
-        return new S3Credentials(chain(invocation, profile, option != null), profile.region());
+        return new S3Credentials(chain(environment, profile, option != null), profile.region());
     }
 
-    private static @Nullable String profileRegion(Invocation invocation) {
+    private static @Nullable String profileRegion(Environment environment) {
         try {
-            return new AwsProfile(invocation, null).region();
-        } catch (CommandFailure unreadable) {
+            return new AwsProfile(environment, null).region();
+        } catch (ObjectStoreException unreadable) {
             return null; // A key in the environment works without the files.
         }
     }
 
-    private static AwsCredentialsProvider chain(Invocation invocation, AwsProfile profile, boolean onlyProfile) {
-        if (!onlyProfile && invocation.variable("AWS_WEB_IDENTITY_TOKEN_FILE") != null) {
+    private static AwsCredentialsProvider chain(Environment environment, AwsProfile profile, boolean onlyProfile) {
+        if (!onlyProfile && environment.variable("AWS_WEB_IDENTITY_TOKEN_FILE") != null) {
             return resolved("the web identity", WebIdentityTokenFileCredentialsProvider::create);
         }
         if (profile.hasCredentials()) {
@@ -72,13 +71,13 @@ record S3Credentials(
         if (onlyProfile || profile.isMissing()) {
             throw new IllegalArgumentException(profile.lackOfKey());
         }
-        if (invocation.variable("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI") != null
-                || invocation.variable("AWS_CONTAINER_CREDENTIALS_FULL_URI") != null) {
+        if (environment.variable("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI") != null
+                || environment.variable("AWS_CONTAINER_CREDENTIALS_FULL_URI") != null) {
             return resolved("the container role", ContainerCredentialsProvider::create);
         }
         try {
             return resolved("the instance role", InstanceProfileCredentialsProvider::create);
-        } catch (CommandFailure e) {
+        } catch (ObjectStoreException e) {
             throw new IllegalArgumentException(
                     NONE + "; " + profile.lackOfKey() + ", no web identity or container role is configured, and "
                             + e.getMessage(),
@@ -117,11 +116,10 @@ record S3Credentials(
             while (cause != null && !(cause instanceof IOException)) {
                 cause = cause.getCause();
             }
-            throw new CommandFailure(
-                    ExitCode.REFUSED,
-                    "STORE_FAILED",
+            throw new ObjectStoreException(
+                    Kind.DENIED,
                     source + " provides no credentials: " + e.getMessage() + (cause == null ? "" : " (" + cause + ")"),
-                    "check the settings of " + source + ", or use --s3-credentials");
+                    "check the settings of " + source + ", or " + USE_FILE);
         }
     }
 

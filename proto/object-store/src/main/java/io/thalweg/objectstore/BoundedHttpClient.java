@@ -1,4 +1,4 @@
-package io.thalweg.cli.backup.store;
+package io.thalweg.objectstore;
 
 import io.thalweg.stream.deadline.BoundedCall;
 import java.io.ByteArrayInputStream;
@@ -31,7 +31,7 @@ record BoundedHttpClient(SdkHttpClient delegate, Duration timeout) implements Sd
 
     @Override
     public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
-        var call = new BoundedCall(timeout);
+        var call = BoundedCall.withoutInterrupt(timeout);
         HttpExecuteRequest.Builder metered = HttpExecuteRequest.builder().request(request.httpRequest());
         request.contentStreamProvider()
                 .ifPresent(body -> metered.contentStreamProvider(() -> new RenewingStream(body.newStream(), call)));
@@ -101,7 +101,7 @@ record BoundedHttpClient(SdkHttpClient delegate, Duration timeout) implements Sd
 
         @Override
         public int read(byte[] buffer, int offset, int length) throws IOException {
-            if (Thread.currentThread().isInterrupted()) {
+            if (call.isAbandoned()) {
                 throw new InterruptedIOException();
             }
             int count = in.read(buffer, offset, length);

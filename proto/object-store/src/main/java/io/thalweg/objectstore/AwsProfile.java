@@ -1,8 +1,6 @@
-package io.thalweg.cli.backup.store;
+package io.thalweg.objectstore;
 
-import io.thalweg.cli.connection.Invocation;
-import io.thalweg.cli.terminal.CommandFailure;
-import io.thalweg.cli.terminal.FileFailure;
+import io.thalweg.objectstore.ObjectStoreException.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,20 +28,20 @@ final class AwsProfile {
     private @Nullable ProfileFile parsed;
 
     /** @param option a credentials file that must exist, and replaces both standard files */
-    AwsProfile(Invocation invocation, @Nullable Path option) {
+    AwsProfile(Environment environment, @Nullable Path option) {
         String variable = "AWS_SHARED_CREDENTIALS_FILE";
-        name = Objects.requireNonNullElse(invocation.variable("AWS_PROFILE"), DEFAULT_NAME);
-        credentialsFile = option != null ? option : standardFile(invocation, variable, "credentials");
-        configFile = option != null ? null : standardFile(invocation, "AWS_CONFIG_FILE", "config");
+        name = Objects.requireNonNullElse(environment.variable("AWS_PROFILE"), DEFAULT_NAME);
+        credentialsFile = option != null ? option : standardFile(environment, variable, "credentials");
+        configFile = option != null ? null : standardFile(environment, "AWS_CONFIG_FILE", "config");
         inNamedFile = credentialsFile != null
-                        && (option != null || (invocation.variable(variable) != null && Files.exists(credentialsFile)))
+                        && (option != null || (environment.variable(variable) != null && Files.exists(credentialsFile)))
                 ? section(credentialsFile, name)
                 : Map.of();
     }
 
-    private static @Nullable Path standardFile(Invocation invocation, String variable, String fileName) {
-        String named = invocation.variable(variable);
-        String home = invocation.variable("HOME");
+    private static @Nullable Path standardFile(Environment environment, String variable, String fileName) {
+        String named = environment.variable(variable);
+        String home = environment.variable("HOME");
         if (named != null) {
             return home != null && named.startsWith("~/") ? Path.of(home, named.substring(2)) : Path.of(named);
         }
@@ -87,7 +85,7 @@ final class AwsProfile {
     String region() {
         try {
             return property("region").filter(region -> !region.isBlank()).orElse(null);
-        } catch (IllegalArgumentException | CommandFailure e) {
+        } catch (IllegalArgumentException | ObjectStoreException e) {
             // The credentials come from elsewhere, or from a file that only our own parser accepts.
             String named = inNamedFile.getOrDefault("REGION", "").strip();
             return named.isEmpty() ? null : named;
@@ -147,7 +145,8 @@ final class AwsProfile {
         try {
             return Files.readString(file).replace("\uFEFF", "");
         } catch (IOException e) {
-            throw FileFailure.reading(file, e);
+            throw ObjectStoreException.ofFile(
+                    Kind.INVALID_CONFIG, "read", file, e, "check the path and its permissions");
         }
     }
 }

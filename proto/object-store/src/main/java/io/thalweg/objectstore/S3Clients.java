@@ -1,4 +1,4 @@
-package io.thalweg.cli.backup.store;
+package io.thalweg.objectstore;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.function.Supplier;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
@@ -26,7 +27,6 @@ import software.amazon.awssdk.retries.DefaultRetryStrategy;
 import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.retries.api.RetryStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
-import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.S3Configuration;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
@@ -34,7 +34,6 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 final class S3Clients {
 
     private static final List<String> PROFILE_PROPERTIES = List.of("aws.configFile", "aws.sharedCredentialsFile");
-    private static final int MAX_ATTEMPTS = 8;
     private static final Set<Integer> TRANSIENT_STATUSES = Set.of(500, 502, 503, 504);
     private static final Set<String> TRANSIENT_CODES = Set.of("RequestTimeout", "InternalError");
     private static final Duration FIRST_DELAY = Duration.ofMillis(100);
@@ -48,16 +47,21 @@ final class S3Clients {
     private S3Clients() {}
 
     /** The client holds no threads or sockets of its own, so it need not be closed. */
-    static S3Client create(URI endpoint, String region, AwsCredentialsProvider credentials, Duration timeout) {
-        return buildWithoutProfileFiles(builder(endpoint, region, credentials)
-                .httpClient(new BoundedHttpClient(UrlConnectionHttpClient.create(S3Clients::connect), timeout)));
+    static S3Client create(URI endpoint, String region, AwsCredentialsProvider credentials, RequestLimits limits) {
+        try {
+            return build(endpoint, region, credentials, limits);
+        } catch (RuntimeException e) {
+            // A failure with another cause than a profile file occurs again.
+            return withoutProfileFiles(() -> build(endpoint, region, credentials, limits));
+        }
     }
 
     /**
      * The SDK parses the standard profile files even if it is given another, and fails on a file that {@link
-     * AwsProfile} accepts or does not need. Only system properties redirect it, and it skips what is no regular file.
+     * AwsProfile} accepts or does not need. Only system properties redirect it. They affect the whole process, so they
+     * are set only after such a failure, and by one thread at a time.
      */
-    private static S3Client buildWithoutProfileFiles(S3ClientBuilder builder) {
+    private static synchronized S3Client withoutProfileFiles(Supplier<S3Client> build) {
         Properties properties = System.getProperties();
         Map<String, Object> before = new HashMap<>();
         for (String name : PROFILE_PROPERTIES) {
@@ -67,18 +71,19 @@ final class S3Clients {
             }
         }
         try {
-            return builder.build();
+            return build.get();
         } finally {
             PROFILE_PROPERTIES.forEach(properties::remove);
             properties.putAll(before);
         }
     }
 
-    private static S3ClientBuilder builder(URI endpoint, String region, AwsCredentialsProvider credentials) {
+    private static S3Client build(
+            URI endpoint, String region, AwsCredentialsProvider credentials, RequestLimits limits) {
         URI accepted = withoutUnderscores(endpoint);
         ClientOverrideConfiguration.Builder settings = ClientOverrideConfiguration.builder()
                 .defaultProfileFile(ProfileFile.aggregator().build())
-                .retryStrategy(retries());
+                .retryStrategy(retries(limits.attempts()));
         if (endpoint.getHost() == null) {
             settings.addExecutionInterceptor(
                     new RestoreHost(endpoint.getRawAuthority().replaceFirst(":.*", "")));
@@ -100,14 +105,16 @@ final class S3Clients {
                         // HttpURLConnection discards the error code of a response to "Expect: 100-continue".
                         .expectContinueEnabled(false)
                         .build())
-                .overrideConfiguration(settings.build());
+                .overrideConfiguration(settings.build())
+                .httpClient(new BoundedHttpClient(UrlConnectionHttpClient.create(S3Clients::connect), limits.timeout()))
+                .build();
     }
 
     /** Not {@code AwsRetryStrategy}, which parses the AWS profile files and fails if it cannot. */
-    private static RetryStrategy retries() {
+    private static RetryStrategy retries(int attempts) {
         return DefaultRetryStrategy.standardStrategyBuilder()
                 .useClientDefaults(false)
-                .maxAttempts(MAX_ATTEMPTS)
+                .maxAttempts(attempts)
                 .retryOnException(S3Clients::isTransient)
                 .retryOnExceptionOrCauseInstanceOf(IOException.class)
                 .treatAsThrottling(failure -> failure instanceof S3Exception e && e.isThrottlingException())
