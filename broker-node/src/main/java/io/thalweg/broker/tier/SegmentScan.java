@@ -1,0 +1,102 @@
+package io.thalweg.broker.tier;
+
+import io.thalweg.broker.log.LogSlice;
+import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.record.RecordBatches;
+import io.thalweg.metadata.model.TierSegment;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The first pass over the batches of a new segment, which computes its index and digest and keeps no batch. */
+final class SegmentScan {
+
+    private final BatchSource source;
+    private final Predicate<RecordBatch> aborted;
+    private final MessageDigest md5 = SegmentCodec.newMd5();
+    private final List<TierBlock> blocks = new ArrayList<>();
+    private int bytes;
+    private long records;
+    private long minAppendMillis = Long.MAX_VALUE;
+    private long maxAppendMillis = Long.MIN_VALUE;
+
+    SegmentScan(BatchSource source, Predicate<RecordBatch> aborted) {
+        this.source = source;
+        this.aborted = aborted;
+    }
+
+    /** Reads blocks up to an offset, or until they have a total size. */
+    void read(long fromOffset, long endOffset, int blockBytes, int totalBytes) {
+        long offset = fromOffset;
+        do {
+            LogSlice slice = source.read(offset, endOffset, blockBytes);
+            if (slice.isEmpty() || (!blocks.isEmpty() && slice.baseOffset() != offset)) {
+                throw new SourceChangedException(offset);
+            }
+            add(slice);
+            offset = slice.nextOffset();
+        } while (offset < endOffset && bytes < totalBytes);
+    }
+
+    private void add(LogSlice slice) {
+        BitSet abortedBits = new BitSet();
+        long maxCreateMillis = Long.MIN_VALUE;
+        long visible = 0;
+        int number = 0;
+        for (RecordBatch batch : RecordBatches.of(slice.batches())) {
+            if (aborted.test(batch)) {
+                abortedBits.set(number);
+            } else if (!batch.isControl()) {
+                visible += batch.recordCount();
+            }
+            number++;
+            maxCreateMillis = Math.max(maxCreateMillis, batch.maxCreateTimeMillis());
+            maxAppendMillis = Math.max(maxAppendMillis, batch.appendTimeMillis());
+            // A gap in a copied log has no append time.
+            if (batch.appendTimeMillis() > 0) {
+                minAppendMillis = Math.min(minAppendMillis, batch.appendTimeMillis());
+            }
+        }
+        int length = slice.batches().remaining();
+        int crc = SegmentCodec.crc(slice.batches());
+        blocks.add(new TierBlock(
+                slice.baseOffset(), slice.nextOffset(), bytes, length, crc, maxCreateMillis, visible, abortedBits));
+        md5.update(slice.batches().duplicate());
+        bytes = Math.addExact(bytes, length);
+        records += visible;
+    }
+
+    int bytes() {
+        return bytes;
+    }
+
+    long records() {
+        return records;
+    }
+
+    /** Completes the segment, given the cumulative bytes and records at its end. Call it once. */
+    SegmentUpload finish(long version, long nonce, TierDirectory predecessors, long bytesEnd, long recordsEnd) {
+        byte[] index = SegmentCodec.encode(new SegmentIndex(blocks));
+        byte[] directory = SegmentCodec.encode(predecessors);
+        long maxCreateMillis =
+                blocks.stream().mapToLong(TierBlock::maxCreateMillis).max().orElseThrow();
+        TierSegment segment = new TierSegment(
+                version,
+                nonce,
+                blocks.get(0).baseOffset(),
+                blocks.get(blocks.size() - 1).nextOffset(),
+                new TierSegment.Layout(
+                        bytes,
+                        index.length,
+                        SegmentCodec.crc(ByteBuffer.wrap(index)),
+                        directory.length,
+                        SegmentCodec.crc(ByteBuffer.wrap(directory))),
+                new TierSegment.Times(Math.min(minAppendMillis, maxAppendMillis), maxAppendMillis, maxCreateMillis),
+                new TierSegment.Totals(bytesEnd, recordsEnd - records, recordsEnd));
+        byte[] footer = SegmentCodec.footer(index, directory, segment);
+        return new SegmentUpload(segment, source, blocks, footer, md5.digest(footer));
+    }
+}

@@ -1,0 +1,46 @@
+package io.thalweg.broker.tier;
+
+import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.TierSegment;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The keys of one cluster's segments: {@code TIERID/UID/VERSION-NONCE}. */
+public record TierKeys(String tierId) {
+
+    private static final Pattern SEGMENT = Pattern.compile("([1-9]\\d{0,9})/(\\d{1,18})-([0-9a-f]{16})");
+
+    /** The prefix of all keys. */
+    public String prefix() {
+        return tierId + "/";
+    }
+
+    /** The prefix of a partition's segments. */
+    public String partition(PartitionUid uid) {
+        return prefix() + uid.value() + "/";
+    }
+
+    public String segment(PartitionUid uid, TierSegment segment) {
+        return partition(uid) + String.format(Locale.ROOT, "%d-%016x", segment.version(), segment.nonce());
+    }
+
+    /** Returns null unless the key is that of a segment of this cluster. */
+    public @Nullable SegmentName parse(String key) {
+        if (!key.startsWith(prefix())) {
+            return null;
+        }
+        Matcher parts = SEGMENT.matcher(key.substring(prefix().length()));
+        if (!parts.matches() || Long.parseLong(parts.group(1)) > Integer.MAX_VALUE) {
+            return null;
+        }
+        return new SegmentName(
+                new PartitionUid(Integer.parseInt(parts.group(1))),
+                Long.parseLong(parts.group(2)),
+                Long.parseUnsignedLong(parts.group(3), 16));
+    }
+
+    /** The components of a segment's key. */
+    public record SegmentName(PartitionUid uid, long version, long nonce) {}
+}

@@ -1,0 +1,15 @@
+package io.thalweg.broker.tier;
+
+import io.thalweg.metadata.model.TierSegment;
+import java.nio.ByteBuffer;
+
+/** The verified parts of one partition's segments. Parts never change, so an implementation may cache them. */
+public interface TierParts {
+
+    TierDirectory directory(TierSegment segment);
+
+    SegmentIndex index(TierSegment segment);
+
+    /** The batches of a block, from position to limit. */
+    ByteBuffer block(TierSegment segment, TierBlock block);
+}
