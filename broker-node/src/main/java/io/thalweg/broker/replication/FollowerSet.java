@@ -284,6 +284,7 @@ final class FollowerSet {
                 return;
             }
             memory.followed(stream, message);
+            TierAlignment.beforeHandshake(context, message);
             LeaderMessage answer = onItsLane(new FollowHandshake(context, beginning).answer(message));
             if (!context.rules().keeps(ReplicationRules.Rule.WATERMARKS_ONLY_MATCHED)) {
                 ReplicaLog log = context.log();

@@ -139,7 +139,7 @@ final class ReplicaContext {
             return new IdleState(this);
         }
         replacement.beforeLeading();
-        return new LeaderState(this);
+        return TierAlignment.lead(this);
     }
 
     /**

@@ -85,6 +85,8 @@ public final class ReplicationRules {
         /** Logs whose epoch lists have no entry in common are compared by their chain hashes. */
         MATCH_BY_CHAIN,
         /** A follower serves consumers only while it is matched. */
-        SERVE_ONLY_MATCHED
+        SERVE_ONLY_MATCHED,
+        /** A recovered leader whose log does not continue the uploaded records restarts it at the tier end. */
+        RESTART_AT_TIER_END
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.replication.view.PartitionView;
 import io.thalweg.broker.replication.view.ReplicaStatus;
+import io.thalweg.broker.replication.view.TierEnd;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Holder;
@@ -81,7 +82,8 @@ final class HolderChangeTest {
                 true,
                 false,
                 false,
-                0);
+                0,
+                TierEnd.NONE);
     }
 
     /** Each broker but one of so many, at some epoch. */

@@ -12,6 +12,7 @@ import io.thalweg.broker.replication.view.PartitionView;
 import io.thalweg.broker.replication.view.RecoveredLog;
 import io.thalweg.broker.replication.view.ReplicaIdentity;
 import io.thalweg.broker.replication.view.ReplicaStatus;
+import io.thalweg.broker.replication.view.TierEnd;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Holder;
@@ -40,6 +41,7 @@ final class ReplicaFixture {
     private boolean internal;
     private boolean compacted;
     private long recoveryEpoch;
+    private TierEnd tierEnd = TierEnd.NONE;
 
     ReplicaFixture() {
         this(ReplicationSettings.DEFAULTS);
@@ -91,6 +93,11 @@ final class ReplicaFixture {
         }
     }
 
+    /** Sets the tier end of the following views. */
+    void tier(TierEnd end) {
+        tierEnd = end;
+    }
+
     void time(long millis) {
         replica.onTime(millis, 1_000_000 + millis);
     }
@@ -126,7 +133,8 @@ final class ReplicaFixture {
                 fsync,
                 internal,
                 compacted,
-                recoveryEpoch));
+                recoveryEpoch,
+                tierEnd));
     }
 
     /** The metadata wants another leader, and this broker reaches it. */

@@ -23,6 +23,7 @@ import io.thalweg.broker.replication.message.PeerStream;
 import io.thalweg.broker.replication.message.ResetCause;
 import io.thalweg.broker.replication.view.PartitionView;
 import io.thalweg.broker.replication.view.ReplicaIdentity;
+import io.thalweg.broker.replication.view.TierEnd;
 import io.thalweg.broker.runtime.partition.ReplicaLogs;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
@@ -140,7 +141,19 @@ final class ProducerTransferTest {
     private void view(boolean compacted) {
         List<BrokerId> replicas = List.of(SELF, STREAM.peer());
         var view = new PartitionView(
-                40, STREAM.peer(), EPOCH, 40, replicas, List.of(), Map.of(), 1, true, false, compacted, 0);
+                40,
+                STREAM.peer(),
+                EPOCH,
+                40,
+                replicas,
+                List.of(),
+                Map.of(),
+                1,
+                true,
+                false,
+                compacted,
+                0,
+                TierEnd.NONE);
         execute(follower.replica().onView(view));
     }
 

@@ -2,6 +2,7 @@ package io.thalweg.broker.simulation;
 
 import io.thalweg.broker.replication.view.PartitionView;
 import io.thalweg.broker.replication.view.ReplicaStatus;
+import io.thalweg.broker.replication.view.TierEnd;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
@@ -37,7 +38,8 @@ final class SimViews {
                 topic.config().durability() == Durability.FSYNC,
                 topic.internal(),
                 topic.config().cleanupPolicy().compacts(),
-                partition.recoveryEpoch());
+                partition.recoveryEpoch(),
+                TierEnd.of(partition));
     }
 
     private static void add(Map<BrokerId, ReplicaStatus> statuses, Partition partition, @Nullable Broker broker) {

@@ -35,7 +35,8 @@ public record PartitionView(
         boolean fsync,
         boolean internal,
         boolean compacted,
-        long recoveryEpoch) {
+        long recoveryEpoch,
+        TierEnd tierEnd) {
     public PartitionView {
         replicas = List.copyOf(replicas);
         holders = List.copyOf(holders);
@@ -56,7 +57,8 @@ public record PartitionView(
                 fsync,
                 internal,
                 true,
-                recoveryEpoch);
+                recoveryEpoch,
+                tierEnd);
     }
 
     /** What the image says of a broker; null if it is not registered. */

@@ -2,6 +2,7 @@ package io.thalweg.broker.runtime.partition;
 
 import io.thalweg.broker.replication.view.PartitionView;
 import io.thalweg.broker.replication.view.ReplicaStatus;
+import io.thalweg.broker.replication.view.TierEnd;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
@@ -38,7 +39,8 @@ public final class PartitionViews {
                 config.durability() == Durability.FSYNC,
                 topic != null && topic.internal(),
                 config.cleanupPolicy().compacts(),
-                partition.recoveryEpoch());
+                partition.recoveryEpoch(),
+                TierEnd.of(partition));
     }
 
     private Map<BrokerId, ReplicaStatus> shared(Map<BrokerId, ReplicaStatus> statuses) {

@@ -1,0 +1,66 @@
+package io.thalweg.broker.replication;
+
+import io.thalweg.broker.record.EpochOffset;
+import io.thalweg.broker.replication.message.FollowerMessage;
+import io.thalweg.broker.replication.view.TierEnd;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * Keeps a leader's log consistent with the partition's records in object storage.
+ *
+ * <p>Uploaded records are final, but a recovery may elect a replica that lacks them or has other records in their
+ * place. Such a replica copies its log to quarantine, and restarts it at the tier end before it leads. It also forgets
+ * its producers: with outdated sequences, it would append a retried batch that is already uploaded.
+ */
+final class TierAlignment {
+    private TierAlignment() {}
+
+    /** Returns the state of a replica that is entitled to lead. It is idle while its log is copied to quarantine. */
+    static ReplicaState lead(ReplicaContext context) {
+        if (continuesTier(context)) {
+            return new LeaderState(context);
+        }
+        ReplicaLog log = context.log();
+        TierEnd end = context.view().tierEnd();
+        if (!precedesRecovery(context)) {
+            return new StoppedState(
+                    context,
+                    "the log ends at " + log.logEnd() + ", but object storage has the records up to " + end.offset()
+                            + "; the disk has lost acknowledged writes");
+        }
+        if (context.recoveredCuts().copying() || !context.recoveredCuts().mayCut(log.logStart())) {
+            return new IdleState(context, true);
+        }
+        long epoch = context.leaderEpoch().value();
+        log.producers().dropStaged();
+        log.reset(end.offset(), new EpochOffset(epoch, end.offset(), end.chain()), epoch, List.of(), context.outbox());
+        return new LeaderState(context);
+    }
+
+    private static boolean continuesTier(ReplicaContext context) {
+        if (!context.rules().keeps(ReplicationRules.Rule.RESTART_AT_TIER_END)) {
+            return true;
+        }
+        TierEnd end = context.view().tierEnd();
+        // Only a recovery can elect a log with another history, so other elections need not read from the disk.
+        return end.retained() && precedesRecovery(context)
+                ? context.log().logStart() <= end.offset()
+                        && context.log().chainAt(end.offset()).equals(OptionalLong.of(end.chain()))
+                : context.log().logEnd() >= end.offset();
+    }
+
+    private static boolean precedesRecovery(ReplicaContext context) {
+        return context.log().reachedEpoch() < context.view().recoveryEpoch();
+    }
+
+    /** Releases the uploaded records if a follower would otherwise have to copy the whole log. */
+    static void beforeHandshake(ReplicaContext context, FollowerMessage.Follow follow) {
+        ReplicaLog log = context.log();
+        TierEnd end = context.view().tierEnd();
+        boolean copiesAll = follow.logEnd() == 0 || follow.logEnd() < log.logStart();
+        if (copiesAll && end.retained() && log.startAt(end.offset())) {
+            log.persist(context.outbox());
+        }
+    }
+}
