@@ -1,0 +1,77 @@
+package io.thalweg.broker.bucket;
+
+import io.thalweg.broker.tier.TierFailure;
+import io.thalweg.broker.tier.TierStore;
+import io.thalweg.objectstore.ObjectStore;
+import io.thalweg.objectstore.RequestLimits;
+import io.thalweg.objectstore.StoreLocation;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.LongAdder;
+
+/** Opens the stores of one broker, and counts their requests. An immediate retry is not counted again. Thread-safe. */
+public final class Buckets {
+
+    /** The kinds of requests. */
+    public enum Operation {
+        PUT,
+        GET,
+        LIST,
+        DELETE
+    }
+
+    record Counters(LongAdder requests, LongAdder failures, LongAdder bytes) {}
+
+    private final Map<String, String> environment;
+    private final Map<Operation, Counters> counters = new EnumMap<>(Operation.class);
+
+    /** @param environment the variables that select the credentials */
+    public Buckets(Map<String, String> environment) {
+        this.environment = environment;
+        for (Operation operation : Operation.values()) {
+            counters.put(operation, new Counters(new LongAdder(), new LongAdder(), new LongAdder()));
+        }
+    }
+
+    /** Adapts a store that a command has opened. The store's own exception is the cause of a {@link TierFailure}. */
+    public static TierStore adapt(ObjectStore store) {
+        return new BucketStore(() -> store, new Buckets(Map.of())::counters);
+    }
+
+    /** Does no I/O and loads no AWS class. The requests report an invalid location or missing credentials. */
+    public TierStore open(String place, String endpoint, String region) {
+        return new BucketStore(() -> connect(place, endpoint, region), this::counters);
+    }
+
+    private ObjectStore connect(String place, String endpoint, String region) {
+        try {
+            return new StoreLocation(place, endpoint, region).open(environment, null, RequestLimits.BROKER);
+        } catch (IllegalArgumentException e) {
+            throw new TierFailure(TierFailure.Kind.DENIED, "cannot open " + place + ": " + e.getMessage(), e);
+        } catch (NoClassDefFoundError e) {
+            throw new TierFailure(
+                    TierFailure.Kind.UNAVAILABLE,
+                    "cannot open " + place + ": the AWS SDK is not available; in the test kit, tier to a directory",
+                    e);
+        }
+    }
+
+    /** The requests that have begun. */
+    public long requests(Operation operation) {
+        return counters(operation).requests().sum();
+    }
+
+    public long failures(Operation operation) {
+        return counters(operation).failures().sum();
+    }
+
+    /** The object bytes of the successful requests. */
+    public long bytes(Operation operation) {
+        return counters(operation).bytes().sum();
+    }
+
+    private Counters counters(Operation operation) {
+        return Objects.requireNonNull(counters.get(operation));
+    }
+}
