@@ -1,5 +1,7 @@
 package io.thalweg.broker.compaction;
 
+import io.thalweg.metadata.model.TierRoot;
+import io.thalweg.metadata.model.TierSegment;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param cleanSection the newest one; null if there is none, or if retention has passed its cut and so deleted it
  * @param controlFrom from here to the high watermark there are only control batches
  * @param withheldEnd from here on nothing is withheld from clients
+ * @param tier the segments in object storage; {@link TierRoot#NONE} unless they hold offsets above the log start
  */
 public record LogLayout(
         long storedStart,
@@ -17,24 +20,79 @@ public record LogLayout(
         long trimmedTo,
         @Nullable CleanSection cleanSection,
         long controlFrom,
-        long withheldEnd) {
+        long withheldEnd,
+        TierRoot tier) {
+
+    /** A layout without segments in object storage. */
+    public LogLayout(
+            long storedStart,
+            long highWatermark,
+            long trimmedTo,
+            @Nullable CleanSection cleanSection,
+            long controlFrom,
+            long withheldEnd) {
+        this(storedStart, highWatermark, trimmedTo, cleanSection, controlFrom, withheldEnd, TierRoot.NONE);
+    }
+
+    /**
+     * The same layout with the partition's root. Apply {@link #trimmed} first.
+     *
+     * @param leads A leader's stored log begins above the tier end only if retention has passed all segments. On a
+     *     follower, it may also do so because the root is outdated.
+     */
+    public LogLayout tiered(TierRoot root, boolean leads) {
+        TierSegment first = root.first();
+        if (first == null
+                || cleanSection != null
+                || trimmedTo >= root.endOffset()
+                || (leads && storedStart > root.endOffset())) {
+            return this;
+        }
+        long start = Math.max(trimmedTo, first.baseOffset());
+        return new LogLayout(storedStart, highWatermark, start, null, controlFrom, withheldEnd, root);
+    }
+
+    public boolean hasTier() {
+        return !tier.isEmpty();
+    }
+
+    /** The offset after the last uploaded batch; 0 without a tier. */
+    public long tierEnd() {
+        return tier.endOffset();
+    }
+
+    /** Whether an offset at or above the log start is only in object storage. */
+    public boolean isInTier(long offset) {
+        return hasTier() && offset < storedStart;
+    }
+
+    /** The first offset that clients can read without object storage. */
+    public long localStart() {
+        return hasTier() ? Math.max(storedStart, logStart()) : logStart();
+    }
 
     /** The same layout with a trim that is stored outside the log. */
     public LogLayout trimmed(long offset) {
         return offset <= trimmedTo
                 ? this
-                : new LogLayout(storedStart, highWatermark, offset, cleanSection, controlFrom, withheldEnd);
+                : new LogLayout(storedStart, highWatermark, offset, cleanSection, controlFrom, withheldEnd, tier);
     }
 
     /** The log start that clients see. It may lie inside a batch, and below the stored one. */
     public long logStart() {
-        return Math.max(
-                Math.min(trimmedTo, highWatermark), cleanSection == null ? storedStart : cleanSection.logStart());
+        return Math.max(Math.min(trimmedTo, highWatermark), untrimmedStart());
     }
 
     /** The log start once the high watermark has reached every trim. */
     public long earliest() {
-        return Math.max(trimmedTo, cleanSection == null ? storedStart : cleanSection.logStart());
+        return Math.max(trimmedTo, untrimmedStart());
+    }
+
+    private long untrimmedStart() {
+        if (cleanSection != null) {
+            return cleanSection.logStart();
+        }
+        return hasTier() ? 0 : storedStart;
     }
 
     /** The log start as far as trims and the clean section tell it, so that every later leader knows it too. */

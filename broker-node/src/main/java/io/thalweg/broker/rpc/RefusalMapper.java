@@ -9,6 +9,9 @@ import java.util.Map;
 /** Says for a client why the runtime refused something for one partition. Pure but for the image it looks into. */
 public final class RefusalMapper implements Refusal.Handler<Failure>, Rejection.Handler<Failure> {
 
+    /** The details of a failure that object storage has caused. */
+    public static final Map<String, String> OBJECT_STORAGE = Map.of("cause", "OBJECT_STORAGE");
+
     private final LeaderHints hints;
     private final PartitionId partition;
 
@@ -65,6 +68,12 @@ public final class RefusalMapper implements Refusal.Handler<Failure>, Rejection.
     @Override
     public Failure notReady(Refusal.NotReady refusal) {
         return Failure.of(ErrorReason.ERROR_REASON_BROKER_NOT_READY, "The broker is starting or stopping.");
+    }
+
+    /** Clients of every release retry this reason at the same broker and offset. */
+    @Override
+    public Failure tier(Refusal.ByTier refusal) {
+        return new Failure(ErrorReason.ERROR_REASON_OFFSET_NOT_YET_AVAILABLE, refusal.message(), OBJECT_STORAGE);
     }
 
     @Override

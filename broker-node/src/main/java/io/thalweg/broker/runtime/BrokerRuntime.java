@@ -15,6 +15,9 @@ import io.thalweg.broker.runtime.loop.LoopEvents;
 import io.thalweg.broker.runtime.loop.LoopGroup;
 import io.thalweg.broker.runtime.partition.PartitionEnvironment;
 import io.thalweg.broker.runtime.partition.Watchers;
+import io.thalweg.broker.runtime.remote.RemotePorts;
+import io.thalweg.broker.runtime.remote.RemoteReads;
+import io.thalweg.broker.runtime.remote.RemoteThreads;
 import io.thalweg.broker.runtime.retention.CollectionPass;
 import io.thalweg.broker.runtime.retention.PassSchedule;
 import io.thalweg.broker.runtime.retention.RetentionPass;
@@ -24,11 +27,19 @@ import io.thalweg.broker.runtime.sending.ColdReaders;
 import io.thalweg.broker.runtime.sending.FollowerSenders;
 import io.thalweg.broker.runtime.sending.MoveThrottle;
 import io.thalweg.broker.runtime.tail.TailCache;
+import io.thalweg.broker.tier.SegmentReader;
+import io.thalweg.broker.tier.TierFailure;
+import io.thalweg.broker.tier.TierKeys;
+import io.thalweg.broker.tier.TierParts;
+import io.thalweg.broker.tier.TierStore;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageChanges;
 import io.thalweg.metadata.image.ThrottledLinks;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.Tiering;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -41,6 +52,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,6 +73,9 @@ public final class BrokerRuntime implements AutoCloseable {
     /** A look at a log that is not due costs next to nothing, so the cleaner looks more often than retention. */
     private static final long CLEANER_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** Below this limit, the block cache gets the same share of the heap as the tails. */
+    private static final long MAX_BLOCK_CACHE_BYTES = 64L << 20;
+
     private final BrokerId self;
     private final LoopGroup loops;
     private final Hosting hosting;
@@ -80,6 +95,9 @@ public final class BrokerRuntime implements AutoCloseable {
     private final CollectionPass collection;
     private final AtomicBoolean collectionIsDue = new AtomicBoolean();
     private final AtomicBoolean closed = new AtomicBoolean();
+    private final RemoteThreads remoteThreads;
+    private final RemoteReads remoteReads;
+    private volatile @Nullable TierStore tierStore;
 
     private BrokerRuntime(
             RuntimeSettings settings, RuntimePorts ports, RuntimeCallbacks callbacks, List<StoredLog> recovered) {
@@ -105,22 +123,10 @@ public final class BrokerRuntime implements AutoCloseable {
                 moveThrottle(ports.clock(), bulkReader, onFatal));
         tails = new TailCache(settings.tailBytesPerPartition(), settings.tailBytesTotal());
         producers = producerCaches(settings);
-        hosting = new Hosting(
-                loops,
-                new PartitionEnvironment(
-                        ports.store(),
-                        ports.quarantine(),
-                        tails,
-                        producers,
-                        senders,
-                        ports.peers(),
-                        watchers,
-                        ports.listener(),
-                        callbacks.leased(),
-                        ports.disk(),
-                        new PeerDisks(),
-                        coldReaders(onFatal),
-                        ports.coordinators()));
+        remoteThreads = new RemoteThreads(named("thalweg-tier-reader-", onFatal));
+        RemotePorts remote = remoteThreads.ports(this::segments, ports.clock().nanos());
+        remoteReads = new RemoteReads(remote, Math.min(MAX_BLOCK_CACHE_BYTES, settings.tailBytesTotal()), Set.of());
+        hosting = new Hosting(loops, environment(watchers, callbacks));
         scheduleHeldBackSends(throttle, onFatal);
         images = hosting.imageFollower(
                 new ImageDispatcher.Identity(settings.self(), settings.incarnation()),
@@ -141,6 +147,43 @@ public final class BrokerRuntime implements AutoCloseable {
         collection = new CollectionPass(
                 hosting.partitions(), ports.store(), ports.listener(), ports.clock(), settings.reclaimInterval());
         schedulePasses(settings, callbacks);
+    }
+
+    private PartitionEnvironment environment(Watchers watchers, RuntimeCallbacks callbacks) {
+        return new PartitionEnvironment(
+                ports.store(),
+                ports.quarantine(),
+                tails,
+                producers,
+                senders,
+                ports.peers(),
+                watchers,
+                ports.listener(),
+                callbacks.leased(),
+                ports.disk(),
+                new PeerDisks(),
+                coldReaders(callbacks.onFatal()),
+                ports.coordinators(),
+                remoteReads);
+    }
+
+    /** Sets the bucket from which tiered records are read. Call it before the first image. */
+    public void readTierFrom(TierStore store) {
+        tierStore = store;
+    }
+
+    public RemoteReads remoteReads() {
+        return remoteReads;
+    }
+
+    private TierParts segments(PartitionUid uid) {
+        ClusterImage image = hosting.partitions().image();
+        Tiering tiering = image == null ? null : image.tiering();
+        TierStore store = tierStore;
+        if (tiering == null || store == null) {
+            throw new TierFailure(TierFailure.Kind.UNAVAILABLE, "The broker is starting.");
+        }
+        return new SegmentReader(store, new TierKeys(tiering.id().toString()), uid);
     }
 
     private ColdReaders coldReaders(Consumer<Throwable> onFatal) {
@@ -263,6 +306,7 @@ public final class BrokerRuntime implements AutoCloseable {
             return;
         }
         access.close();
+        remoteThreads.close();
         cleaner.stop();
         cleanerThread.shutdown();
         ports.peers().close();

@@ -103,6 +103,9 @@ final class LedPartitions {
     /** A replica that is damaged gives its place to another, so the client is to ask again. */
     Refused refused(Failure failure) {
         parts.listener().onError(failure.reason());
+        if (failure.details().equals(RefusalMapper.OBJECT_STORAGE)) {
+            return new Refused(Errors.KAFKA_STORAGE_ERROR);
+        }
         boolean faulted = failure.reason() == ErrorReason.ERROR_REASON_INTERNAL;
         return new Refused(faulted ? Errors.NOT_LEADER_OR_FOLLOWER : KafkaErrors.of(failure));
     }

@@ -6,9 +6,11 @@ import io.thalweg.broker.kafka.KafkaIds;
 import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.fetch.OffsetLookup;
+import io.thalweg.broker.runtime.access.LoadPending;
 import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.proto.v1.ListOffsetsRequest;
@@ -48,48 +50,66 @@ final class ListOffsetsApi implements ApiTable.Handler<ListOffsetsRequestData> {
 
     private final KafkaParts parts;
     private final LedPartitions led;
-    private final OffsetLookup lookup;
 
     /** An offset, with the create time of its record if that was asked for. */
     private record Found(long offset, long timeMillis) {
         static final Found NOTHING = new Found(-1, -1);
     }
 
-    /** What applies to all partitions of a request. */
-    private record Search(ReadMode mode, long deadlineNanos) {}
+    /** The search in one partition. It keeps its progress while it waits for object storage. */
+    private final class Search {
+        final OffsetLookup lookup = new OffsetLookup(parts.partitions(), parts.hints());
+        final ReadMode mode;
+        final long deadlineNanos;
+        Found latest = Found.NOTHING;
+        long tooLate = Long.MAX_VALUE;
+        long step = 1;
+
+        Search(ReadMode mode, long deadlineNanos) {
+            this.mode = mode;
+            this.deadlineNanos = deadlineNanos;
+        }
+    }
 
     ListOffsetsApi(KafkaParts parts) {
         this.parts = parts;
         this.led = new LedPartitions(parts);
-        this.lookup = new OffsetLookup(parts.partitions(), parts.hints());
     }
 
     @Override
     public CompletableFuture<ListOffsetsResponseData> answer(ListOffsetsRequestData request, KafkaCall call) {
-        var search = new Search(
-                Isolation.mode(request.isolationLevel()), parts.nanos().getAsLong() + LONGEST_NANOS);
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    ListOffsetsResponseData response = new ListOffsetsResponseData();
-                    for (ListOffsetsTopic topic : request.topics()) {
-                        var answers = topic.partitions().stream()
-                                .map(partition -> answer(topic.name(), partition, call, search))
-                                .toList();
-                        response.topics()
-                                .add(new ListOffsetsTopicResponse()
-                                        .setName(topic.name())
-                                        .setPartitions(answers));
-                    }
-                    return response;
-                },
-                parts.readers());
+        long deadlineNanos = parts.nanos().getAsLong() + LONGEST_NANOS;
+        return CompletableFuture.supplyAsync(() -> searchAll(request, call, deadlineNanos), parts.readers())
+                .thenCompose(response -> response);
+    }
+
+    /** The partitions that need object storage wait for it concurrently. */
+    private CompletableFuture<ListOffsetsResponseData> searchAll(
+            ListOffsetsRequestData request, KafkaCall call, long deadlineNanos) {
+        var response = CompletableFuture.completedFuture(new ListOffsetsResponseData());
+        for (ListOffsetsTopic topic : request.topics()) {
+            var answers = new ListOffsetsTopicResponse().setName(topic.name());
+            response = response.thenApply(all -> {
+                all.topics().add(answers);
+                return all;
+            });
+            for (ListOffsetsPartition partition : topic.partitions()) {
+                Search search = new Search(Isolation.mode(request.isolationLevel()), deadlineNanos);
+                var found = LoadPending.run(() -> answer(topic.name(), partition, call, search), parts.readers());
+                response = response.thenCombine(found, (all, answer) -> {
+                    answers.partitions().add(answer);
+                    return all;
+                });
+            }
+        }
+        return response;
     }
 
     private ListOffsetsPartitionResponse answer(
             String name, ListOffsetsPartition wanted, KafkaCall call, Search search) {
         var answer = new ListOffsetsPartitionResponse().setPartitionIndex(wanted.partitionIndex());
         try {
-            requireTime(search.deadlineNanos());
+            requireTime(search.deadlineNanos);
             if (call.version() < firstVersionWith(wanted.timestamp())) {
                 throw new LedPartitions.Refused(Errors.UNSUPPORTED_VERSION);
             }
@@ -123,51 +143,59 @@ final class ListOffsetsApi implements ApiTable.Handler<ListOffsetsRequestData> {
 
     private Found find(PartitionPositions positions, long timestamp, Search search) throws LedPartitions.Refused {
         PartitionId partition = positions.partition();
-        // As in Kafka without tiered storage, all records are local.
-        if (timestamp == EARLIEST || timestamp == EARLIEST_LOCAL) {
+        if (timestamp == EARLIEST) {
             return new Found(positions.earliest(), -1);
         }
+        if (timestamp == EARLIEST_LOCAL) {
+            return new Found(
+                    Math.max(
+                            positions.earliest(),
+                            parts.partitions().localStart(partition).orElse(0)),
+                    -1);
+        }
         if (timestamp == LATEST_TIERED || timestamp == EARLIEST_PENDING_UPLOAD) {
-            return Found.NOTHING;
+            TierRoot tier = parts.partitions().tier(partition);
+            return tier.isEmpty()
+                    ? Found.NOTHING
+                    : new Found(tier.endOffset() - (timestamp == LATEST_TIERED ? 1 : 0), -1);
         }
         // The end that a new or a deposed leader knows may lie below one that clients were told.
         if (!positions.epochCommitted() || !positions.leased()) {
             throw new LedPartitions.Refused(Errors.OFFSET_NOT_AVAILABLE);
         }
         if (timestamp == LATEST) {
-            return new Found(Isolation.end(positions, search.mode()), -1);
+            return new Found(Isolation.end(positions, search.mode), -1);
         }
-        return timestamp == MAX_TIMESTAMP
-                ? withLatestTime(partition, search)
-                : firstFrom(partition, timestamp, search.mode());
+        return timestamp == MAX_TIMESTAMP ? withLatestTime(partition, search) : firstFrom(partition, timestamp, search);
     }
 
     /** No index has it, so the time is searched for: in doubling steps, then by halves. */
     private Found withLatestTime(PartitionId partition, Search search) throws LedPartitions.Refused {
-        Found latest = firstFrom(partition, 0, search.mode());
-        long tooLate = Long.MAX_VALUE;
-        long step = 1;
-        while (latest.offset() >= 0 && tooLate - latest.timeMillis() > 1) {
-            requireTime(search.deadlineNanos());
-            long time = latest.timeMillis() + Math.min(step, (tooLate - latest.timeMillis()) / 2);
-            Found later = firstFrom(partition, time, search.mode());
+        if (search.latest.offset() < 0) {
+            search.latest = firstFrom(partition, 0, search);
+        }
+        while (search.latest.offset() >= 0 && search.tooLate - search.latest.timeMillis() > 1) {
+            requireTime(search.deadlineNanos);
+            long known = search.latest.timeMillis();
+            long time = known + Math.min(search.step, (search.tooLate - known) / 2);
+            Found later = firstFrom(partition, time, search);
             if (later.offset() < 0) {
-                tooLate = time;
+                search.tooLate = time;
             } else {
-                latest = later;
-                step = Math.min(step, Long.MAX_VALUE / 2) * 2;
+                search.latest = later;
+                search.step = Math.min(search.step, Long.MAX_VALUE / 2) * 2;
             }
         }
-        return latest;
+        return search.latest;
     }
 
-    private Found firstFrom(PartitionId partition, long timeMillis, ReadMode mode) throws LedPartitions.Refused {
+    private Found firstFrom(PartitionId partition, long timeMillis, Search search) throws LedPartitions.Refused {
         try {
-            ListOffsetsResponse found = lookup.answer(
+            ListOffsetsResponse found = search.lookup.answer(
                     partition,
                     ListOffsetsRequest.newBuilder()
                             .setTimeMillis(timeMillis)
-                            .setReadUncommitted(!mode.committed())
+                            .setReadUncommitted(!search.mode.committed())
                             .build());
             return found.getTimeMillis() < timeMillis
                     ? Found.NOTHING

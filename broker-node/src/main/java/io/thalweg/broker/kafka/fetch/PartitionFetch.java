@@ -4,10 +4,13 @@ import io.thalweg.broker.kafka.KafkaIds;
 import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.kafka.RecordBuffers;
 import io.thalweg.broker.record.MalformedBatchException;
+import io.thalweg.broker.rpc.RefusalMapper;
 import io.thalweg.broker.rpc.fetch.ReadMemory;
 import io.thalweg.broker.runtime.access.CommittedBatches;
+import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.ReadMode;
+import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
@@ -47,6 +50,8 @@ final class PartitionFetch {
     private long countedTo;
     private long countedBytes;
     private int firstBatchBytes;
+    /** Reported only when the fetch completes for another reason, because clients repeat a fetch without a pause. */
+    private Refusal.@Nullable TierUnavailable tierFailure;
 
     /** Where the client stands after the answer. */
     private long nextOffset;
@@ -136,7 +141,7 @@ final class PartitionFetch {
         }
     }
 
-    /** How many bytes wait for the client, counted no further than that. Up to 1 it reads nothing. */
+    /** How many bytes wait for the client, counted no further than that. Up to 1 it reads nothing from the disk. */
     long available(int enough) {
         try {
             PartitionPositions positions = positions();
@@ -145,10 +150,13 @@ final class PartitionFetch {
             }
             long end = Isolation.end(positions, mode);
             if (enough <= 1) {
-                return wanted.fetchOffset() < end ? 1 : 0;
+                return wanted.fetchOffset() < end && !awaitsTier() ? 1 : 0;
             }
             if (countedTo < end && countedBytes < enough) {
                 CommittedBatches read = read(countedTo, enough, ByteBuffer::allocate);
+                if (read == null) {
+                    return countedBytes;
+                }
                 countedTo = read.nextOffset();
                 // What did not fit into the read is more than was asked for.
                 countedBytes += countedTo < end ? enough : read.bytes();
@@ -160,12 +168,17 @@ final class PartitionFetch {
         }
     }
 
+    private boolean awaitsTier() throws LedPartitions.Refused {
+        long offset = wanted.fetchOffset();
+        return offset < parts.partitions().localStart(id()).orElse(0) && read(offset, 1, ByteBuffer::allocate) == null;
+    }
+
     /** The stored size of the batch that the client gets next; 0 if there is none. */
     int firstBatchBytes() {
         if (firstBatchBytes == 0 && !hasFailed() && available(1) > 0) {
             try {
-                firstBatchBytes =
-                        read(wanted.fetchOffset(), 1, ByteBuffer::allocate).bytes();
+                CommittedBatches first = read(wanted.fetchOffset(), 1, ByteBuffer::allocate);
+                firstBatchBytes = first == null ? 0 : first.bytes();
             } catch (LedPartitions.Refused e) {
                 fail(e.error());
             }
@@ -250,7 +263,14 @@ final class PartitionFetch {
     private void collect(KafkaBatches batches, long end, int maxBytes, short version, IntFunction<ByteBuffer> memory)
             throws LedPartitions.Refused {
         for (int reads = 0; batches.isEmpty() && batches.nextOffset() < end && reads < MOST_EMPTY_READS; reads++) {
-            batches.add(read(batches.nextOffset(), maxBytes, memory));
+            CommittedBatches read = read(batches.nextOffset(), maxBytes, memory);
+            if (read == null) {
+                break;
+            }
+            batches.add(read);
+        }
+        if (tierFailure != null && batches.nextOffset() <= wanted.fetchOffset()) {
+            throw led.refused(RefusalMapper.failure(tierFailure, id(), parts.hints()));
         }
         if (batches.isEmpty() && batches.nextOffset() > wanted.fetchOffset()) {
             long next = Math.min(batches.nextOffset(), end);
@@ -262,9 +282,19 @@ final class PartitionFetch {
         }
     }
 
-    private CommittedBatches read(long offset, int maxBytes, IntFunction<ByteBuffer> memory)
+    /** Returns null if object storage has not supplied the batches. */
+    private @Nullable CommittedBatches read(long offset, int maxBytes, IntFunction<ByteBuffer> memory)
             throws LedPartitions.Refused {
-        return led.found(parts.partitions().read(id(), offset, OptionalLong.empty(), maxBytes, memory, mode), id());
+        Outcome<CommittedBatches> outcome =
+                parts.partitions().read(id(), offset, OptionalLong.empty(), maxBytes, memory, mode);
+        if (outcome instanceof Outcome.Refused<CommittedBatches> refused
+                && refused.refusal() instanceof Refusal.ByTier) {
+            if (refused.refusal() instanceof Refusal.TierUnavailable failure) {
+                tierFailure = failure;
+            }
+            return null;
+        }
+        return led.found(outcome, id());
     }
 
     /** Only a leader that surely leads says that an offset is beyond the log: a newer one's may be longer. */

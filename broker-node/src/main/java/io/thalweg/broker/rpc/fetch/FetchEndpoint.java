@@ -13,6 +13,7 @@ import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.StatusMapper;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.authorization.TopicCheck;
+import io.thalweg.broker.runtime.access.LoadPending;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.proto.v1.ErrorReason;
@@ -39,14 +40,12 @@ public final class FetchEndpoint implements BindableService {
 
     private final FetchParts parts;
     private final PartitionNames names;
-    private final OffsetLookup offsets;
     private final OpenCount subscriptions = new OpenCount(MOST_SUBSCRIPTIONS);
 
     /** Creates the service. */
     public FetchEndpoint(FetchParts parts) {
         this.parts = parts;
         this.names = new PartitionNames(parts.view());
-        this.offsets = new OffsetLookup(parts.partitions(), parts.hints());
     }
 
     @Override
@@ -88,24 +87,34 @@ public final class FetchEndpoint implements BindableService {
 
     private void listOffsets(ListOffsetsRequest request, StreamObserver<ListOffsetsResponse> client) {
         TopicCheck rights = new TopicCheck(Caller.current(), Operation.DESCRIBE);
-        parts.readers().execute(() -> {
-            try {
-                PartitionId partition =
-                        names.resolve(rights, request.getTopicId(), request.getTopic(), request.getPartition());
-                ListOffsetsResponse answer = offsets.answer(partition, request);
-                client.onNext(answer);
-                client.onCompleted();
-            } catch (RejectedException e) {
-                fail(e, client);
-            } catch (RuntimeException e) {
-                LOG.error("an offset lookup in {} failed", request.getTopic(), e);
-                fail(
-                        new RejectedException(Failure.of(
-                                ErrorReason.ERROR_REASON_INTERNAL,
-                                "The offset lookup failed on the broker: " + e.getMessage())),
-                        client);
+        OffsetLookup lookup = new OffsetLookup(parts.partitions(), parts.hints());
+        parts.readers().execute(() -> listOffsets(request, client, rights, lookup));
+    }
+
+    private void listOffsets(
+            ListOffsetsRequest request,
+            StreamObserver<ListOffsetsResponse> client,
+            TopicCheck rights,
+            OffsetLookup lookup) {
+        try {
+            PartitionId partition =
+                    names.resolve(rights, request.getTopicId(), request.getTopic(), request.getPartition());
+            client.onNext(lookup.answer(partition, request));
+            client.onCompleted();
+        } catch (LoadPending pending) {
+            if (!((ServerCallStreamObserver<?>) client).isCancelled()) {
+                pending.onProgress(() -> parts.readers().execute(() -> listOffsets(request, client, rights, lookup)));
             }
-        });
+        } catch (RejectedException e) {
+            fail(e, client);
+        } catch (RuntimeException e) {
+            LOG.error("an offset lookup in {} failed", request.getTopic(), e);
+            fail(
+                    new RejectedException(Failure.of(
+                            ErrorReason.ERROR_REASON_INTERNAL,
+                            "The offset lookup failed on the broker: " + e.getMessage())),
+                    client);
+        }
     }
 
     private void fail(RejectedException rejected, StreamObserver<?> client) {

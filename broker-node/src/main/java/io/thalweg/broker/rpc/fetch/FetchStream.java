@@ -400,6 +400,10 @@ final class FetchStream implements StreamObserver<FetchCommand> {
     }
 
     private void refuse(FetchSubscription subscription, Refusal refusal) {
+        if (refusal instanceof Refusal.Loading) {
+            // The end of the load wakes the subscription.
+            return;
+        }
         if (subscription.mode().allowsFollower() && refusal instanceof Refusal.OffsetNotYetAvailable) {
             // The consumer is ahead of the follower's high watermark, whose next advance wakes it.
             return;

@@ -9,6 +9,7 @@ import io.thalweg.broker.rpc.LeaderHints;
 import io.thalweg.broker.rpc.RefusalMapper;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.runtime.access.CommittedBatches;
+import io.thalweg.broker.runtime.access.LoadPending;
 import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.access.PartitionPositions;
@@ -23,7 +24,10 @@ import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Answers one question for an offset. Blocks on the disk when it asks by time. Thread-safe. */
+/**
+ * Answers the questions of one request for the offsets of one partition. A question by time blocks on the disk, and
+ * throws {@link LoadPending} if it needs object storage; asked again, it continues. For one thread at a time.
+ */
 public final class OffsetLookup {
 
     private static final int READ_BYTES = 64 << 10;
@@ -34,6 +38,8 @@ public final class OffsetLookup {
 
     private final PartitionAccess partitions;
     private final LeaderHints hints;
+    /** The time of the last search, and the offset below which it has found nothing. */
+    private TimedRecord searched = new TimedRecord(-1, 0);
 
     public OffsetLookup(PartitionAccess partitions, LeaderHints hints) {
         this.partitions = partitions;
@@ -115,13 +121,16 @@ public final class OffsetLookup {
     }
 
     private <T> T found(Outcome<T> outcome, PartitionId partition) throws RejectedException {
-        return outcome.orElseThrow(refusal -> new RejectedException(RefusalMapper.failure(refusal, partition, hints)));
+        return LoadPending.check(outcome)
+                .orElseThrow(refusal -> new RejectedException(RefusalMapper.failure(refusal, partition, hints)));
     }
 
     private ListOffsetsResponse byTime(
             PartitionId partition, PartitionPositions positions, long timeMillis, ReadMode mode)
             throws RejectedException {
-        long batchOffset = found(partitions.offsetForTime(partition, timeMillis), partition);
+        long batchOffset = searched.timeMillis() == timeMillis && searched.offset() >= positions.logStart()
+                ? searched.offset()
+                : found(partitions.offsetForTime(partition, timeMillis), partition);
         if (batchOffset >= end(positions, mode)) {
             return latest(partition, positions, mode);
         }
@@ -134,6 +143,7 @@ public final class OffsetLookup {
             throws RejectedException {
         long offset = batchOffset;
         while (offset < end(positions, mode)) {
+            searched = new TimedRecord(offset, timeMillis);
             CommittedBatches read = found(
                     partitions.read(partition, offset, OptionalLong.empty(), READ_BYTES, ByteBuffer::allocate, mode),
                     partition);

@@ -9,6 +9,7 @@ import io.thalweg.broker.rpc.StatusMapper;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.authorization.TopicCheck;
 import io.thalweg.broker.runtime.access.CommittedBatches;
+import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.access.Subscription;
 import io.thalweg.broker.security.quota.Direction;
 import io.thalweg.broker.security.quota.Throttle;
@@ -137,7 +138,18 @@ final class UnaryFetch {
                                 await();
                             }
                         },
-                        refusal -> fail(RefusalMapper.failure(refusal, partition, parts.hints())));
+                        refusal -> refuse(refusal, last));
+    }
+
+    /** The records of a load exist, so even a fetch without a wait time waits for them, unless the load is slow. */
+    private void refuse(Refusal refusal, boolean last) {
+        if (refusal instanceof Refusal.Loading loading && !loading.slow()) {
+            loading.progress().thenRun(task::signal);
+        } else if (refusal instanceof Refusal.Loading && !last) {
+            await();
+        } else {
+            fail(RefusalMapper.failure(refusal, partition, parts.hints()));
+        }
     }
 
     private void send(CommittedBatches stored, int maxBytes) {

@@ -11,6 +11,13 @@ public sealed interface Outcome<T> {
     /** The value, or an exception made of the refusal. */
     <X extends Exception> T orElseThrow(Function<Refusal, X> exception) throws X;
 
+    /** Converts the value, and keeps a refusal. */
+    default <R> Outcome<R> map(Function<T, R> convert) {
+        return this instanceof Found<T> found
+                ? new Found<>(convert.apply(found.value()))
+                : new Refused<>(((Refused<T>) this).refusal());
+    }
+
     /** The question has an answer. */
     record Found<T>(T value) implements Outcome<T> {
         @Override

@@ -8,6 +8,7 @@ import io.thalweg.broker.transaction.OpenTransaction;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.TierRoot;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.OptionalLong;
@@ -29,7 +30,8 @@ public interface PartitionAccess {
 
     /**
      * Reads committed batches of a partition that this broker leads, from the one that contains {@code offset}. Blocks
-     * the calling thread while the disk is read; recent batches come from memory.
+     * the calling thread while the disk is read; recent batches come from memory. Never waits for object storage, but
+     * responds {@link Refusal.Loading}.
      *
      * @param positionEpoch leader epoch of the record before {@code offset} if the reader knows it; a reader that saw
      *     another history is refused
@@ -68,7 +70,7 @@ public interface PartitionAccess {
 
     /**
      * First offset below the high watermark of a batch whose latest create time is at or after a time; the high
-     * watermark if there is none. Only on the leader. May read from the disk.
+     * watermark if there is none. Only on the leader. May read from the disk, or respond {@link Refusal.Loading}.
      */
     Outcome<Long> offsetForTime(PartitionId partition, long timeMillis);
 
@@ -82,6 +84,15 @@ public interface PartitionAccess {
 
     /** Bytes of the batches that the replica keeps; empty if it is not here. */
     OptionalLong sizeBytes(PartitionId partition);
+
+    /** As {@link #sizeBytes}, plus an estimate of the bytes that are only in object storage. */
+    OptionalLong totalBytes(PartitionId partition);
+
+    /** The first offset that the replica can serve without object storage; empty if it is not here. */
+    OptionalLong localStart(PartitionId partition);
+
+    /** The segments from which the replica serves old records; an empty root if there are none. */
+    TierRoot tier(PartitionId partition);
 
     /**
      * Wakes the caller after the high watermark has grown, the log start has moved or the leadership has changed.

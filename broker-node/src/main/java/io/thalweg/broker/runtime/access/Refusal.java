@@ -2,6 +2,7 @@ package io.thalweg.broker.runtime.access;
 
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.metadata.model.PartitionId;
+import java.util.concurrent.CompletionStage;
 
 /** Why a request to a partition was not done. The names are those of error.proto. */
 public sealed interface Refusal {
@@ -27,7 +28,35 @@ public sealed interface Refusal {
         R diskFull(DiskFull refusal);
 
         R notReady(NotReady refusal);
+
+        R tier(ByTier refusal);
     }
+
+    /** The records exist in object storage, but cannot be returned now. The reader must keep its position. */
+    sealed interface ByTier extends Refusal {
+        String message();
+
+        @Override
+        default <R> R dispatch(Handler<R> handler) {
+            return handler.tier(this);
+        }
+    }
+
+    /**
+     * A load from object storage is in progress. Its end wakes the partition's subscribers.
+     *
+     * @param progress completes when the load ends or becomes slow
+     * @param slow whether a request that holds up other work should stop waiting
+     */
+    record Loading(CompletionStage<Void> progress, boolean slow) implements ByTier {
+        @Override
+        public String message() {
+            return "The records are still being loaded from object storage. Retry the request.";
+        }
+    }
+
+    /** Object storage has failed, or an object is missing or corrupt. */
+    record TierUnavailable(String message) implements ByTier {}
 
     /** The replica said no; also when no replica is here, as {@link Rejection.NotLeader}. */
     record ByReplica(Rejection rejection) implements Refusal {

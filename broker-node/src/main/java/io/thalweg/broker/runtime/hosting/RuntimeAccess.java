@@ -30,6 +30,7 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.TierRoot;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.OptionalLong;
@@ -251,6 +252,28 @@ public final class RuntimeAccess implements PartitionAccess {
         return found == null
                 ? new Outcome.Refused<>(notHosted(partition))
                 : found.reader().endOfEpoch(epoch);
+    }
+
+    @Override
+    public OptionalLong totalBytes(PartitionId partition) {
+        HostedPartition found = hosted.get(partition);
+        return found == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(found.reader().totalBytes());
+    }
+
+    @Override
+    public OptionalLong localStart(PartitionId partition) {
+        HostedPartition found = hosted.get(partition);
+        return found == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(found.reader().layout().localStart());
+    }
+
+    @Override
+    public TierRoot tier(PartitionId partition) {
+        HostedPartition found = hosted.get(partition);
+        return found == null ? TierRoot.NONE : found.reader().layout().tier();
     }
 
     @Override

@@ -149,7 +149,8 @@ public final class HostedPartition implements TurnMember {
         replica.allowPreviousLog(level >= FeatureLevel.PREVIOUS_LOG);
         // No client sees the offsets of an internal topic, and its applier learns the log end from the EpochStart.
         replica.allowDenseOffsets(level >= FeatureLevel.DENSE_OFFSETS && !view.internal());
-        if (resources.trim().onImage(partition, level)) {
+        boolean trimmed = resources.trim().onImage(partition, level);
+        if (resources.onTier(partition.tier()) || trimmed) {
             turn.touch(this);
         }
         followerReads.onImage(turn, partition);

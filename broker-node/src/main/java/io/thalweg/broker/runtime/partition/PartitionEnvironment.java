@@ -9,6 +9,7 @@ import io.thalweg.broker.runtime.link.PeerDisks;
 import io.thalweg.broker.runtime.link.PeerLinks;
 import io.thalweg.broker.runtime.link.RuntimeListener;
 import io.thalweg.broker.runtime.link.TransactionCoordinators;
+import io.thalweg.broker.runtime.remote.RemoteReads;
 import io.thalweg.broker.runtime.sending.ColdReaders;
 import io.thalweg.broker.runtime.sending.FollowerSenders;
 import io.thalweg.broker.runtime.tail.TailCache;
@@ -37,7 +38,8 @@ public record PartitionEnvironment(
         DiskSpace disk,
         PeerDisks peerDisks,
         ColdReaders readers,
-        TransactionCoordinators coordinators) {
+        TransactionCoordinators coordinators,
+        RemoteReads remote) {
     /** Times and bounds of replication. */
     public ReplicationSettings replication() {
         return ReplicationSettings.DEFAULTS;

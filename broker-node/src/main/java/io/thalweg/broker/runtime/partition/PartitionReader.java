@@ -14,6 +14,8 @@ import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.runtime.access.Refusal;
+import io.thalweg.broker.runtime.remote.RemoteLog;
+import io.thalweg.broker.runtime.remote.TierEstimates;
 import io.thalweg.broker.runtime.tail.PartitionTail;
 import io.thalweg.broker.runtime.tail.TailSlice;
 import io.thalweg.broker.transaction.OpenTransaction;
@@ -87,7 +89,7 @@ public final class PartitionReader {
     /** Without a lease, a follower may have left the holder set without knowing it. */
     private boolean servesAsFollower(Published now, long offset) {
         return now.serving().serves()
-                && offset >= now.layout().logStart()
+                && offset >= now.layout().localStart()
                 && offset <= now.positions().logEnd()
                 && leased();
     }
@@ -102,7 +104,7 @@ public final class PartitionReader {
         return followerStart != null
                 && now.leading()
                 && now.positions().servesLatest()
-                && offset >= now.layout().logStart()
+                && offset >= now.layout().localStart()
                 && offset <= now.positions().highWatermark()
                 && followerStart <= Math.max(offset, now.layout().storedStart())
                 && leased();
@@ -125,6 +127,9 @@ public final class PartitionReader {
         if (offset >= end) {
             return new Outcome.Found<>(data(before, List.of(), offset));
         }
+        if (before.layout().isInTier(offset)) {
+            return fromTier(before, request, Math.min(end, before.layout().storedStart()), memory);
+        }
         TailSlice recent = recent(before.layout(), offset, end, request.maxBytes());
         CommittedBatches stored = recent != null
                 ? data(before, recent.batches(), recent.nextOffset())
@@ -140,12 +145,36 @@ public final class PartitionReader {
             return new Outcome.Found<>(visible == null ? stored : recent == null ? into(memory, visible) : visible);
         }
         if (empty && !wasCleaned(before, after)) {
-            return emptyBelow(after, offset);
+            // A release reaches the store before it is published.
+            boolean released = after.leading()
+                    && offset >= after.layout().logStart()
+                    && offset < after.layout().tierEnd();
+            return released
+                    ? fromTier(after, request, Math.min(end, after.layout().tierEnd()), memory)
+                    : emptyBelow(after, offset);
         }
         Outcome<CommittedBatches> again = read(after, request, ByteBuffer::allocate);
         return again instanceof Outcome.Found<CommittedBatches> data
                 ? new Outcome.Found<>(into(memory, data.value()))
                 : again;
+    }
+
+    /** Uploaded batches are final, so the leadership need not be checked again. */
+    private Outcome<CommittedBatches> fromTier(
+            Published now, Request request, long end, IntFunction<ByteBuffer> memory) {
+        return environment
+                .remote()
+                .read(remoteLog(now), request.offset(), end, request.maxBytes(), request.mode(), memory)
+                .map(slice -> data(now, List.of(slice.batches()), slice.nextOffset()));
+    }
+
+    private RemoteLog remoteLog(Published now) {
+        return new RemoteLog(
+                name.uid(),
+                name.text(),
+                name.seed(),
+                now.layout().tier(),
+                () -> environment.watchers().wake(name.id()));
     }
 
     private static boolean stillServes(Published before, Published after, boolean asFollower) {
@@ -163,6 +192,7 @@ public final class PartitionReader {
                 : before.positions().highWatermark();
         if (!(before.leading() || asFollower)
                 || offset >= end
+                || before.layout().isInTier(offset)
                 || refusal(before, offset, positionEpoch) != null
                 || before.transactions().hasBatchesFrom(offset)
                 || tail.read(offset, end, 1) != null) {
@@ -234,8 +264,32 @@ public final class PartitionReader {
         if (!now.positions().servesLatest()) {
             return new Outcome.Refused<>(new Refusal.OffsetNotYetAvailable(end, end));
         }
-        long offset = logOf(now).offsetForTime(timeMillis);
-        return wasCleaned(now, source.get()) ? offsetForTime(timeMillis) : new Outcome.Found<>(offset);
+        Outcome<Long> offset = offsetForTime(now, timeMillis);
+        Published after = source.get();
+        boolean moved = wasCleaned(now, after)
+                || after.layout().tierEnd() != now.layout().tierEnd();
+        return moved ? offsetForTime(timeMillis) : offset;
+    }
+
+    /** The store can drop batches below the tier end at any time, so a search there counts only if they are left. */
+    private Outcome<Long> offsetForTime(Published now, long timeMillis) {
+        LogLayout layout = now.layout();
+        long start = layout.logStart();
+        long end = layout.highWatermark();
+        if (!layout.isInTier(start)) {
+            long offset = logOf(now).offsetForTime(timeMillis);
+            if (!layout.hasTier()
+                    || !environment.store().read(now.log(), start, end, 1).isEmpty()) {
+                return new Outcome.Found<>(offset);
+            }
+        }
+        return environment
+                .remote()
+                .offsetForTime(remoteLog(now), timeMillis, start)
+                .map(found -> Math.min(
+                        end,
+                        found.orElseGet(() ->
+                                environment.store().offsetForTime(now.log(), timeMillis, layout.tierEnd(), end))));
     }
 
     /** As {@code PartitionAccess.epochBefore}. */
@@ -282,6 +336,18 @@ public final class PartitionReader {
     /** As {@code PartitionAccess.sizeBytes}. */
     public long sizeBytes() {
         return environment.store().sizeBytes(source.get().log());
+    }
+
+    /** As {@code PartitionAccess.totalBytes}. */
+    public long totalBytes() {
+        LogLayout layout = layout();
+        return sizeBytes()
+                + TierEstimates.bytesFrom(layout.tier(), layout.logStart())
+                - TierEstimates.bytesFrom(layout.tier(), layout.localStart());
+    }
+
+    public LogLayout layout() {
+        return source.get().layout();
     }
 
     /** As {@code PartitionAccess.endOfEpoch}. */

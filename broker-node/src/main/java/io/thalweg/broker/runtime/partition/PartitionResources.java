@@ -19,6 +19,7 @@ import io.thalweg.broker.transaction.partition.TransactionTracker;
 import io.thalweg.broker.transaction.partition.TransactionView;
 import io.thalweg.metadata.model.Durability;
 import io.thalweg.metadata.model.LeaderEpoch;
+import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicConfig;
 import java.nio.ByteBuffer;
@@ -44,6 +45,7 @@ final class PartitionResources {
     private List<RecordBatch> unwritten = List.of();
 
     private AppliedTables applied = AppliedTables.NONE;
+    private TierRoot tier = TierRoot.NONE;
     private boolean wake;
     private @Nullable String stopCause;
     private @Nullable String lastDamage;
@@ -135,7 +137,22 @@ final class PartitionResources {
         tracker().committed(positions.highWatermark());
         return tracker()
                 .layout(positions.logStart(), positions.role() == ReplicaRole.LEADER_STARTING)
-                .trimmed(trim.offset());
+                .trimmed(trim.offset())
+                .tiered(tier, positions.role().leads());
+    }
+
+    /**
+     * Takes over the root of an image, and returns whether it has changed. Readers see a higher tier end at once,
+     * because this turn's write may already drop the uploaded batches.
+     */
+    boolean onTier(TierRoot root) {
+        if (root.equals(tier)) {
+            return false;
+        }
+        tier = root;
+        wake = true;
+        published = published.with(published.layout().trimmed(trim.offset()).tiered(root, published.leading()));
+        return true;
     }
 
     MetadataTrim trim() {

@@ -39,6 +39,10 @@ record Published(
         return new Published(log, positions, epochs, layout, offer, transactions, FollowerServing.NONE, cause);
     }
 
+    Published with(LogLayout other) {
+        return new Published(log, positions, epochs, other, offer, transactions, serving, fault);
+    }
+
     /** Whether the replica's positions and serving followers are still the published ones. */
     boolean describes(PartitionReplica replica) {
         return positions.equals(replica.positions()) && serving.equals(replica.followerServing());

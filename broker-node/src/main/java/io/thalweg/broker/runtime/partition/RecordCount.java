@@ -8,6 +8,7 @@ import io.thalweg.broker.record.EpochOffset;
 import io.thalweg.broker.record.MalformedBatchException;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordWalk;
+import io.thalweg.broker.runtime.remote.TierEstimates;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -28,6 +29,10 @@ final class RecordCount {
     static long from(long offset, LogicalLog log, EpochHistory epochs, CopyHoles holes, boolean compactedTopic) {
         LogLayout layout = log.layout();
         long first = Math.max(offset, layout.logStart());
+        if (layout.isInTier(first) && first < layout.recordsEnd()) {
+            long local = from(Math.max(layout.tierEnd(), layout.storedStart()), log, epochs, holes, compactedTopic);
+            return TierEstimates.recordsFrom(layout.tier(), first) + local;
+        }
         long compacted = layout.isInCleanSection(first) ? inCleanSection(first, log) : 0;
         long from = Math.max(first, layout.cut());
         long end = layout.recordsEnd();

@@ -2,6 +2,7 @@ package io.thalweg.broker.runtime.share;
 
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.log.StorageFault;
+import io.thalweg.broker.runtime.access.LoadPending;
 import io.thalweg.broker.security.authorization.NewestPolicy;
 import io.thalweg.broker.share.IndexSpace;
 import io.thalweg.broker.share.ShareError;
@@ -115,12 +116,17 @@ final class LeaderContext {
         mailbox.execute(task);
     }
 
-    /** Runs a job that may block on a reader thread, and then one of the callbacks on the share thread. */
+    /**
+     * Runs a job that may block on a reader thread, and then one of the callbacks on the share thread. A job that
+     * throws {@link LoadPending} runs again.
+     */
     <T> void read(Supplier<T> job, Consumer<T> done, Consumer<ShareException> failed) {
         readers.execute(() -> {
             try {
                 T result = job.get();
                 post(() -> done.accept(result));
+            } catch (LoadPending pending) {
+                pending.onProgress(() -> read(job, done, failed));
             } catch (StorageFault fault) {
                 throw fault;
             } catch (RuntimeException e) {

@@ -197,7 +197,7 @@ final class OwnedState {
         if (failure != null && writer.mustWriteAlone()) {
             return "Cannot store the group's progress. " + failure.getMessage();
         }
-        return deadLetters.problem().isEmpty() ? source.index().problem() : deadLetters.problem();
+        return deadLetters.problem().isEmpty() ? source.problem() : deadLetters.problem();
     }
 
     /** Adds the state's progress since the last call to the broker's counters. */

@@ -127,6 +127,11 @@ final class RecordSource {
         return index;
     }
 
+    /** Why records cannot be read or indexed; empty if they can. */
+    String problem() {
+        return reader.problem().isEmpty() ? index.problem() : reader.problem();
+    }
+
     long logStart() {
         return logStart;
     }

@@ -3,6 +3,8 @@ package io.thalweg.broker.runtime.share;
 import io.thalweg.broker.record.PlainRecord;
 import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.share.ScheduledRecords;
+import io.thalweg.broker.share.ShareError;
+import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareSettings;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -46,6 +48,10 @@ final class ScheduledListing {
     }
 
     private void continueAt(long from) {
+        if (!reader.problem().isEmpty()) {
+            request.fail(new ShareException(ShareError.COORDINATOR_UNAVAILABLE, reader.problem()));
+            return;
+        }
         long offset = nextCandidate.applyAsLong(from);
         if (offset >= end || found.size() == request.maxRecords || reads++ == MAX_READS || request.isDone()) {
             request.complete(new ScheduledRecords(List.copyOf(found), offset >= end ? ScheduledRecords.END : offset));

@@ -1,7 +1,9 @@
 package io.thalweg.broker.runtime.share;
 
+import io.thalweg.broker.runtime.access.LoadPending;
 import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionPositions;
+import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareKey;
@@ -99,7 +101,7 @@ final class StateLoad {
             long sinceMillis = Math.max(0, context.now().wallMillis() - age);
             busy = true;
             context.read(
-                    () -> context.ports.partitions().offsetForTime(key.partition(), sinceMillis),
+                    () -> LoadPending.check(context.ports.partitions().offsetForTime(key.partition(), sinceMillis)),
                     this::found,
                     this::failed);
         }
@@ -111,7 +113,10 @@ final class StateLoad {
                     startOffset = OptionalLong.of(offset);
                     succeeded();
                 },
-                refusal -> failed(notEstablished()));
+                refusal -> failed(
+                        refusal instanceof Refusal.ByTier tier
+                                ? new ShareException(ShareError.COORDINATOR_UNAVAILABLE, tier.message())
+                                : notEstablished()));
     }
 
     private void succeeded() {

@@ -3,10 +3,13 @@ package io.thalweg.broker.runtime.share;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
 import io.thalweg.broker.runtime.access.CommittedBatches;
+import io.thalweg.broker.runtime.access.LoadPending;
 import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionAccess;
+import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.share.ShareSettings;
 import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.TierSegment;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 
@@ -27,13 +30,22 @@ record UnreadRecords(long count, OptionalLong firstDueMillis) {
         long count = partitions.recordsFrom(partition, position).orElseThrow(Refusals::notLeader);
         long offset = position;
         for (int reads = 0; count > 0 && reads < MAX_READS; reads++) {
-            Outcome<CommittedBatches> outcome = partitions.read(
+            Outcome<CommittedBatches> outcome = LoadPending.check(partitions.read(
                     partition,
                     offset,
                     OptionalLong.empty(),
                     READ_BYTES,
                     ByteBuffer::allocate,
-                    RecordSource.modeOf(settings));
+                    RecordSource.modeOf(settings)));
+            if (outcome instanceof Outcome.Refused<CommittedBatches> refused
+                    && refused.refusal() instanceof Refusal.ByTier) {
+                // Alerts and the retention guard depend on the age, so it must not be underestimated.
+                TierSegment oldest = partitions.tier(partition).first();
+                return new UnreadRecords(
+                        count,
+                        OptionalLong.of(
+                                oldest == null ? nowMillis : oldest.times().minAppendMillis()));
+            }
             if (!(outcome instanceof Outcome.Found<CommittedBatches> found)
                     || found.value().nextOffset() <= offset) {
                 break;

@@ -7,6 +7,7 @@ import io.thalweg.broker.transaction.OpenTransaction;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.TierRoot;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.OptionalLong;
@@ -71,6 +72,21 @@ public abstract class FakePartitionAccess implements PartitionAccess {
     @Override
     public OptionalLong recordsFrom(PartitionId partition, long offset) {
         return OptionalLong.empty();
+    }
+
+    @Override
+    public OptionalLong totalBytes(PartitionId partition) {
+        return sizeBytes(partition);
+    }
+
+    @Override
+    public OptionalLong localStart(PartitionId partition) {
+        return OptionalLong.empty();
+    }
+
+    @Override
+    public TierRoot tier(PartitionId partition) {
+        return TierRoot.NONE;
     }
 
     @Override

@@ -23,6 +23,7 @@ import io.thalweg.broker.rpc.peer.PeerSettings;
 import io.thalweg.broker.rpc.peer.PeerStreams;
 import io.thalweg.broker.runtime.access.CommittedBatches;
 import io.thalweg.broker.runtime.access.CommittedFiles;
+import io.thalweg.broker.runtime.access.LoadPending;
 import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.ReadMode;
@@ -31,25 +32,36 @@ import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.broker.runtime.link.PeerDisks;
 import io.thalweg.broker.runtime.link.RuntimeListener;
 import io.thalweg.broker.runtime.link.TransactionCoordinators;
+import io.thalweg.broker.runtime.remote.RemotePorts;
+import io.thalweg.broker.runtime.remote.RemoteReads;
 import io.thalweg.broker.runtime.sending.BulkThrottle;
 import io.thalweg.broker.runtime.sending.ColdReaders;
 import io.thalweg.broker.runtime.sending.FollowerSenders;
 import io.thalweg.broker.runtime.sending.MoveThrottle;
 import io.thalweg.broker.runtime.tail.PartitionTail;
 import io.thalweg.broker.runtime.tail.TailCache;
+import io.thalweg.broker.tier.BatchSource;
+import io.thalweg.broker.tier.MemoryTierStore;
+import io.thalweg.broker.tier.SegmentReader;
+import io.thalweg.broker.tier.SegmentSizes;
+import io.thalweg.broker.tier.SegmentWriter;
+import io.thalweg.broker.tier.TierKeys;
 import io.thalweg.broker.transaction.partition.TransactionView;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.LeaderEpoch;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TopicId;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
@@ -60,11 +72,13 @@ import org.junit.jupiter.api.Test;
 final class PartitionReaderTest {
     private static final BatchSeed SEED = new BatchSeed(7, 7, 0);
     private static final LogId LOG = new LogId(1);
+    private static final TierKeys KEYS = new TierKeys("tier");
     private static final BrokerId OTHER = new BrokerId(2);
 
     private static final IntFunction<ByteBuffer> HEAP = ByteBuffer::allocate;
 
     private final MemoryLogStore store = new MemoryLogStore();
+    private final MemoryTierStore bucket = new MemoryTierStore();
     private final TailCache cache = new TailCache(1 << 20, 1 << 20);
     private final PartitionTail tail = cache.open();
     private final AtomicBoolean leased = new AtomicBoolean(true);
@@ -89,7 +103,12 @@ final class PartitionReaderTest {
                     DiskSpace.UNLIMITED,
                     new PeerDisks(),
                     new ColdReaders(Runnable::run, Runnable::run),
-                    TransactionCoordinators.NONE),
+                    TransactionCoordinators.NONE,
+                    new RemoteReads(
+                            new RemotePorts(
+                                    uid -> new SegmentReader(bucket, KEYS, uid), Runnable::run, task -> {}, () -> 0),
+                            1 << 20,
+                            Set.of())),
             tail,
             looks::remove);
 
@@ -287,6 +306,57 @@ final class PartitionReaderTest {
                 .isZero();
         assertThat(filesUpTo(fromAny, follower(1), follower(2))).isZero();
         assertThat(store.unclosedFiles()).isZero();
+    }
+
+    @Test
+    void shouldReadTheTierWhenAReleaseIsStoredButNotPublished() {
+        looks.addAll(Collections.nCopies(20, tiered(leader(5, 0, 4))));
+        store.write(new LogChanges().state(LOG, new LogState(3, 4, 4)));
+
+        var read =
+                LoadPending.run(() -> LoadPending.check(reader.read(1, OptionalLong.empty(), 1, HEAP)), Runnable::run);
+
+        assertThat(read.join().map(CommittedBatches::batches))
+                .isEqualTo(new Outcome.Found<>(List.of(batch(1).bytes())));
+        assertThat(reader.offsetForTime(1_000)).isEqualTo(new Outcome.Found<>(0L));
+    }
+
+    @Test
+    void shouldCountBothTiersOnceAndReadLocalRecordsWithoutTheBucket() {
+        looks.addAll(Collections.nCopies(20, tiered(leader(5, 2, 4))));
+        store.write(new LogChanges().state(LOG, new LogState(2, 4, 4)));
+        int requests = bucket.requests();
+
+        assertThat(reader.positions().logStart()).isZero();
+        assertThat(reader.recordsFrom(1, false)).hasValue(3);
+        assertThat(reader.totalBytes()).isEqualTo(4L * batch(0).length());
+        assertThat(reader.read(2, OptionalLong.empty(), 1, HEAP)).isInstanceOf(Outcome.Found.class);
+        assertThat(bucket.requests()).isEqualTo(requests);
+    }
+
+    @Test
+    void shouldLeaveTheTierToTheLeaderEvenIfTheFollowersRootIsOutdated() {
+        Published follower = serving(published(ReplicaRole.FOLLOWER, 5, 4, 4), new FollowerServing(1, Map.of()));
+        looks.addAll(Collections.nCopies(3, tiered(follower)));
+
+        assertThat(reader.positions().logStart()).isZero();
+        assertThat(reader.followerPositions(4)).isInstanceOf(Outcome.Found.class);
+        assertThat(reader.read(1, OptionalLong.empty(), 1, HEAP, ReadMode.COMMITTED_FROM_ANY))
+                .isEqualTo(new Outcome.Refused<>(new Refusal.ByReplica(follower.notLeader())));
+
+        looks.addAll(Collections.nCopies(
+                2, tiered(serving(leader(5, 2, 4), new FollowerServing(0, Map.of(OTHER, 2L))))));
+        assertThat(reader.mayRedirect(OTHER, 1)).isFalse();
+        assertThat(reader.mayRedirect(OTHER, 2)).isTrue();
+    }
+
+    /** Uploads the first three batches. */
+    private Published tiered(Published plain) {
+        PartitionUid uid = new PartitionUid(1);
+        var writer = new SegmentWriter(
+                TierRoot.NONE, new SegmentReader(bucket, KEYS, uid), 0, SegmentSizes.DEFAULT, () -> 1);
+        writer.add(BatchSource.of(store, LOG), batch -> false, 0, 3).send(bucket, KEYS, uid);
+        return plain.with(plain.layout().tiered(writer.root(0), plain.leading()));
     }
 
     /** Opens files at offset 0, and returns where they end; 0 if there are none. */

@@ -60,6 +60,7 @@ final class PartitionFetch {
     private int internalErrors;
     private boolean warning;
     private boolean toldOfTls;
+    private boolean toldOfObjectStorage;
     private boolean pausing;
     private boolean stopped;
     private boolean asStored = true;
@@ -177,7 +178,7 @@ final class PartitionFetch {
                 return;
             }
             ThalwegException cause = ThalwegException.from(failure);
-            warnOfTls(BrokerError.from(cause));
+            warnOfWait(BrokerError.from(cause));
             internalErrors = cause.reason() == ErrorReason.INTERNAL ? internalErrors + 1 : 0;
             if (internalErrors <= MAX_INTERNAL_RETRIES && isTemporary(BrokerError.from(cause))) {
                 session.loop().after(backoff.nextMillis(), () -> {
@@ -324,6 +325,7 @@ final class PartitionFetch {
         }
         backoff.reset();
         internalErrors = 0;
+        toldOfObjectStorage = false;
         try {
             int at = data.offset();
             long next = nextOffset;
@@ -405,7 +407,7 @@ final class PartitionFetch {
             reset(error.message(), false);
             return;
         }
-        warnOfTls(error);
+        warnOfWait(error);
         if (isTemporary(error)) {
             meters.retried();
             session.hint(partition, error);
@@ -422,7 +424,11 @@ final class PartitionFetch {
     }
 
     /** While other brokers serve, the partition waits for its leader, and no poll tells why. */
-    private void warnOfTls(BrokerError error) {
+    private void warnOfWait(BrokerError error) {
+        if ("OBJECT_STORAGE".equals(error.details().get("cause")) && !toldOfObjectStorage) {
+            toldOfObjectStorage = true;
+            LOG.warn("{} keeps its position and retries: {}", partition, error.message());
+        }
         if (error.reason() == ErrorReason.TLS_FAILED && !toldOfTls) {
             toldOfTls = true;
             LOG.warn("{} waits for its leader: {}", partition, error);

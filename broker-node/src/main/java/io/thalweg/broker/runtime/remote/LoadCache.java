@@ -1,0 +1,259 @@
+package io.thalweg.broker.runtime.remote;
+
+import io.thalweg.broker.runtime.access.Refusal;
+import io.thalweg.broker.tier.TierFailure;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A cache that loads its misses in the background. Thread-safe; no method waits for a load.
+ *
+ * <p>A load reserves its memory before it starts, and its result is pinned until it has been read. Loads without room
+ * wait in order. So more readers than fit into the cache take turns, instead of evicting each other's unread data.
+ */
+final class LoadCache {
+    /** The longest time for which a result is protected from eviction. */
+    static final long PIN_MILLIS = 5_000;
+    /** How long a partly read result waits for its reader to return. */
+    static final long PARTIAL_PIN_MILLIS = 250;
+    /** After this time, requests that hold up other work stop waiting for a load. */
+    static final long SLOW_MILLIS = 2_000;
+    /** How long a failure is reported before the load is tried again. */
+    static final long RETRY_MILLIS = 1_000;
+
+    static final int MAX_QUEUED = 20_000;
+    private static final int ENTRY_BYTES = 512;
+
+    /**
+     * @param bytes the estimated heap size of the result
+     * @param onDone runs after success or failure, and must not block
+     */
+    record Load(Object key, long bytes, Supplier<Object> loader, Runnable onDone) {}
+
+    /** The value is not loaded yet. */
+    static final class Miss extends RuntimeException {
+        final transient Refusal.Loading refusal;
+
+        Miss(Refusal.Loading refusal) {
+            super(null, null, false, false);
+            this.refusal = refusal;
+        }
+    }
+
+    private static final class Pending {
+        final Load load;
+        final long sinceMillis;
+        final CompletableFuture<Void> progress = new CompletableFuture<>();
+        boolean slow;
+
+        Pending(Load load, long sinceMillis) {
+            this.load = load;
+            this.sinceMillis = sinceMillis;
+        }
+    }
+
+    private static final class Loaded {
+        /** The value, or a {@link TierFailure}. */
+        final Object result;
+
+        final long bytes;
+        final long atMillis;
+        long pinMillis = PIN_MILLIS;
+
+        Loaded(Object result, long bytes, long atMillis) {
+            this.result = result;
+            this.bytes = bytes;
+            this.atMillis = atMillis;
+        }
+    }
+
+    private final RemotePorts ports;
+    private final long capacityBytes;
+    private final int maxRunning;
+
+    // Guarded by this:
+    private final Map<Object, Loaded> loaded = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Object, Pending> pending = new LinkedHashMap<>();
+    private final ArrayDeque<Pending> queued = new ArrayDeque<>();
+    private long usedBytes;
+    private boolean ticking;
+
+    LoadCache(RemotePorts ports, long capacityBytes, int maxRunning) {
+        this.ports = ports;
+        this.capacityBytes = capacityBytes;
+        this.maxRunning = maxRunning;
+    }
+
+    /**
+     * Returns the value, which stays pinned briefly unless the caller calls {@link #unpin}.
+     *
+     * @throws Miss while it is loaded
+     * @throws TierFailure if its load has recently failed
+     */
+    Object get(Load load) {
+        Miss miss;
+        synchronized (this) {
+            Loaded found = find(load.key());
+            if (found != null) {
+                found.pinMillis = Math.min(PIN_MILLIS, now() - found.atMillis + PARTIAL_PIN_MILLIS);
+                if (found.result instanceof TierFailure failure) {
+                    throw failure;
+                }
+                return found.result;
+            }
+            Pending known = pending.get(load.key());
+            Pending awaited = known == null ? enqueue(load) : known;
+            miss = new Miss(new Refusal.Loading(awaited.progress, awaited.slow));
+        }
+        startLoads();
+        throw miss;
+    }
+
+    /** Loads a value in advance, if half of the cache stays available for other loads. */
+    void prefetch(Load load) {
+        synchronized (this) {
+            boolean busy = !queued.isEmpty() || pending.size() >= maxRunning * 2 / 3;
+            if (busy
+                    || find(load.key()) != null
+                    || pending.containsKey(load.key())
+                    || !couldFree(sizeOf(load) + capacityBytes / 2)) {
+                return;
+            }
+            enqueue(load);
+        }
+        startLoads();
+    }
+
+    void unpin(Object key) {
+        synchronized (this) {
+            Loaded found = loaded.get(key);
+            if (found != null) {
+                found.pinMillis = 0;
+            }
+        }
+        startLoads();
+    }
+
+    synchronized long usedBytes() {
+        return usedBytes;
+    }
+
+    private @Nullable Loaded find(Object key) {
+        Loaded found = loaded.get(key);
+        if (found != null && found.result instanceof TierFailure && now() - found.atMillis >= RETRY_MILLIS) {
+            loaded.remove(key);
+            usedBytes -= found.bytes;
+            return null;
+        }
+        return found;
+    }
+
+    private Pending enqueue(Load load) {
+        if (queued.size() >= MAX_QUEUED) {
+            throw new TierFailure(TierFailure.Kind.UNAVAILABLE, "Too many reads are waiting.");
+        }
+        Pending added = new Pending(load, now());
+        pending.put(load.key(), added);
+        queued.add(added);
+        return added;
+    }
+
+    private void startLoads() {
+        List<Pending> started = new ArrayList<>();
+        boolean startsTimer;
+        synchronized (this) {
+            while (!queued.isEmpty()
+                    && pending.size() - queued.size() < maxRunning
+                    && reserve(sizeOf(queued.element().load))) {
+                started.add(queued.remove());
+            }
+            startsTimer = !ticking && !pending.isEmpty();
+            ticking |= startsTimer;
+        }
+        started.forEach(next -> ports.loaders().execute(() -> run(next)));
+        if (startsTimer) {
+            ports.later().execute(this::tick);
+        }
+    }
+
+    /** Evicts the least recently used results. A value that is larger than the cache is admitted alone. */
+    private boolean reserve(long bytes) {
+        long needed = Math.min(bytes, capacityBytes);
+        long now = now();
+        for (Iterator<Loaded> all = loaded.values().iterator(); usedBytes + needed > capacityBytes; ) {
+            if (!all.hasNext()) {
+                return false;
+            }
+            Loaded next = all.next();
+            if (now - next.atMillis >= next.pinMillis) {
+                all.remove();
+                usedBytes -= next.bytes;
+            }
+        }
+        usedBytes += bytes;
+        return true;
+    }
+
+    private boolean couldFree(long bytes) {
+        long free = capacityBytes - usedBytes;
+        long now = now();
+        for (Iterator<Loaded> all = loaded.values().iterator(); free < bytes && all.hasNext(); ) {
+            Loaded next = all.next();
+            free += now - next.atMillis >= next.pinMillis ? next.bytes : 0;
+        }
+        return free >= bytes;
+    }
+
+    private void run(Pending running) {
+        Load load = running.load;
+        Object result;
+        try {
+            result = load.loader().get();
+        } catch (TierFailure failure) {
+            result = failure;
+        } catch (RuntimeException | LinkageError | OutOfMemoryError e) {
+            result = new TierFailure(TierFailure.Kind.UNAVAILABLE, e.toString(), e);
+        }
+        synchronized (this) {
+            long bytes = result instanceof TierFailure ? Math.min(sizeOf(load), 16 * ENTRY_BYTES) : sizeOf(load);
+            usedBytes += bytes - sizeOf(load);
+            pending.remove(load.key());
+            loaded.put(load.key(), new Loaded(result, bytes, now()));
+        }
+        running.progress.complete(null);
+        load.onDone().run();
+        startLoads();
+    }
+
+    /** Marks slow loads, and uses the room of expired pins. */
+    private void tick() {
+        List<Pending> late = new ArrayList<>();
+        synchronized (this) {
+            ticking = false;
+            long now = now();
+            for (Pending next : pending.values()) {
+                if (!next.slow && now - next.sinceMillis >= SLOW_MILLIS) {
+                    next.slow = true;
+                    late.add(next);
+                }
+            }
+        }
+        late.forEach(next -> next.progress.complete(null));
+        startLoads();
+    }
+
+    private static long sizeOf(Load load) {
+        return load.bytes() + ENTRY_BYTES;
+    }
+
+    private long now() {
+        return ports.millis().getAsLong();
+    }
+}

@@ -1,0 +1,239 @@
+package io.thalweg.broker.runtime.remote;
+
+import io.thalweg.broker.log.LogSlice;
+import io.thalweg.broker.record.CompactionRecords;
+import io.thalweg.broker.record.CopiedBatches;
+import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.record.RecordBatches;
+import io.thalweg.broker.record.TransactionalBatches;
+import io.thalweg.broker.runtime.access.Outcome;
+import io.thalweg.broker.runtime.access.ReadMode;
+import io.thalweg.broker.runtime.access.Refusal;
+import io.thalweg.broker.tier.SegmentIndex;
+import io.thalweg.broker.tier.TierBlock;
+import io.thalweg.broker.tier.TierDirectory;
+import io.thalweg.broker.tier.TierFailure;
+import io.thalweg.broker.tier.TierLog;
+import io.thalweg.broker.tier.TierParts;
+import io.thalweg.broker.tier.TierRule;
+import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.TierSegment;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves a broker's reads from object storage. Thread-safe, and never waits for the bucket: a miss starts a load and
+ * responds {@link Refusal.Loading}, and the caller repeats the call. Every failure is {@link Refusal.TierUnavailable}.
+ *
+ * <p>Directories and indexes have their own cache, so that a replay neither evicts them nor delays their loads.
+ */
+public final class RemoteReads {
+    public static final int MAX_LOADS = 32;
+
+    static final int READ_AHEAD_BLOCKS = 8;
+
+    private static final Logger LOG = LoggerFactory.getLogger(RemoteReads.class);
+    private static final int MAX_INDEX_LOADS = 8;
+    /** How much larger a parsed directory or index is than its stored form. */
+    private static final int PARSED_FACTOR = 3;
+
+    private static final long LOG_INTERVAL_MILLIS = 10_000;
+
+    private final RemotePorts ports;
+    private final Set<TierRule> brokenRules;
+    private final LoadCache blocks;
+    private final LoadCache indexes;
+    private final AtomicLong damagedReads = new AtomicLong();
+    private volatile @Nullable Damage lastDamage;
+    private volatile long logAtMillis = Long.MIN_VALUE;
+
+    private record Key(PartitionUid uid, long version, long nonce, int position) {
+        Key(RemoteLog log, TierSegment segment, int position) {
+            this(log.uid(), segment.version(), segment.nonce(), position);
+        }
+    }
+
+    private record Damage(String message, long atMillis) {}
+
+    /** @param cacheBytes the heap for blocks; directories and indexes get another quarter of that */
+    public RemoteReads(RemotePorts ports, long cacheBytes, Set<TierRule> brokenRules) {
+        this.ports = ports;
+        this.brokenRules = brokenRules;
+        this.blocks = new LoadCache(ports, cacheBytes, MAX_LOADS - MAX_INDEX_LOADS);
+        this.indexes = new LoadCache(ports, cacheBytes / 4, MAX_INDEX_LOADS);
+    }
+
+    /**
+     * Reads at least one batch, from the one that contains an offset to the end of its block at most.
+     *
+     * @param end a batch boundary above the offset and at most the tier end; also limits the read-ahead
+     * @param memory supplies the buffer of the result
+     */
+    public Outcome<LogSlice> read(
+            RemoteLog log, long offset, long end, int maxBytes, ReadMode mode, IntFunction<ByteBuffer> memory) {
+        return attempt(log, () -> {
+            CachedParts parts = new CachedParts(log);
+            TierSegment segment = new TierLog(log.root(), parts).segmentAt(offset);
+            TierBlock block = parts.index(segment).blockAt(offset);
+            List<RecordBatch> taken = new ArrayList<>();
+            long storedBytes = 0;
+            int number = 0;
+            for (RecordBatch batch : RecordBatches.of(parts.block(segment, block))) {
+                boolean aborted = block.isAborted(number++) && !brokenRules.contains(TierRule.FILTER_ABORTED_IN_TIER);
+                if (batch.nextOffset() > offset) {
+                    storedBytes += batch.length();
+                    if (!taken.isEmpty() && (storedBytes > maxBytes || batch.nextOffset() > end)) {
+                        break;
+                    }
+                    taken.add(visible(log, batch, aborted && mode.committed()));
+                }
+            }
+            LogSlice slice = copy(taken, mode, memory);
+            // A read of one byte only tests for data, and the real read follows.
+            if (slice.nextOffset() == block.nextOffset() && maxBytes > 1) {
+                blocks.unpin(new Key(log, segment, block.position()));
+                parts.readAhead(block.nextOffset(), end);
+            }
+            return slice;
+        });
+    }
+
+    /** As {@link TierLog#offsetForTime}. */
+    public Outcome<OptionalLong> offsetForTime(RemoteLog log, long timeMillis, long fromOffset) {
+        return attempt(log, () -> new TierLog(log.root(), new CachedParts(log)).offsetForTime(timeMillis, fromOffset));
+    }
+
+    /** How many reads have failed because of a missing or corrupt object. */
+    public long damagedReads() {
+        return damagedReads.get();
+    }
+
+    /** The error of the last such read; empty if there was none within that time. */
+    public String lastDamage(long withinMillis) {
+        Damage last = lastDamage;
+        return last == null || ports.millis().getAsLong() - last.atMillis() > withinMillis ? "" : last.message();
+    }
+
+    /** The estimated heap of the cached data and of the loads in progress. */
+    public long cachedBytes() {
+        return blocks.usedBytes() + indexes.usedBytes();
+    }
+
+    /** A Gap keeps the leader epoch, because a reader sends it back with its next position. */
+    private static RecordBatch visible(RemoteLog log, RecordBatch batch, boolean hidden) {
+        if (!hidden && !CompactionRecords.isWithheld(batch)) {
+            return batch;
+        }
+        RecordBatch gap = hidden
+                ? CopiedBatches.abortedGap(batch.baseOffset(), batch.nextOffset(), log.seed())
+                : CopiedBatches.gap(batch.baseOffset(), batch.nextOffset(), log.seed());
+        gap.stamp(batch.baseOffset(), batch.leaderEpoch(), 0);
+        return gap;
+    }
+
+    /** A response must not keep a whole block alive after its eviction. */
+    private static LogSlice copy(List<RecordBatch> batches, ReadMode mode, IntFunction<ByteBuffer> memory) {
+        ByteBuffer target =
+                memory.apply(batches.stream().mapToInt(RecordBatch::length).sum());
+        for (RecordBatch batch : batches) {
+            target.put((mode.plain() && batch.isTransactional() ? TransactionalBatches.plain(batch) : batch).bytes());
+        }
+        return new LogSlice(
+                batches.get(0).baseOffset(), batches.get(batches.size() - 1).nextOffset(), target.flip());
+    }
+
+    private <T> Outcome<T> attempt(RemoteLog log, Supplier<T> read) {
+        try {
+            return new Outcome.Found<>(read.get());
+        } catch (LoadCache.Miss miss) {
+            return new Outcome.Refused<>(miss.refusal);
+        } catch (TierFailure failure) {
+            long end = log.root().endOffset();
+            return new Outcome.Refused<>(
+                    brokenRules.contains(TierRule.BUCKET_FAULT_IS_RETRIABLE)
+                            ? new Refusal.OffsetOutOfRange(log.root().startOffset(), end, end)
+                            : report(log, failure));
+        }
+    }
+
+    /** A failure counts only when a reader needs the object. A load alone may have been overtaken by retention. */
+    private Refusal report(RemoteLog log, TierFailure failure) {
+        String message = "Cannot read partition " + log.name() + " from object storage. " + failure.getMessage();
+        long now = ports.millis().getAsLong();
+        if (failure.isDamage()) {
+            damagedReads.incrementAndGet();
+            lastDamage = new Damage(message, now);
+        }
+        // Kafka's clients and older consumers retry without showing the message.
+        if (now >= logAtMillis) {
+            logAtMillis = now + LOG_INTERVAL_MILLIS;
+            LOG.warn("{}", message);
+        }
+        return new Refusal.TierUnavailable(message);
+    }
+
+    /** Throws {@link LoadCache.Miss} instead of waiting. */
+    private final class CachedParts implements TierParts {
+        private final RemoteLog log;
+
+        CachedParts(RemoteLog log) {
+            this.log = log;
+        }
+
+        @Override
+        public TierDirectory directory(TierSegment segment) {
+            TierSegment.Layout layout = segment.layout();
+            Key key = new Key(log, segment, layout.dataBytes() + layout.indexBytes());
+            return (TierDirectory)
+                    indexes.get(load(key, PARSED_FACTOR * layout.directoryBytes(), parts -> parts.directory(segment)));
+        }
+
+        @Override
+        public SegmentIndex index(TierSegment segment) {
+            Key key = new Key(log, segment, segment.layout().dataBytes());
+            return (SegmentIndex) indexes.get(
+                    load(key, PARSED_FACTOR * segment.layout().indexBytes(), parts -> parts.index(segment)));
+        }
+
+        @Override
+        public ByteBuffer block(TierSegment segment, TierBlock block) {
+            return ((ByteBuffer) blocks.get(load(segment, block))).duplicate();
+        }
+
+        void readAhead(long from, long end) {
+            try {
+                TierSegment segment = null;
+                long offset = from;
+                for (int count = 0; count < READ_AHEAD_BLOCKS && offset < end; count++) {
+                    if (segment == null || offset >= segment.nextOffset()) {
+                        segment = new TierLog(log.root(), this).segmentAt(offset);
+                    }
+                    TierBlock block = index(segment).blockAt(offset);
+                    blocks.prefetch(load(segment, block));
+                    offset = block.nextOffset();
+                }
+            } catch (LoadCache.Miss | TierFailure ignored) {
+                // The next read continues the read-ahead, and reports a failure when it gets there.
+            }
+        }
+
+        private LoadCache.Load load(TierSegment segment, TierBlock block) {
+            return load(new Key(log, segment, block.position()), block.length(), parts -> parts.block(segment, block));
+        }
+
+        private LoadCache.Load load(Key key, int bytes, Function<TierParts, Object> loader) {
+            return new LoadCache.Load(
+                    key, bytes, () -> loader.apply(ports.segments().apply(log.uid())), log.wake());
+        }
+    }
+}

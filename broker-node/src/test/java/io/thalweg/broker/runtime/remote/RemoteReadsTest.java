@@ -1,0 +1,247 @@
+package io.thalweg.broker.runtime.remote;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.broker.log.LogChanges;
+import io.thalweg.broker.log.LogSlice;
+import io.thalweg.broker.log.testing.MemoryLogStore;
+import io.thalweg.broker.record.BatchBuilder;
+import io.thalweg.broker.record.BatchSeed;
+import io.thalweg.broker.record.ChainHash;
+import io.thalweg.broker.record.LogId;
+import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.record.RecordBatches;
+import io.thalweg.broker.record.TransactionFixtures;
+import io.thalweg.broker.runtime.access.LoadPending;
+import io.thalweg.broker.runtime.access.Outcome;
+import io.thalweg.broker.runtime.access.ReadMode;
+import io.thalweg.broker.runtime.access.Refusal;
+import io.thalweg.broker.tier.BatchSource;
+import io.thalweg.broker.tier.MemoryTierStore;
+import io.thalweg.broker.tier.SegmentReader;
+import io.thalweg.broker.tier.SegmentSizes;
+import io.thalweg.broker.tier.SegmentWriter;
+import io.thalweg.broker.tier.TierKeys;
+import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.TierRoot;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A log with one record per batch, four batches per block, four blocks per segment and four segments per page. */
+final class RemoteReadsTest {
+    private static final BatchSeed SEED = new BatchSeed(7, 7, 0);
+    private static final PartitionUid UID = new PartitionUid(1);
+    private static final TierKeys KEYS = new TierKeys("tier");
+    private static final int END = 400;
+    private static final long ABORTED = 6;
+    private static final int BLOCK_BYTES = 4 * batch(0).length();
+    private static final long CACHE_BYTES = 24L * BLOCK_BYTES;
+
+    private final MemoryTierStore bucket = new MemoryTierStore();
+    private final ArrayDeque<Runnable> loads = new ArrayDeque<>();
+    private final ArrayDeque<Runnable> timers = new ArrayDeque<>();
+    private long millis = -50_000;
+    private int wakeUps;
+    private final RemoteLog log = new RemoteLog(UID, "orders-0", SEED, upload(), () -> wakeUps++);
+    private final int uploadRequests = bucket.requests();
+    private final RemoteReads reads = new RemoteReads(
+            new RemotePorts(uid -> new SegmentReader(bucket, KEYS, uid), loads::add, timers::add, () -> millis),
+            CACHE_BYTES,
+            Set.of());
+
+    @Test
+    void shouldShareAtMostFourRequestsBetweenTheReadersOfAColdOffset() {
+        Refusal.Loading loading = (Refusal.Loading) refusal(read(90));
+        assertThat(refusal(read(90))).isEqualTo(loading);
+        assertThat(requests()).isZero();
+
+        assertThat(await(() -> read(90)).baseOffset()).isEqualTo(90);
+
+        assertThat(loading.progress()).isCompleted();
+        assertThat(requests()).isEqualTo(4).isEqualTo(wakeUps);
+    }
+
+    @Test
+    void shouldReadAheadOfAReplayAndLoadEachPartOnce() {
+        int waits = 0;
+        for (long offset = 0; offset < END && waits < END; ) {
+            if (read(offset) instanceof Outcome.Found<LogSlice> found) {
+                for (RecordBatch batch : RecordBatches.of(found.value().batches())) {
+                    assertThat(batch.bytes()).isEqualTo(batch(offset++).bytes());
+                }
+            } else {
+                waits++;
+            }
+            runLoads();
+        }
+
+        assertThat(waits).isLessThanOrEqualTo(2);
+        assertThat(requests()).as("blocks, indexes and directories").isEqualTo(100 + 25 + 7);
+    }
+
+    @Test
+    void shouldServeMoreReadersThanFitIntoTheCacheWithoutLoadingABlockTwice() {
+        List<Integer> waiting = new ArrayList<>(IntStream.range(0, 100).boxed().toList());
+        for (int round = 0; round < 100; round++) {
+            waiting.removeIf(block ->
+                    reads.read(log, 4L * block, 4L * block + 4, BLOCK_BYTES, ReadMode.COMMITTED, ByteBuffer::allocate)
+                            instanceof Outcome.Found);
+            runLoads();
+            assertThat(reads.cachedBytes()).isLessThanOrEqualTo(CACHE_BYTES * 5 / 4);
+        }
+
+        assertThat(waiting).isEmpty();
+        assertThat(requests()).isEqualTo(100 + 25 + 7);
+    }
+
+    @Test
+    void shouldUseTheRoomOfBlocksWhoseReadersHaveLeft() {
+        for (int round = 0; round < 4; round++) {
+            IntStream.range(16, 46).forEach(block -> reads.offsetForTime(log, 1_000 + 4L * block, 0));
+            runLoads();
+        }
+        assertThat(refusal(settle(() -> read(0)))).isInstanceOf(Refusal.Loading.class);
+
+        advance(LoadCache.PIN_MILLIS);
+        runLoads();
+
+        assertThat(read(0)).isInstanceOf(Outcome.Found.class);
+        advance(RemotePorts.TICK_MILLIS);
+        assertThat(timers).as("an idle cache has no timer").isEmpty();
+    }
+
+    @Test
+    void shouldStopSuspendingRequestsWhileTheBucketHangs() {
+        var request = LoadPending.run(() -> LoadPending.check(read(0)), Runnable::run);
+        advance(LoadCache.SLOW_MILLIS - 1);
+        assertThat(request).isNotDone();
+
+        advance(1);
+
+        assertThat(request).isCompletedWithValueMatching(outcome -> ((Refusal.Loading) refusal(outcome)).slow());
+        assertThat(loads).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(ReadMode.class)
+    void shouldShowTransactionsAsTheModeRequires(ReadMode mode) {
+        List<RecordBatch> batches = new ArrayList<>();
+        RecordBatches.of(await(() -> reads.read(log, ABORTED - 1, ABORTED + 1, BLOCK_BYTES, mode, ByteBuffer::allocate))
+                        .batches())
+                .forEach(batches::add);
+
+        assertThat(batches).extracting(RecordBatch::isControl).containsExactly(false, mode.committed());
+        assertThat(batches).extracting(RecordBatch::leaderEpoch).containsOnly(5L);
+        assertThat(batches.get(0).isTransactional()).isEqualTo(!mode.plain());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"is missing", "is corrupt", "is down"})
+    void shouldReportAFailureAndRecoverFromIt(String problem) {
+        String key = KEYS.segment(UID, Objects.requireNonNull(log.root().first()));
+        byte[] intact = bucket.get(key);
+        switch (problem) {
+            case "is missing" -> bucket.delete(key);
+            case "is corrupt" -> Objects.requireNonNull(bucket.objects().get(key))[200] ^= 1;
+            default -> bucket.setDown(true);
+        }
+
+        assertThat(((Refusal.TierUnavailable) refusal(settle(() -> read(0)))).message())
+                .contains("orders-0", problem);
+        assertThat(reads.damagedReads() == 0).isEqualTo(problem.equals("is down"));
+
+        bucket.objects().put(key, intact);
+        bucket.setDown(false);
+        advance(LoadCache.RETRY_MILLIS);
+        assertThat(await(() -> read(0)).baseOffset()).isZero();
+    }
+
+    @Test
+    void shouldCountFromTheRootAlone() {
+        assertThat(TierEstimates.recordsFrom(log.root(), 0)).isEqualTo(END - 1);
+        for (long offset = 16; offset <= END; offset++) {
+            assertThat(TierEstimates.recordsFrom(log.root(), offset)).isEqualTo(END - offset);
+            assertThat(TierEstimates.bytesFrom(log.root(), offset)).isEqualTo((END - offset) * BLOCK_BYTES / 4);
+        }
+    }
+
+    /** Reads half of a block. */
+    private Outcome<LogSlice> read(long offset) {
+        return reads.read(log, offset, END, BLOCK_BYTES / 2, ReadMode.KAFKA_UNCOMMITTED, ByteBuffer::allocate);
+    }
+
+    private <T> T await(Supplier<Outcome<T>> read) {
+        return settle(read).orElseThrow(refusal -> new IllegalStateException(refusal.toString()));
+    }
+
+    private <T> Outcome<T> settle(Supplier<Outcome<T>> read) {
+        Outcome<T> outcome = read.get();
+        for (int round = 0; round < 4 && outcome instanceof Outcome.Refused; round++) {
+            runLoads();
+            outcome = read.get();
+        }
+        return outcome;
+    }
+
+    private static Refusal refusal(Outcome<?> outcome) {
+        return ((Outcome.Refused<?>) outcome).refusal();
+    }
+
+    private void runLoads() {
+        while (!loads.isEmpty()) {
+            assertThat(loads.size()).isLessThanOrEqualTo(RemoteReads.MAX_LOADS);
+            loads.remove().run();
+        }
+    }
+
+    private void advance(long byMillis) {
+        millis += byMillis;
+        for (int due = timers.size(); due > 0; due--) {
+            timers.remove().run();
+        }
+    }
+
+    private int requests() {
+        return bucket.requests() - uploadRequests;
+    }
+
+    private TierRoot upload() {
+        LogId id = new LogId(1);
+        LogChanges changes = new LogChanges().create(id, SEED);
+        long chain = ChainHash.EMPTY;
+        for (int offset = 0; offset < END; offset++) {
+            RecordBatch batch = batch(offset);
+            chain = batch.chainAfter(chain);
+            changes.append(id, batch, chain);
+        }
+        MemoryLogStore store = new MemoryLogStore();
+        store.write(changes);
+        var sizes = new SegmentSizes(BLOCK_BYTES, 4 * BLOCK_BYTES, 4);
+        var writer = new SegmentWriter(
+                TierRoot.NONE, new SegmentReader(bucket, KEYS, UID), 0, sizes, new Random(1)::nextLong);
+        for (long from = 0; from < END; from += 16) {
+            writer.add(BatchSource.of(store, id), batch -> batch.baseOffset() == ABORTED, from, END)
+                    .send(bucket, KEYS, UID);
+        }
+        return writer.root(chain);
+    }
+
+    private static RecordBatch batch(long offset) {
+        BatchBuilder builder =
+                new BatchBuilder(SEED).producer(1, 0, offset).add(new byte[0], new byte[4_000], 1_000 + offset);
+        RecordBatch batch = TransactionFixtures.transactional(builder.build(), offset + 1);
+        batch.stamp(offset, 5, 2_000);
+        return batch;
+    }
+}
