@@ -1,0 +1,58 @@
+package io.thalweg.broker.tier;
+
+import static java.util.Objects.requireNonNull;
+
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Partition;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the newest {@link Catalog} up to date. A deposed writer is harmless: readers take the highest index, and a
+ * writer deletes only catalogs below its own. One thread at a time may use it.
+ */
+public final class CatalogWriter {
+
+    private final TierStore store;
+    private @Nullable ClusterImage written;
+
+    public CatalogWriter(TierStore store) {
+        this.store = store;
+    }
+
+    /**
+     * Writes a catalog, unless nothing that a restore needs has changed. On return, the caller may commit the image's
+     * index, which permits the deletions that were decided up to that index. Blocks, and throws {@link TierFailure}.
+     */
+    public void write(ClusterImage image, long nowMillis) {
+        if (written != null && restoresAlike(written, image)) {
+            written = image;
+            return;
+        }
+        // A failed request may still store its catalog, which must then be superseded.
+        written = null;
+        var catalog = new Catalog(requireNonNull(image.tiering()).id().toString(), nowMillis, image);
+        store.put(catalog.key(), catalog.encode());
+        List<String> older = Catalog.keys(store, catalog.tierId()).stream()
+                .filter(key -> key.compareTo(catalog.key()) < 0)
+                .toList();
+        // The previous catalog stays for a reader that has just listed it.
+        older.subList(0, Math.max(0, older.size() - 1)).forEach(store::delete);
+        written = image;
+    }
+
+    private static boolean restoresAlike(ClusterImage before, ClusterImage after) {
+        // The uid counter reveals a topic that came and went in between, which another writer's catalog may contain.
+        return before.counters().nextPartitionUid() == after.counters().nextPartitionUid()
+                && before.access().equals(after.access())
+                && before.groupSettings().equals(after.groupSettings())
+                && List.copyOf(before.topics()).equals(List.copyOf(after.topics()))
+                && after.partitions().stream().allMatch(now -> restoresAlike(requireNonNull(before.partition(now.uid())), now));
+    }
+
+    private static boolean restoresAlike(Partition before, Partition after) {
+        return before.tier().equals(after.tier())
+                && before.trimmedTo() == after.trimmedTo()
+                && before.replicas().size() == after.replicas().size();
+    }
+}
