@@ -14,12 +14,21 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Users, tokens, rules and quotas as the requests that create them in another cluster. Pure. */
-final class AccessExport {
+public final class AccessExport {
 
     private AccessExport() {}
 
     static boolean isEmpty(AccessImage access) {
         return access.mode() == AccessMode.OPEN && longestList(access) == 0;
+    }
+
+    /** All pages as one message, in the form in which a backup stores them. */
+    public static byte[] entries(AccessImage access) {
+        ExportAccessResponse.Builder all = ExportAccessResponse.newBuilder();
+        for (int page = 0; page * AccessLists.PAGE_ENTRIES < longestList(access); page++) {
+            all.mergeFrom(page(access, page));
+        }
+        return all.clearAccessIndex().clearMode().clearMore().build().toByteArray();
     }
 
     static ExportAccessResponse page(AccessImage access, int page) {

@@ -26,7 +26,7 @@ public final class Backups {
     static final String DATA = "segments/";
 
     private static final String MANIFESTS = "manifests/";
-    private static final String DAMAGED = "BACKUP_DAMAGED";
+    static final String DAMAGED = "BACKUP_DAMAGED";
     private static final Pattern MANIFEST_KEY = Pattern.compile(MANIFESTS + "(" + ID + ")\\.json");
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);

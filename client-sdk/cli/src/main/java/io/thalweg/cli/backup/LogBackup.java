@@ -36,6 +36,8 @@ final class LogBackup {
     private final List<Manifest.Segment> segments = new ArrayList<>();
     private final List<StoredBatch> open = new ArrayList<>();
     private int openBytes;
+    private long tierEnd;
+    private long tieredFrom;
     private long start;
     private long next;
     private long lastEpoch = -1;
@@ -55,6 +57,12 @@ final class LogBackup {
         this.backup = backup;
         this.stored = stored;
         this.notes = notes;
+    }
+
+    /** Omits the records below an offset, which a catalog in the store already covers. */
+    LogBackup above(long offset) {
+        tierEnd = offset;
+        return this;
     }
 
     Manifest.Log run(Manifest.@Nullable Log earlier, Backups.Inventory inventory) {
@@ -98,21 +106,25 @@ final class LogBackup {
         segments.clear();
         open.clear();
         openBytes = 0;
-        start = offset;
-        next = offset;
+        tieredFrom = offset;
+        start = Math.max(offset, tierEnd);
+        next = start;
         lastEpoch = -1;
     }
 
     /** After a recovery the same offsets may hold other records. */
     private boolean continues(Manifest.Log earlier, ListedOffset ends) {
-        return earlier.end() > start
+        return earlier.end() > start && (earlier.start() <= start || !earlier.needsTier())
                 && earlier.end() <= ends.offset()
                 && read(earlier.end(), earlier.lastEpoch()) != null;
     }
 
     private void takeOver(Manifest.Log earlier, Backups.Inventory inventory, boolean grown) {
         // A new leader may start a little lower than the old one did.
-        start = Math.max(start, earlier.start());
+        if (earlier.start() > start) {
+            start = earlier.start();
+            tieredFrom = start;
+        }
         earlier.segments().stream()
                 .filter(segment -> segment.to() > start)
                 .takeWhile(segment -> inventory.has(earlier, segment))
@@ -175,6 +187,6 @@ final class LogBackup {
     }
 
     private Manifest.Log log() {
-        return new Manifest.Log(name, start, next, lastEpoch, segments);
+        return new Manifest.Log(name, tieredFrom, start, next, lastEpoch, segments);
     }
 }

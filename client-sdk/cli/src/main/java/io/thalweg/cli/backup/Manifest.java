@@ -38,10 +38,15 @@ public record Manifest(
     /**
      * What a log held.
      *
+     * @param tieredFrom the records from here to the start are in the cluster's tier, and not in the segments
      * @param lastEpoch leader epoch of its last batch, or -1
      * @param segments without a gap up to the end; the first may begin below the start
      */
-    public record Log(LogName name, long start, long end, long lastEpoch, List<Segment> segments) {
+    public record Log(LogName name, long tieredFrom, long start, long end, long lastEpoch, List<Segment> segments) {
+
+        boolean needsTier() {
+            return tieredFrom < start;
+        }
 
         public String key(Segment segment) {
             return Backups.DATA + segment.backup() + "/" + name.topicId() + "-"
@@ -55,6 +60,11 @@ public record Manifest(
      * @param backup id of the backup that wrote it
      */
     public record Segment(String backup, long from, long to, long bytes, String sha256) {}
+
+    /** Whether a restore also has to read the cluster's tier. */
+    public boolean needsTier() {
+        return logs().stream().anyMatch(Log::needsTier);
+    }
 
     public List<String> topicNames() {
         return topics.stream().map(topic -> topic.shape().name()).toList();

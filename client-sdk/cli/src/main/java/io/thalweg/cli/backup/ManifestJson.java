@@ -32,6 +32,10 @@ import org.jspecify.annotations.Nullable;
 final class ManifestJson {
 
     private static final long FORMAT = 1;
+
+    /** For a backup without the tiered records, which earlier releases would mistake for a complete one. */
+    private static final long TIERED_FORMAT = 2;
+
     private static final int SEAL_BYTES = seal(new byte[0]).length;
 
     private ManifestJson() {}
@@ -53,7 +57,7 @@ final class ManifestJson {
         ExportedAccess access = manifest.access();
         byte[] content = Json.text(Json.object(
                         "format",
-                        FORMAT,
+                        manifest.needsTier() ? TIERED_FORMAT : FORMAT,
                         "id",
                         manifest.id(),
                         "clusterId",
@@ -149,8 +153,7 @@ final class ManifestJson {
 
     private static Object logJson(Manifest.Log log) {
         return Json.object(
-                "start",
-                log.start(),
+                "tieredFrom", log.tieredFrom(), "start", log.start(),
                 "end",
                 log.end(),
                 "lastEpoch",
@@ -185,7 +188,8 @@ final class ManifestJson {
     /** The first line alone. */
     static Manifest parse(byte[] content) {
         var json = new Node(Json.parse(content, ManifestJson::compact));
-        require(json.number("format") == FORMAT, "it was written by a newer version of thalweg");
+        long format = json.number("format");
+require(format == FORMAT || format == TIERED_FORMAT, "it was written by a newer version of thalweg");
         Map<String, Map<TopicPartition, CommittedOffset>> groups = new TreeMap<>();
         json.at("groups").members().forEach((group, positions) -> groups.put(group, positions(positions)));
         Map<String, QueueCopy> queues = new TreeMap<>();
@@ -284,7 +288,11 @@ final class ManifestJson {
             segments.add(segment);
         }
         require(reached == json.number("end"), "a log has no end offset");
-        return new Manifest.Log(name, json.number("start"), reached, json.number("lastEpoch"), segments);
+        long start = json.number("start");
+        // The backups of 0.3.0 have no such field.
+        long tieredFrom = json.at("tieredFrom").value() == null ? start : json.number("tieredFrom");
+        require(tieredFrom <= start, "the tiered records of a log begin after its start");
+        return new Manifest.Log(name, tieredFrom, start, reached, json.number("lastEpoch"), segments);
     }
 
     private static void require(boolean met, String otherwise) {

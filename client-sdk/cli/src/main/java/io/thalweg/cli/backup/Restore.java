@@ -1,5 +1,10 @@
 package io.thalweg.cli.backup;
 
+import io.thalweg.client.api.copy.StoredBatch;
+import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.ErrorReason;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import static java.util.Objects.requireNonNull;
 
 import io.thalweg.cli.copy.CopyFailures;
@@ -26,6 +31,13 @@ import java.util.function.LongConsumer;
 /** Writes the logs, groups and queues of a backup into a cluster, as far as it lacks them. Runs once. */
 public final class Restore {
 
+    /** A resumed restore reads the target from its last checkpoint. */
+    private static final long CHECKPOINT_BYTES = 256L << 20;
+
+    /** Each attempt lasts for the request timeout. */
+    private static final int MAX_FULL_DISK_ATTEMPTS = 20;
+
+    private final RestoreSource source;
     private final Backups backups;
     private final ThalwegClient client;
     private final Copying copying;
@@ -33,16 +45,22 @@ public final class Restore {
     private final TargetCluster target;
     private final LongConsumer progress;
     private final AtomicLong bytes = new AtomicLong();
+private final Consumer<String> notes;
+private final boolean skipDamaged;
+private final AtomicBoolean saving = new AtomicBoolean();
 
     /** @param progress hears how many bytes of the backup are dealt with */
     public Restore(
-            Backups backups, ThalwegClient client, TargetCluster target, CopyReport report, LongConsumer progress) {
-        this.backups = backups;
+            RestoreSource source, ThalwegClient client, TargetCluster target, CopyReport report, LongConsumer progress, Consumer<String> notes, boolean skipDamaged) {
+        this.source = source;
+this.backups = source.backups();
         this.client = client;
         this.copying = client.copying();
         this.report = report;
         this.target = target;
         this.progress = progress;
+this.notes = notes;
+this.skipDamaged = skipDamaged;
     }
 
     /** Returns whether all records were restored. */
@@ -77,7 +95,7 @@ public final class Restore {
                             failed.add(topic);
                         }
                     });
-            target.saveCheckpoints();
+            awaitSpace(target::saveCheckpoints);
         }
         shapes.stream().filter(shape -> failed.contains(shape.name())).forEach(target::forget);
         if (withGroups) {
@@ -121,6 +139,11 @@ public final class Restore {
     }
 
     private boolean isNoNewer(Manifest.Log log, long offset, long epoch) {
+        if (log.tieredFrom() <= offset && offset < log.start()) {
+            List<StoredBatch> batches = new ArrayList<>();
+            source.readTier(log, offset, offset + 1, chunk -> batches.addAll(copying.split(log.name(), chunk)), report::note);
+            return !batches.isEmpty() && batches.get(0).leaderEpoch() <= epoch;
+        }
         return log.lastEpoch() <= epoch
                 || log.segments().stream()
                         .filter(segment -> segment.to() > offset)
@@ -133,15 +156,56 @@ public final class Restore {
         TargetLog copy = requireNonNull(target.logs().get(log.name().partition()));
         if (copy.checkpoint().done() < log.end()) {
             copy.catchUp();
-            copy.startAt(log.start());
+            awaitSpace(() -> copy.startAt(log.tieredFrom()));
+        }
+        if (log.needsTier()) {
+            writeTiered(log, copy);
         }
         for (Manifest.Segment segment : log.segments()) {
             if (segment.to() > copy.checkpoint().done()) {
-                copy.write(copying.split(log.name(), backups.read(log, segment)).stream()
-                        .filter(batch -> batch.nextOffset() > log.start())
-                        .toList());
+                List<StoredBatch> batches = copying.split(log.name(), backups.read(log, segment)).stream()
+                        .filter(batch -> batch.nextOffset() > log.start()).toList();
+awaitSpace(() -> copy.write(batches));
             }
-            progress.accept(bytes.addAndGet(segment.bytes()));
+            advance(segment.bytes());
+        }
+    }
+
+    private void writeTiered(Manifest.Log log, TargetLog copy) {
+        Consumer<byte[]> append = chunk -> {
+            List<StoredBatch> batches = copying.split(log.name(), chunk).stream().filter(batch -> batch.offset() < log.start()).toList();
+            awaitSpace(() -> copy.write(batches));
+            advance(chunk.length);
+        };
+        source.readTier(log, Math.max(log.tieredFrom(), copy.checkpoint().done()), log.start(), append, skipDamaged ? report::note : null);
+        // New records must not get the offsets of skipped ones.
+        awaitSpace(() -> copy.extend(List.of(), log.start(), 0));
+    }
+
+    /** A target with tiering frees its disks as it uploads, which can be slower than the restore. */
+    private void awaitSpace(Runnable write) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                write.run();
+                return;
+            } catch (ThalwegException e) {
+                if (e.reason() != ErrorReason.DISK_FULL || attempt == MAX_FULL_DISK_ATTEMPTS) {
+                    throw e;
+                }
+                notes.accept("waiting for disk space in the target; records that exceed its disks need `thalweg cluster tiering enable` there");
+            }
+        }
+    }
+
+    private void advance(long more) {
+        long total = bytes.addAndGet(more);
+        progress.accept(total);
+        if (total % CHECKPOINT_BYTES < more && saving.compareAndSet(false, true)) {
+            try {
+                awaitSpace(target::saveCheckpoints);
+            } finally {
+                saving.set(false);
+            }
         }
     }
 }

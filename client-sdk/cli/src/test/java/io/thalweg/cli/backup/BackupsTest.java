@@ -32,6 +32,24 @@ final class BackupsTest {
     private final MemoryLog source = new MemoryLog();
     private final MemoryStore store = new MemoryStore();
     private final Backups backups = new Backups(store);
+    private long tierEnd;
+
+    @Test
+    void shouldNotBuildACompleteBackupOnOneWithoutTheTieredRecords() {
+        tierEnd = growAndBackUp().logs().get(0).end();
+        growAndBackUp();
+        Manifest tail = growAndBackUp();
+        assertThat(tail.newBytes()).isLessThan(tail.bytes());
+        assertThat(backups.manifest(null).needsTier()).isTrue();
+        assertThat(source.text()).endsWith(text(tail)).isNotEqualTo(text(tail));
+        assertThat(ManifestJson.write(tail)).asString(UTF_8).contains("\"format\":2");
+
+        tierEnd = 0;
+        Manifest complete = growAndBackUp();
+
+        assertThat(text(complete)).isEqualTo(source.text());
+        assertThat(ManifestJson.write(complete)).asString(UTF_8).contains("\"format\":1");
+    }
 
     @Test
     void shouldCopyOnlyWhatIsNew() {
@@ -206,7 +224,7 @@ final class BackupsTest {
         Manifest.Log earlier =
                 backups.ids().isEmpty() ? null : backups.manifest(null).logs().get(0);
         Manifest.Log log = new LogBackup(source, MemoryLog.NAME, store, id, bytes -> {}, note -> {})
-                .run(earlier, backups.inventory());
+                .above(tierEnd).run(earlier, backups.inventory());
         var shape = new TopicShape("orders", MemoryLog.NAME.topicId(), 1, 1, Map.of());
         return new Manifest(
                 id,

@@ -24,7 +24,7 @@ final class ManifestFuzzTest implements FuzzRules {
     private static byte[] sample() {
         var shape = new TopicShape("orders", new UUID(1, 2), 1, 3, Map.of("retention.ms", "-1"));
         String id = "20261001T030000Z-0a1b2c";
-        var log = new Manifest.Log(shape.log(0), 3, 9, 4, List.of(new Manifest.Segment(id, 0, 9, 100, "ab")));
+        var log = new Manifest.Log(shape.log(0), 3, 3, 9, 4, List.of(new Manifest.Segment(id, 0, 9, 100, "ab")));
         return ManifestJson.write(new Manifest(
                 id,
                 "cluster",

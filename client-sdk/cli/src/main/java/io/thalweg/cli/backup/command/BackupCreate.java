@@ -28,6 +28,9 @@ final class BackupCreate implements Callable<Integer> {
     @Option(names = "--without-access", description = "exclude users, tokens, ACLs and quotas")
     private boolean withoutAccess;
 
+    @Option(names = "--without-tiered", description = "exclude the records that tiering has uploaded; STORE must be the tier's location")
+    private boolean withoutTiered;
+
     @Mixin
     private final TopicChoice topics = new TopicChoice();
 
@@ -45,7 +48,9 @@ final class BackupCreate implements Callable<Integer> {
     public Integer call() {
         var backups = new Backups(store.open());
         try (var client = cluster.connect("backup")) {
-            Manifest made = new ClusterBackup(client, backups, terminal).run(topics, !withoutAccess, full);
+            var backup = new ClusterBackup(client, backups, terminal);
+if (withoutTiered) { backup.omitTiered(); }
+Manifest made = backup.run(topics, !withoutAccess, full);
             BackupView.print(terminal, output, made, "finished");
         }
         return 0;

@@ -1,5 +1,6 @@
 package io.thalweg.cli.backup.command;
 
+import io.thalweg.cli.backup.RestoreSource;
 import io.thalweg.cli.backup.Backups;
 import io.thalweg.cli.backup.Manifest;
 import io.thalweg.cli.backup.Omissions;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Option;
 /** {@code thalweg backup restore}. */
 @Command(
         name = "restore",
-        description = "Restore a backup into a running cluster. Run it again to resume an interrupted restore.")
+        description = "Restore a backup or a tier into a running cluster. Run it again to resume an interrupted restore.")
 final class BackupRestore implements Callable<Integer> {
 
     private final Terminal terminal;
@@ -43,6 +44,12 @@ final class BackupRestore implements Callable<Integer> {
 
     @Option(names = "--id", paramLabel = "ID", description = "the backup ID (default: the newest)")
     private @Nullable String id;
+
+    @Option(names = "--tier", paramLabel = "ID", description = "the tier ID, if several clusters have tiered to the store")
+    private @Nullable String tier;
+
+    @Option(names = "--skip-damaged", description = "leave out the records of missing or corrupt tier segments instead of failing")
+    private boolean skipDamaged;
 
     @Option(names = "--prefix", paramLabel = "TEXT", description = "add this prefix to the topic names")
     private String prefix = "";
@@ -75,7 +82,8 @@ final class BackupRestore implements Callable<Integer> {
     @Override
     public Integer call() {
         var backups = new Backups(store.open());
-        Manifest whole = backups.manifest(id);
+        RestoreSource source = RestoreSource.find(backups, id, tier, this::isTarget, terminal::note);
+Manifest whole = source.manifest();
         if (id == null) {
             Omissions.ofRestore(backups, whole, topics::has).ifPresent(terminal::note);
         }
@@ -92,10 +100,11 @@ final class BackupRestore implements Callable<Integer> {
             }
             var target = new TargetCluster(client, options, job(manifest), report::note);
             reportUnusedQueues(whole, manifest, report);
-            boolean complete;
-            try (Progress progress = terminal.progress("restore", manifest.bytes())) {
+source.omissions(manifest).forEach(report::note);
+boolean complete;
+            try (Progress progress = terminal.progress("restore", source.bytes(manifest))) {
                 complete =
-                        new Restore(backups, client, target, report, progress::to).run(manifest, options.withGroups());
+                        new Restore(source, client, target, report, progress::to, terminal::note, skipDamaged).run(manifest, options.withGroups());
             }
             // Last, so that applications get in only when all is there.
             if (access != null && complete) {
@@ -105,9 +114,15 @@ final class BackupRestore implements Callable<Integer> {
             }
             report.requireComplete();
             target.dropCheckpoints();
-            print(manifest, access != null, target.shifted(), report);
+            print(manifest, source.bytes(manifest), access != null, target.shifted(), report);
         }
         return 0;
+    }
+
+    private boolean isTarget(String clusterId) {
+        try (var client = cluster.connect("restore")) {
+            return client.clusterId().equals(clusterId);
+        }
     }
 
     private void reportUnusedQueues(Manifest whole, Manifest selected, CopyReport report) {
@@ -155,7 +170,7 @@ final class BackupRestore implements Callable<Integer> {
         }
     }
 
-    private void print(Manifest manifest, boolean access, long shifted, CopyReport report) {
+    private void print(Manifest manifest, long bytes, boolean access, long shifted, CopyReport report) {
         int count = manifest.topics().size();
         int groups = options.withGroups() ? manifest.groupCount() : 0;
         output.print(
@@ -170,7 +185,7 @@ final class BackupRestore implements Callable<Integer> {
                         "access",
                         access,
                         "bytes",
-                        manifest.bytes(),
+                        bytes,
                         "shiftedPartitions",
                         shifted,
                         "notCopied",
@@ -181,7 +196,7 @@ final class BackupRestore implements Callable<Integer> {
                                 count,
                                 groups,
                                 Words.yesOrNo(access),
-                                Amount.bytes(manifest.bytes()),
+                                Amount.bytes(bytes),
                                 shifted)
                         .text());
     }

@@ -1,5 +1,6 @@
 package io.thalweg.cli.backup.command;
 
+import io.thalweg.cli.backup.RestoreSource;
 import io.thalweg.cli.backup.Backups;
 import io.thalweg.cli.backup.Manifest;
 import io.thalweg.cli.backup.store.StoreOptions;
@@ -24,6 +25,9 @@ final class BackupVerify implements Callable<Integer> {
     @Option(names = "--id", paramLabel = "ID", description = "the backup ID (default: the newest)")
     private @Nullable String id;
 
+    @Option(names = "--tier", paramLabel = "ID", description = "the tier ID, if several clusters have tiered to the store")
+    private @Nullable String tier;
+
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
@@ -34,9 +38,11 @@ final class BackupVerify implements Callable<Integer> {
     @Override
     public Integer call() {
         var backups = new Backups(store.open());
-        Manifest manifest = backups.manifest(id);
-        try (Progress progress = terminal.progress("verify", manifest.bytes())) {
-            backups.verify(manifest, progress::to);
+        RestoreSource source = RestoreSource.find(backups, id, tier, cluster -> false, terminal::note);
+Manifest manifest = source.manifest();
+source.omissions(manifest).forEach(terminal::note);
+        try (Progress progress = terminal.progress("verify", source.bytes(manifest))) {
+            source.verify(progress::to);
         }
         BackupView.print(terminal, output, manifest, "verified");
         return 0;

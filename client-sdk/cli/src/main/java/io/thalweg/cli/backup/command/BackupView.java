@@ -26,8 +26,7 @@ final class BackupView {
         boolean access = manifest.access() != null;
         table.row(
                 manifest.id(),
-                state,
-                manifest.topics().size(),
+state + (manifest.needsTier() ? " (needs the tier)" : ""), manifest.topics().size(),
                 manifest.groupCount(),
                 Words.yesOrNo(access),
                 Amount.bytes(manifest.bytes()),
@@ -50,7 +49,7 @@ final class BackupView {
                 "bytes",
                 manifest.bytes(),
                 "newBytes",
-                manifest.newBytes()));
+                manifest.newBytes(), "needsTier", manifest.needsTier()));
     }
 
     void addUnreadable(String id) {

@@ -1,0 +1,102 @@
+package io.thalweg.cli.backup;
+
+import io.thalweg.objectstore.ObjectStoreException;
+import io.thalweg.broker.bucket.Buckets;
+import static java.util.Objects.requireNonNull;
+
+import io.thalweg.broker.rpc.access.AccessExport;
+import io.thalweg.broker.rpc.cluster.ImageAnswers;
+import io.thalweg.broker.tier.Catalog;
+import io.thalweg.broker.tier.TierFailure;
+import io.thalweg.broker.tier.TierReplay;
+import io.thalweg.broker.tier.TierStore;
+import io.thalweg.cli.copy.GroupSettings;
+import io.thalweg.cli.copy.TopicShape;
+import io.thalweg.cli.terminal.CommandFailure;
+import io.thalweg.cli.terminal.ExitCode;
+import io.thalweg.client.api.access.AccessMode;
+import io.thalweg.client.api.copy.ExportedAccess;
+import io.thalweg.client.api.copy.LogName;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.Topic;
+import io.thalweg.metadata.model.TopicId;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A cluster as the newest catalog of its tier describes it. Thread-safe. */
+record TieredCluster(TierStore store, Catalog catalog) {
+
+    /** @param tierId null for all clusters that tier to the store */
+    static List<TieredCluster> find(Backups backups, @Nullable String tierId) {
+        TierStore store = Buckets.adapt(backups.store());
+        try {
+            return Catalog.tierIds(store).stream()
+                    .filter(id -> tierId == null || id.equals(tierId))
+                    .flatMap(id -> Stream.ofNullable(Catalog.newest(store, id)))
+                    .map(catalog -> new TieredCluster(store, catalog))
+                    .toList();
+        } catch (TierFailure e) {
+rethrowOutage(e);
+throw new CommandFailure(ExitCode.FAILED, Backups.DAMAGED, "cannot read a catalog: " + e.getMessage(),
+                    "use a command of the cluster's version; if the object is corrupt, move it away to use the previous catalog");
+        }
+    }
+
+    /** Unless an object is damaged, throws the store's own exception, which has a remedy. */
+    static void rethrowOutage(TierFailure failure) {
+        if (!failure.isDamage()) {
+            throw failure.getCause() instanceof ObjectStoreException cause ? cause : failure;
+        }
+    }
+
+    String clusterId() {
+        return catalog.image().clusterId().toString();
+    }
+
+    Instant written() {
+        return Instant.ofEpochMilli(catalog.writtenMillis());
+    }
+
+    /** Returns null if the catalog has no such partition. */
+    @Nullable TierReplay replay(LogName log) {
+        Partition partition = catalog.image().partition(new PartitionId(new TopicId(log.topicId()), log.partition().partition()));
+        return partition == null ? null : new TierReplay(store, catalog.tierId(), partition);
+    }
+
+    /** The catalog in the form of a backup whose records are all in the tier. */
+    Manifest manifest() {
+        ClusterImage image = catalog.image();
+        var access = new ExportedAccess(
+                AccessMode.valueOf(image.access().mode().name()),
+                Base64.getEncoder().encodeToString(AccessExport.entries(image.access())));
+        return new Manifest("tier-" + catalog.tierId(), clusterId(), written(),
+                image.topics().stream().filter(topic -> !topic.internal()).map(this::topic).toList(),
+                Map.of(), Map.of(), access, new GroupSettings(image.groupSettings()));
+    }
+
+    private Manifest.Topic topic(Topic topic) {
+        int replicas = topic.partitions().stream()
+                .map(uid -> requireNonNull(catalog.image().partition(uid)))
+                .mapToInt(partition -> (partition.reassignment() == null ? partition.replicas() : partition.reassignment().goal()).size())
+                .min()
+                .orElse(1);
+        var shape = new TopicShape(topic.name(), topic.id().value(), topic.partitions().size(), replicas, ImageAnswers.settings(topic));
+        return new Manifest.Topic(shape, shape.logs().stream().map(this::log).toList());
+    }
+
+    private Manifest.Log log(LogName name) {
+        TierReplay replay = requireNonNull(replay(name));
+        return new Manifest.Log(name, replay.startOffset(), replay.endOffset(), replay.endOffset(), -1, List.of());
+    }
+
+    @Override
+    public String toString() {
+        return "tier " + catalog.tierId() + " of cluster " + clusterId() + " (catalog of " + written() + ")";
+    }
+}
