@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A copy of the cluster metadata in the bucket, from which a restore finds the segments of a lost cluster.
  *
- * <p>The key is {@code catalogs/TIERID/INDEX-TIME}, so that one short listing finds all clusters at a location. The object
- * consists of a CRC-32C of the remainder, a format number, the time and the image.
+ * <p>The key is {@code catalogs/TIERID/INDEX-TIME}, so that one short listing finds all clusters at a location.
+ * The object consists of a CRC-32C of the remainder, a format number, the time and the image.
  */
 public record Catalog(String tierId, long writtenMillis, ClusterImage image) {
 
@@ -27,7 +27,8 @@ public record Catalog(String tierId, long writtenMillis, ClusterImage image) {
 
     /** The ids of the tiers that have a catalog at this location. */
     public static List<String> tierIds(TierStore store) {
-        return list(store, PREFIX).stream().filter(KEY.asMatchPredicate())
+        return list(store, PREFIX).stream()
+                .filter(KEY.asMatchPredicate())
                 .map(key -> key.substring(PREFIX.length(), key.lastIndexOf('/')))
                 .distinct()
                 .toList();
@@ -35,7 +36,8 @@ public record Catalog(String tierId, long writtenMillis, ClusterImage image) {
 
     /** Returns null if the tier has no catalog. Blocks, and throws {@link TierFailure}. */
     public static @Nullable Catalog newest(TierStore store, String tierId) {
-        List<String> keys = keys(store, tierId).stream().filter(KEY.asMatchPredicate()).toList();
+        List<String> keys =
+                keys(store, tierId).stream().filter(KEY.asMatchPredicate()).toList();
         if (keys.isEmpty()) {
             return null;
         }
@@ -50,7 +52,10 @@ public record Catalog(String tierId, long writtenMillis, ClusterImage image) {
             throw new TierFailure(TierFailure.Kind.CORRUPT, unknown);
         }
         try {
-            return new Catalog(tierId, bytes.getLong(), ImageCodec.decode(Arrays.copyOfRange(content, HEADER_BYTES, content.length)));
+            return new Catalog(
+                    tierId,
+                    bytes.getLong(),
+                    ImageCodec.decode(Arrays.copyOfRange(content, HEADER_BYTES, content.length)));
         } catch (MalformedImageException e) {
             throw new TierFailure(TierFailure.Kind.CORRUPT, unknown, e);
         }

@@ -47,7 +47,8 @@ public final class CatalogWriter {
                 && before.access().equals(after.access())
                 && before.groupSettings().equals(after.groupSettings())
                 && List.copyOf(before.topics()).equals(List.copyOf(after.topics()))
-                && after.partitions().stream().allMatch(now -> restoresAlike(requireNonNull(before.partition(now.uid())), now));
+                && after.partitions().stream()
+                        .allMatch(now -> restoresAlike(requireNonNull(before.partition(now.uid())), now));
     }
 
     private static boolean restoresAlike(Partition before, Partition after) {

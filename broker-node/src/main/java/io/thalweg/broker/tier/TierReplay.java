@@ -1,6 +1,5 @@
 package io.thalweg.broker.tier;
 
-import java.util.UUID;
 import static java.util.Objects.requireNonNull;
 
 import io.thalweg.broker.record.BatchSeed;
@@ -14,6 +13,7 @@ import io.thalweg.metadata.model.TierSegment;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a partition of a {@link Catalog} without a broker. Blocks, and throws {@link TierFailure}. For one thread. */
@@ -35,7 +35,10 @@ public final class TierReplay {
         this.partition = partition;
         this.log = new TierLog(partition.tier(), new SegmentReader(store, keys, partition.uid()));
         UUID topic = partition.id().topic().value();
-this.seed = new BatchSeed(topic.getMostSignificantBits(), topic.getLeastSignificantBits(), partition.id().index());
+        this.seed = new BatchSeed(
+                topic.getMostSignificantBits(),
+                topic.getLeastSignificantBits(),
+                partition.id().index());
     }
 
     /** Consecutive batches. Gaps replace aborted and withheld batches, and the others are not transactional. */
@@ -59,14 +62,16 @@ this.seed = new BatchSeed(topic.getMostSignificantBits(), topic.getLeastSignific
         String key = keys.segment(partition.uid(), open(offset));
         TierBlock first = new SegmentIndex(blocks).blockAt(offset);
         List<TierBlock> wanted = blocks.stream()
-                .filter(block -> block.position() >= first.position() && block.position() - first.position() < READ_BYTES)
+                .filter(block ->
+                        block.position() >= first.position() && block.position() - first.position() < READ_BYTES)
                 .toList();
         int length = wanted.stream().mapToInt(TierBlock::length).sum();
         ByteBuffer stored = ByteBuffer.wrap(store.get(key, first.position(), length));
         List<RecordBatch> visible = new ArrayList<>();
         for (TierBlock block : wanted) {
             int position = block.position() - first.position();
-            if (stored.remaining() != length || SegmentCodec.crc(stored.slice(position, block.length())) != block.crc()) {
+            if (stored.remaining() != length
+                    || SegmentCodec.crc(stored.slice(position, block.length())) != block.crc()) {
                 throw new TierFailure(TierFailure.Kind.CORRUPT, "The object " + key + " fails its checksum.");
             }
             int number = 0;
@@ -86,7 +91,8 @@ this.seed = new BatchSeed(topic.getMostSignificantBits(), topic.getLeastSignific
             if (offset < first.nextOffset()) {
                 return first.nextOffset();
             }
-            List<TierDirectory.Page> pages = log.directoryOf(requireNonNull(log.root().last()), offset).pages();
+            List<TierDirectory.Page> pages =
+                    log.directoryOf(requireNonNull(log.root().last()), offset).pages();
             next = pages.isEmpty() ? next : pages.get(0).last().nextOffset();
             return log.segmentAt(offset).nextOffset();
         } catch (TierFailure e) {
@@ -113,7 +119,8 @@ this.seed = new BatchSeed(topic.getMostSignificantBits(), topic.getLeastSignific
     }
 
     private static ByteBuffer plain(List<RecordBatch> batches) {
-        ByteBuffer result = ByteBuffer.allocate(batches.stream().mapToInt(RecordBatch::length).sum());
+        ByteBuffer result = ByteBuffer.allocate(
+                batches.stream().mapToInt(RecordBatch::length).sum());
         for (RecordBatch batch : batches) {
             if (batch.isTransactional()) {
                 TransactionalBatches.writePlain(batch, result);

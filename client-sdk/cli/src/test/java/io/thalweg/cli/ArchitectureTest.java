@@ -36,8 +36,22 @@ final class ArchitectureTest implements ArchitectureRules {
                         "io.thalweg.metadata.model..",
                         "io.thalweg.proto..")
                 // It reads the catalog and the segments of a lost cluster with the brokers' own code.
-                .row("backup", REST, "io.thalweg.client", "io.thalweg.client.api..", "io.thalweg.broker.bucket", "io.thalweg.broker.rpc.access", "io.thalweg.broker.rpc.cluster", "io.thalweg.broker.tier", "io.thalweg.metadata.image..", "io.thalweg.metadata.model..", "io.thalweg.objectstore")
-                .row(ImportTable.ROOT, REST, "backup",
+                .row(
+                        "backup",
+                        REST,
+                        "io.thalweg.client",
+                        "io.thalweg.client.api..",
+                        "io.thalweg.broker.bucket",
+                        "io.thalweg.broker.rpc.access",
+                        "io.thalweg.broker.rpc.cluster",
+                        "io.thalweg.broker.tier",
+                        "io.thalweg.metadata.image..",
+                        "io.thalweg.metadata.model..",
+                        "io.thalweg.objectstore")
+                .row(
+                        ImportTable.ROOT,
+                        REST,
+                        "backup",
                         "apply",
                         "io.thalweg.client",
                         "io.thalweg.client.api..",

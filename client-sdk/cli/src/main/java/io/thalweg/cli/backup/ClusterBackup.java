@@ -37,7 +37,7 @@ public final class ClusterBackup {
     private final String clusterId;
     private final Backups backups;
     private final Terminal terminal;
-private final Map<LogName, Long> tierEnds = new HashMap<>();
+    private final Map<LogName, Long> tierEnds = new HashMap<>();
 
     public ClusterBackup(ThalwegClient client, Backups backups, Terminal terminal) {
         this.source = new SourceCluster(client);
@@ -48,13 +48,21 @@ private final Map<LogName, Long> tierEnds = new HashMap<>();
 
     /** Omits the records that the store's newest catalog covers. Later catalogs cover them until they are deleted. */
     public void omitTiered() {
-        List<TieredCluster> tiers = TieredCluster.find(backups, null).stream().filter(tier -> tier.clusterId().equals(clusterId)).toList();
+        List<TieredCluster> tiers = TieredCluster.find(backups, null).stream()
+                .filter(tier -> tier.clusterId().equals(clusterId))
+                .toList();
         if (tiers.isEmpty()) {
-            throw new CommandFailure(ExitCode.NOT_FOUND, "BACKUP_NOT_FOUND",
-                    "--without-tiered needs a catalog of cluster " + clusterId + ", and " + backups.store() + " has none",
+            throw new CommandFailure(
+                    ExitCode.NOT_FOUND,
+                    "BACKUP_NOT_FOUND",
+                    "--without-tiered needs a catalog of cluster " + clusterId + ", and " + backups.store()
+                            + " has none",
                     "back up to the location that `thalweg cluster tiering status` shows; the first catalog is written within a minute");
         }
-        tiers.stream().flatMap(tier -> tier.manifest().logs().stream()).filter(Manifest.Log::needsTier).forEach(log -> tierEnds.put(log.name(), log.end()));
+        tiers.stream()
+                .flatMap(tier -> tier.manifest().logs().stream())
+                .filter(Manifest.Log::needsTier)
+                .forEach(log -> tierEnds.put(log.name(), log.end()));
     }
 
     /** @param full take nothing over from the last backup */
@@ -169,7 +177,8 @@ private final Map<LogName, Long> tierEnds = new HashMap<>();
             LongConsumer stored = more -> progress.to(bytes.addAndGet(more));
             Workers.each(topics.stream().flatMap(topic -> topic.logs().stream()).toList(), log -> {
                 try {
-                    var backup = new LogBackup(source.logs(), log, backups.store(), id, stored, terminal::note).above(tierEnds.getOrDefault(log, 0L));
+                    var backup = new LogBackup(source.logs(), log, backups.store(), id, stored, terminal::note)
+                            .above(tierEnds.getOrDefault(log, 0L));
                     logs.put(log, backup.run(continued.get(log), inventory));
                 } catch (ThalwegException e) {
                     if (e instanceof RetriableException || !source.isDeleted(log)) {

@@ -114,7 +114,8 @@ final class LogBackup {
 
     /** After a recovery the same offsets may hold other records. */
     private boolean continues(Manifest.Log earlier, ListedOffset ends) {
-        return earlier.end() > start && (earlier.start() <= start || !earlier.needsTier())
+        return earlier.end() > start
+                && (earlier.start() <= start || !earlier.needsTier())
                 && earlier.end() <= ends.offset()
                 && read(earlier.end(), earlier.lastEpoch()) != null;
     }

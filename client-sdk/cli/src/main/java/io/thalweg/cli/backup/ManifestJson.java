@@ -153,7 +153,10 @@ final class ManifestJson {
 
     private static Object logJson(Manifest.Log log) {
         return Json.object(
-                "tieredFrom", log.tieredFrom(), "start", log.start(),
+                "tieredFrom",
+                log.tieredFrom(),
+                "start",
+                log.start(),
                 "end",
                 log.end(),
                 "lastEpoch",
@@ -189,7 +192,7 @@ final class ManifestJson {
     static Manifest parse(byte[] content) {
         var json = new Node(Json.parse(content, ManifestJson::compact));
         long format = json.number("format");
-require(format == FORMAT || format == TIERED_FORMAT, "it was written by a newer version of thalweg");
+        require(format == FORMAT || format == TIERED_FORMAT, "it was written by a newer version of thalweg");
         Map<String, Map<TopicPartition, CommittedOffset>> groups = new TreeMap<>();
         json.at("groups").members().forEach((group, positions) -> groups.put(group, positions(positions)));
         Map<String, QueueCopy> queues = new TreeMap<>();

@@ -1,10 +1,5 @@
 package io.thalweg.cli.backup;
 
-import io.thalweg.client.api.copy.StoredBatch;
-import io.thalweg.client.api.ThalwegException;
-import io.thalweg.client.api.ErrorReason;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import static java.util.Objects.requireNonNull;
 
 import io.thalweg.cli.copy.CopyFailures;
@@ -17,15 +12,20 @@ import io.thalweg.cli.copy.TargetQueues;
 import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.cli.copy.Workers;
 import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.copy.Copying;
+import io.thalweg.client.api.copy.StoredBatch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /** Writes the logs, groups and queues of a backup into a cluster, as far as it lacks them. Runs once. */
@@ -45,22 +45,28 @@ public final class Restore {
     private final TargetCluster target;
     private final LongConsumer progress;
     private final AtomicLong bytes = new AtomicLong();
-private final Consumer<String> notes;
-private final boolean skipDamaged;
-private final AtomicBoolean saving = new AtomicBoolean();
+    private final Consumer<String> notes;
+    private final boolean skipDamaged;
+    private final AtomicBoolean saving = new AtomicBoolean();
 
     /** @param progress hears how many bytes of the backup are dealt with */
     public Restore(
-            RestoreSource source, ThalwegClient client, TargetCluster target, CopyReport report, LongConsumer progress, Consumer<String> notes, boolean skipDamaged) {
+            RestoreSource source,
+            ThalwegClient client,
+            TargetCluster target,
+            CopyReport report,
+            LongConsumer progress,
+            Consumer<String> notes,
+            boolean skipDamaged) {
         this.source = source;
-this.backups = source.backups();
+        this.backups = source.backups();
         this.client = client;
         this.copying = client.copying();
         this.report = report;
         this.target = target;
         this.progress = progress;
-this.notes = notes;
-this.skipDamaged = skipDamaged;
+        this.notes = notes;
+        this.skipDamaged = skipDamaged;
     }
 
     /** Returns whether all records were restored. */
@@ -141,7 +147,8 @@ this.skipDamaged = skipDamaged;
     private boolean isNoNewer(Manifest.Log log, long offset, long epoch) {
         if (log.tieredFrom() <= offset && offset < log.start()) {
             List<StoredBatch> batches = new ArrayList<>();
-            source.readTier(log, offset, offset + 1, chunk -> batches.addAll(copying.split(log.name(), chunk)), report::note);
+            source.readTier(
+                    log, offset, offset + 1, chunk -> batches.addAll(copying.split(log.name(), chunk)), report::note);
             return !batches.isEmpty() && batches.get(0).leaderEpoch() <= epoch;
         }
         return log.lastEpoch() <= epoch
@@ -164,8 +171,9 @@ this.skipDamaged = skipDamaged;
         for (Manifest.Segment segment : log.segments()) {
             if (segment.to() > copy.checkpoint().done()) {
                 List<StoredBatch> batches = copying.split(log.name(), backups.read(log, segment)).stream()
-                        .filter(batch -> batch.nextOffset() > log.start()).toList();
-awaitSpace(() -> copy.write(batches));
+                        .filter(batch -> batch.nextOffset() > log.start())
+                        .toList();
+                awaitSpace(() -> copy.write(batches));
             }
             advance(segment.bytes());
         }
@@ -173,11 +181,18 @@ awaitSpace(() -> copy.write(batches));
 
     private void writeTiered(Manifest.Log log, TargetLog copy) {
         Consumer<byte[]> append = chunk -> {
-            List<StoredBatch> batches = copying.split(log.name(), chunk).stream().filter(batch -> batch.offset() < log.start()).toList();
+            List<StoredBatch> batches = copying.split(log.name(), chunk).stream()
+                    .filter(batch -> batch.offset() < log.start())
+                    .toList();
             awaitSpace(() -> copy.write(batches));
             advance(chunk.length);
         };
-        source.readTier(log, Math.max(log.tieredFrom(), copy.checkpoint().done()), log.start(), append, skipDamaged ? report::note : null);
+        source.readTier(
+                log,
+                Math.max(log.tieredFrom(), copy.checkpoint().done()),
+                log.start(),
+                append,
+                skipDamaged ? report::note : null);
         // New records must not get the offsets of skipped ones.
         awaitSpace(() -> copy.extend(List.of(), log.start(), 0));
     }
@@ -192,7 +207,8 @@ awaitSpace(() -> copy.write(batches));
                 if (e.reason() != ErrorReason.DISK_FULL || attempt == MAX_FULL_DISK_ATTEMPTS) {
                     throw e;
                 }
-                notes.accept("waiting for disk space in the target; records that exceed its disks need `thalweg cluster tiering enable` there");
+                notes.accept(
+                        "waiting for disk space in the target; records that exceed its disks need `thalweg cluster tiering enable` there");
             }
         }
     }

@@ -50,23 +50,35 @@ public final class RestoreSource {
      * @param id a backup, or null for the latest state
      * @param isTarget tests a cluster id. The target may tier to the same store, and is the source only if no other is
      */
-    public static RestoreSource find(Backups backups, @Nullable String id, @Nullable String tierId, Predicate<String> isTarget, Consumer<String> notes) {
+    public static RestoreSource find(
+            Backups backups,
+            @Nullable String id,
+            @Nullable String tierId,
+            Predicate<String> isTarget,
+            Consumer<String> notes) {
         // The backup is read first, so the catalog is no older than the one that the backup relies on.
         Manifest backup = id == null && backups.ids().isEmpty() ? null : backups.manifest(id);
         if (id != null && tierId == null && !requireNonNull(backup).needsTier()) {
             return new RestoreSource(backups, backup, null, false);
         }
-        Predicate<TieredCluster> backedUp = each -> backup != null && each.clusterId().equals(backup.clusterId());
+        Predicate<TieredCluster> backedUp =
+                each -> backup != null && each.clusterId().equals(backup.clusterId());
         List<TieredCluster> tiers = TieredCluster.find(backups, tierId);
         if (id != null) {
             tiers = tiers.stream().filter(backedUp).toList();
-        } else if (tierId == null && (backup != null || tiers.stream().anyMatch(each -> !isTarget.test(each.clusterId())))) {
-            tiers = tiers.stream().filter(backedUp.or(each -> !isTarget.test(each.clusterId()))).toList();
+        } else if (tierId == null
+                && (backup != null || tiers.stream().anyMatch(each -> !isTarget.test(each.clusterId())))) {
+            tiers = tiers.stream()
+                    .filter(backedUp.or(each -> !isTarget.test(each.clusterId())))
+                    .toList();
         }
         if (tiers.isEmpty()) {
             if (tierId != null || (backup != null && backup.needsTier())) {
-                throw new CommandFailure(ExitCode.NOT_FOUND, "BACKUP_NOT_FOUND",
-                        backups.store() + " has no catalog of " + (tierId == null ? "the tier that the backup needs" : "tier " + tierId),
+                throw new CommandFailure(
+                        ExitCode.NOT_FOUND,
+                        "BACKUP_NOT_FOUND",
+                        backups.store() + " has no catalog of "
+                                + (tierId == null ? "the tier that the backup needs" : "tier " + tierId),
                         "use the location that was given to `thalweg cluster tiering enable`; `thalweg backup list` shows its tiers");
             }
             return new RestoreSource(backups, backup == null ? backups.manifest(null) : backup, null, false);
@@ -74,8 +86,13 @@ public final class RestoreSource {
         TieredCluster tier = tiers.get(0);
         Manifest matching = backedUp.test(tier) ? backup : null;
         if (tiers.size() > 1 || (tierId == null && backup != null && matching == null)) {
-            throw new CommandFailure(ExitCode.REFUSED, "WRONG_CLUSTER",
-                    backups.store() + " has data of several clusters: " + tiers + (backup == null ? "" : ", and backup " + backup.id() + " of cluster " + backup.clusterId()),
+            throw new CommandFailure(
+                    ExitCode.REFUSED,
+                    "WRONG_CLUSTER",
+                    backups.store() + " has data of several clusters: " + tiers
+                            + (backup == null
+                                    ? ""
+                                    : ", and backup " + backup.id() + " of cluster " + backup.clusterId()),
                     "select a tier with --tier, or a backup with --id");
         }
         notes.accept("reading " + tier + (matching == null ? "" : " and backup " + matching.id()));
@@ -84,7 +101,9 @@ public final class RestoreSource {
 
     /** Describes each tier in a store. */
     public static List<String> tiers(Backups backups) {
-        return TieredCluster.find(backups, null).stream().map(TieredCluster::toString).toList();
+        return TieredCluster.find(backups, null).stream()
+                .map(TieredCluster::toString)
+                .toList();
     }
 
     public Manifest manifest() {
@@ -97,19 +116,32 @@ public final class RestoreSource {
 
     /** What the selected topics are known to lack. */
     public List<String> omissions(Manifest selected) {
-        return selected.topicNames().stream().flatMap(topic -> omissions.getOrDefault(topic, Set.of()).stream()).toList();
+        return selected.topicNames().stream()
+                .flatMap(topic -> omissions.getOrDefault(topic, Set.of()).stream())
+                .toList();
     }
 
     /** The size of the selected topics. Records that are in both the backup and the tier may count twice. */
     public long bytes(Manifest selected) {
-        return selected.bytes() + selected.logs().stream().filter(Manifest.Log::needsTier).mapToLong(log -> replay(log).bytes()).sum();
+        return selected.bytes()
+                + selected.logs().stream()
+                        .filter(Manifest.Log::needsTier)
+                        .mapToLong(log -> replay(log).bytes())
+                        .sum();
     }
 
     /** Reads every record that a restore would read, and reports the number of bytes so far. */
     public void verify(LongConsumer progress) {
         backups.verify(manifest, progress);
         var bytes = new AtomicLong(manifest.bytes());
-        Workers.each(manifest.logs(), log -> readTier(log, log.tieredFrom(), log.start(), batches -> progress.accept(bytes.addAndGet(batches.length)), null));
+        Workers.each(
+                manifest.logs(),
+                log -> readTier(
+                        log,
+                        log.tieredFrom(),
+                        log.start(),
+                        batches -> progress.accept(bytes.addAndGet(batches.length)),
+                        null));
     }
 
     /**
@@ -131,9 +163,13 @@ public final class RestoreSource {
             } catch (TierFailure e) {
                 TieredCluster.rethrowOutage(e);
                 long next = Math.min(to, replay.offsetAfterDamage(offset));
-                String loss = "offsets " + offset + " to " + (next - 1) + " of " + log.name() + " cannot be read: " + e.getMessage();
+                String loss = "offsets " + offset + " to " + (next - 1) + " of " + log.name() + " cannot be read: "
+                        + e.getMessage();
                 if (skipped == null) {
-                    throw new CommandFailure(ExitCode.FAILED, Backups.DAMAGED, loss,
+                    throw new CommandFailure(
+                            ExitCode.FAILED,
+                            Backups.DAMAGED,
+                            loss,
                             "if the source cluster is running, the records may have just expired, so run the command again; otherwise put the object back, or restore the other records with --skip-damaged");
                 }
                 skipped.accept(loss);

@@ -35,9 +35,17 @@ final class TierMerge {
 
     /** The state at the time of the backup, as far as the tier still has it. */
     Manifest asBackedUp() {
-        return new Manifest(backup.id(), backup.clusterId(), backup.began(),
-                backup.topics().stream().map(topic -> withLogs(topic, this::remaining)).toList(),
-                backup.groups(), backup.queues(), backup.access(), backup.groupSettings());
+        return new Manifest(
+                backup.id(),
+                backup.clusterId(),
+                backup.began(),
+                backup.topics().stream()
+                        .map(topic -> withLogs(topic, this::remaining))
+                        .toList(),
+                backup.groups(),
+                backup.queues(),
+                backup.access(),
+                backup.groupSettings());
     }
 
     /** The topics of both, each with its latest settings and records. */
@@ -56,14 +64,23 @@ final class TierMerge {
             topics.put(name, added > 0 || (added == 0 && backupIsNewer) ? topic : other);
             if (!same && !backupIsNewer) {
                 recreated.add(name);
-                omissions.accept(name, "topic " + name + " was recreated after the backup; restore the earlier topic with --id " + backup.id());
+                omissions.accept(
+                        name,
+                        "topic " + name + " was recreated after the backup; restore the earlier topic with --id "
+                                + backup.id());
             }
         }
         Map<String, Map<TopicPartition, CommittedOffset>> groups = new TreeMap<>();
         backup.groups().forEach((group, positions) -> groups.put(group, new HashMap<>(positions)));
-        groups.values().forEach(positions -> positions.keySet().removeIf(partition -> recreated.contains(partition.topic())));
-        return new Manifest(catalog.id(), catalog.clusterId(), newer.began(),
-                topics.values().stream().map(topic -> withLogs(topic, this::latest)).toList(),
+        groups.values()
+                .forEach(positions -> positions.keySet().removeIf(partition -> recreated.contains(partition.topic())));
+        return new Manifest(
+                catalog.id(),
+                catalog.clusterId(),
+                newer.began(),
+                topics.values().stream()
+                        .map(topic -> withLogs(topic, this::latest))
+                        .toList(),
                 groups,
                 QueueCopy.select(backup.queues(), topic -> !recreated.contains(topic), true),
                 newer.access() == null ? catalog.access() : newer.access(),
@@ -82,9 +99,13 @@ final class TierMerge {
             return remaining(log);
         }
         if (tier.tieredFrom() > log.start() && log.end() > log.start()) {
-            omissions.accept(topic, "topic " + topic + " lacks records that were deleted after the backup; restore them with --id " + backup.id());
+            omissions.accept(
+                    topic,
+                    "topic " + topic + " lacks records that were deleted after the backup; restore them with --id "
+                            + backup.id());
         }
-        return new Manifest.Log(log.name(), Math.max(log.tieredFrom(), tier.tieredFrom()), tier.end(), tier.end(), -1, List.of());
+        return new Manifest.Log(
+                log.name(), Math.max(log.tieredFrom(), tier.tieredFrom()), tier.end(), tier.end(), -1, List.of());
     }
 
     /** A log of the backup, without the records that it left to the tier and that the tier has since deleted. */
@@ -94,23 +115,31 @@ final class TierMerge {
         }
         Manifest.Log tier = tiered.get(log.name());
         if (tier != null && tier.end() < log.start()) {
-            throw new CommandFailure(ExitCode.FAILED, Backups.DAMAGED,
-                    "backup " + backup.id() + " starts " + log.name() + " at offset " + log.start() + ", but the catalog ends at offset " + tier.end(),
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    Backups.DAMAGED,
+                    "backup " + backup.id() + " starts " + log.name() + " at offset " + log.start()
+                            + ", but the catalog ends at offset " + tier.end(),
                     "put the newest catalog back, or select an older backup with --id");
         }
         long from = tier == null ? log.start() : Math.min(log.start(), Math.max(log.tieredFrom(), tier.tieredFrom()));
         if (from > log.tieredFrom()) {
             String topic = log.name().partition().topic();
-            omissions.accept(topic, "topic " + topic + " lacks tiered records that retention, a trim or its deletion removed after the backup");
+            omissions.accept(
+                    topic,
+                    "topic " + topic
+                            + " lacks tiered records that retention, a trim or its deletion removed after the backup");
         }
         return new Manifest.Log(log.name(), from, log.start(), log.end(), log.lastEpoch(), log.segments());
     }
 
     static String onlyUploaded(String topic) {
-        return "no backup covers topic " + topic + ", so it has only the records that were uploaded (none if it is compacted), and no group offsets or queues";
+        return "no backup covers topic " + topic
+                + ", so it has only the records that were uploaded (none if it is compacted), and no group offsets or queues";
     }
 
     private static Manifest.Topic withLogs(Manifest.Topic topic, UnaryOperator<Manifest.Log> change) {
-        return new Manifest.Topic(topic.shape(), topic.logs().stream().map(change).toList());
+        return new Manifest.Topic(
+                topic.shape(), topic.logs().stream().map(change).toList());
     }
 }

@@ -1,9 +1,8 @@
 package io.thalweg.cli.backup;
 
-import io.thalweg.objectstore.ObjectStoreException;
-import io.thalweg.broker.bucket.Buckets;
 import static java.util.Objects.requireNonNull;
 
+import io.thalweg.broker.bucket.Buckets;
 import io.thalweg.broker.rpc.access.AccessExport;
 import io.thalweg.broker.rpc.cluster.ImageAnswers;
 import io.thalweg.broker.tier.Catalog;
@@ -22,6 +21,7 @@ import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
+import io.thalweg.objectstore.ObjectStoreException;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
@@ -42,8 +42,11 @@ record TieredCluster(TierStore store, Catalog catalog) {
                     .map(catalog -> new TieredCluster(store, catalog))
                     .toList();
         } catch (TierFailure e) {
-rethrowOutage(e);
-throw new CommandFailure(ExitCode.FAILED, Backups.DAMAGED, "cannot read a catalog: " + e.getMessage(),
+            rethrowOutage(e);
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    Backups.DAMAGED,
+                    "cannot read a catalog: " + e.getMessage(),
                     "use a command of the cluster's version; if the object is corrupt, move it away to use the previous catalog");
         }
     }
@@ -64,8 +67,11 @@ throw new CommandFailure(ExitCode.FAILED, Backups.DAMAGED, "cannot read a catalo
     }
 
     /** Returns null if the catalog has no such partition. */
-    @Nullable TierReplay replay(LogName log) {
-        Partition partition = catalog.image().partition(new PartitionId(new TopicId(log.topicId()), log.partition().partition()));
+    @Nullable
+    TierReplay replay(LogName log) {
+        Partition partition = catalog.image()
+                .partition(new PartitionId(
+                        new TopicId(log.topicId()), log.partition().partition()));
         return partition == null ? null : new TierReplay(store, catalog.tierId(), partition);
     }
 
@@ -75,18 +81,31 @@ throw new CommandFailure(ExitCode.FAILED, Backups.DAMAGED, "cannot read a catalo
         var access = new ExportedAccess(
                 AccessMode.valueOf(image.access().mode().name()),
                 Base64.getEncoder().encodeToString(AccessExport.entries(image.access())));
-        return new Manifest("tier-" + catalog.tierId(), clusterId(), written(),
-                image.topics().stream().filter(topic -> !topic.internal()).map(this::topic).toList(),
-                Map.of(), Map.of(), access, new GroupSettings(image.groupSettings()));
+        return new Manifest(
+                "tier-" + catalog.tierId(),
+                clusterId(),
+                written(),
+                image.topics().stream()
+                        .filter(topic -> !topic.internal())
+                        .map(this::topic)
+                        .toList(),
+                Map.of(),
+                Map.of(),
+                access,
+                new GroupSettings(image.groupSettings()));
     }
 
     private Manifest.Topic topic(Topic topic) {
         int replicas = topic.partitions().stream()
                 .map(uid -> requireNonNull(catalog.image().partition(uid)))
-                .mapToInt(partition -> (partition.reassignment() == null ? partition.replicas() : partition.reassignment().goal()).size())
+                .mapToInt(partition -> (partition.reassignment() == null
+                                ? partition.replicas()
+                                : partition.reassignment().goal())
+                        .size())
                 .min()
                 .orElse(1);
-        var shape = new TopicShape(topic.name(), topic.id().value(), topic.partitions().size(), replicas, ImageAnswers.settings(topic));
+        var shape = new TopicShape(
+                topic.name(), topic.id().value(), topic.partitions().size(), replicas, ImageAnswers.settings(topic));
         return new Manifest.Topic(shape, shape.logs().stream().map(this::log).toList());
     }
 

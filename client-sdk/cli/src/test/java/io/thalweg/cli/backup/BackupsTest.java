@@ -224,7 +224,8 @@ final class BackupsTest {
         Manifest.Log earlier =
                 backups.ids().isEmpty() ? null : backups.manifest(null).logs().get(0);
         Manifest.Log log = new LogBackup(source, MemoryLog.NAME, store, id, bytes -> {}, note -> {})
-                .above(tierEnd).run(earlier, backups.inventory());
+                .above(tierEnd)
+                .run(earlier, backups.inventory());
         var shape = new TopicShape("orders", MemoryLog.NAME.topicId(), 1, 1, Map.of());
         return new Manifest(
                 id,

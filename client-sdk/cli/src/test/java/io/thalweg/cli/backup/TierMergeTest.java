@@ -35,8 +35,10 @@ final class TierMergeTest {
         "a trim has passed the catalog,         15 15 20, 0 10 10,  15 15 20, 0",
         "a trim has passed the backup,          0 0 20,   25 30 30, 25 30 30, 1"
     })
-    void shouldRestoreTheLatestRecordsWithoutAGap(String situation, String backup, String tier, String expected, int noted) {
-        Manifest latest = merge(manifest(1, ORDERS, backup), manifest(2, ORDERS, tier)).latest();
+    void shouldRestoreTheLatestRecordsWithoutAGap(
+            String situation, String backup, String tier, String expected, int noted) {
+        Manifest latest =
+                merge(manifest(1, ORDERS, backup), manifest(2, ORDERS, tier)).latest();
 
         assertThat(offsets(latest)).as(situation).containsExactly(expected);
         assertThat(notes).hasSize(noted);
@@ -58,7 +60,8 @@ final class TierMergeTest {
 
     @Test
     void shouldNotApplyTheProgressOfADeletedTopicToItsSuccessor() {
-        Manifest latest = merge(manifest(1, ORDERS, "0 10 20"), manifest(2, topic("orders", 2, 1), "0 5 5")).latest();
+        Manifest latest = merge(manifest(1, ORDERS, "0 10 20"), manifest(2, topic("orders", 2, 1), "0 5 5"))
+                .latest();
 
         assertThat(offsets(latest)).containsExactly("0 5 5");
         assertThat(latest.only(topic -> true).groupCount()).isZero();
@@ -67,7 +70,8 @@ final class TierMergeTest {
 
     @Test
     void shouldKeepAddedPartitionsWhateverTheClocksSay() {
-        Manifest latest = merge(manifest(2, ORDERS, "0 0 20"), manifest(1, topic("orders", 1, 2), "0 5 5")).latest();
+        Manifest latest = merge(manifest(2, ORDERS, "0 0 20"), manifest(1, topic("orders", 1, 2), "0 5 5"))
+                .latest();
 
         assertThat(offsets(latest)).containsExactly("0 0 20", "0 5 5");
         assertThat(latest.only(topic -> true).groupCount()).isEqualTo(2);
@@ -75,7 +79,8 @@ final class TierMergeTest {
 
     @Test
     void shouldReportTopicsThatOnlyOneSideHas() {
-        Manifest latest = merge(manifest(1, ORDERS, "0 10 20"), manifest(2, topic("new", 2, 1), "0 5 5")).latest();
+        Manifest latest = merge(manifest(1, ORDERS, "0 10 20"), manifest(2, topic("new", 2, 1), "0 5 5"))
+                .latest();
 
         assertThat(offsets(latest)).containsExactly("0 5 5", "10 10 20");
         assertThat(notes.toString()).contains("no backup covers topic new", "topic orders lacks tiered records");
@@ -91,11 +96,19 @@ final class TierMergeTest {
 
     private static Manifest manifest(long seconds, TopicShape topic, String offsets) {
         long[] at = Stream.of(offsets.split(" ", -1)).mapToLong(Long::parseLong).toArray();
-        List<Manifest.Log> logs = topic.logs().stream().map(name -> new Manifest.Log(name, at[0], at[1], at[2], 1, List.of())).toList();
+        List<Manifest.Log> logs = topic.logs().stream()
+                .map(name -> new Manifest.Log(name, at[0], at[1], at[2], 1, List.of()))
+                .toList();
         TopicPartition first = topic.log(0).partition();
-        return new Manifest("id", "cluster", Instant.ofEpochSecond(seconds), List.of(new Manifest.Topic(topic, logs)),
+        return new Manifest(
+                "id",
+                "cluster",
+                Instant.ofEpochSecond(seconds),
+                List.of(new Manifest.Topic(topic, logs)),
                 Map.of("group", Map.of(first, CommittedOffset.of(3))),
-                Map.of("queue", new QueueCopy(Map.of(), Map.of(first, 3L), Map.of())), null, GroupSettings.NONE);
+                Map.of("queue", new QueueCopy(Map.of(), Map.of(first, 3L), Map.of())),
+                null,
+                GroupSettings.NONE);
     }
 
     private static Stream<String> offsets(Manifest manifest) {

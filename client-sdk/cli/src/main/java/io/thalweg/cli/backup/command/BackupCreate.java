@@ -28,7 +28,9 @@ final class BackupCreate implements Callable<Integer> {
     @Option(names = "--without-access", description = "exclude users, tokens, ACLs and quotas")
     private boolean withoutAccess;
 
-    @Option(names = "--without-tiered", description = "exclude the records that tiering has uploaded; STORE must be the tier's location")
+    @Option(
+            names = "--without-tiered",
+            description = "exclude the records that tiering has uploaded; STORE must be the tier's location")
     private boolean withoutTiered;
 
     @Mixin
@@ -49,8 +51,10 @@ final class BackupCreate implements Callable<Integer> {
         var backups = new Backups(store.open());
         try (var client = cluster.connect("backup")) {
             var backup = new ClusterBackup(client, backups, terminal);
-if (withoutTiered) { backup.omitTiered(); }
-Manifest made = backup.run(topics, !withoutAccess, full);
+            if (withoutTiered) {
+                backup.omitTiered();
+            }
+            Manifest made = backup.run(topics, !withoutAccess, full);
             BackupView.print(terminal, output, made, "finished");
         }
         return 0;

@@ -1,7 +1,7 @@
 package io.thalweg.cli.backup.command;
 
-import io.thalweg.cli.backup.RestoreSource;
 import io.thalweg.cli.backup.Backups;
+import io.thalweg.cli.backup.RestoreSource;
 import io.thalweg.cli.backup.store.StoreOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Terminal;
@@ -30,8 +30,8 @@ final class BackupList implements Callable<Integer> {
     public Integer call() {
         var backups = new Backups(store.open());
         List<String> tiers = RestoreSource.tiers(backups);
-tiers.forEach(tier -> terminal.note("the store contains " + tier));
-List<String> ids = tiers.isEmpty() ? backups.someIds() : backups.ids();
+        tiers.forEach(tier -> terminal.note("the store contains " + tier));
+        List<String> ids = tiers.isEmpty() ? backups.someIds() : backups.ids();
         Backups.Inventory inventory = backups.inventory();
         var view = new BackupView();
         for (String id : ids) {

@@ -1,10 +1,10 @@
 package io.thalweg.cli.backup.command;
 
-import io.thalweg.cli.backup.RestoreSource;
 import io.thalweg.cli.backup.Backups;
 import io.thalweg.cli.backup.Manifest;
 import io.thalweg.cli.backup.Omissions;
 import io.thalweg.cli.backup.Restore;
+import io.thalweg.cli.backup.RestoreSource;
 import io.thalweg.cli.backup.store.StoreOptions;
 import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.TargetAccess;
@@ -34,7 +34,8 @@ import picocli.CommandLine.Option;
 /** {@code thalweg backup restore}. */
 @Command(
         name = "restore",
-        description = "Restore a backup or a tier into a running cluster. Run it again to resume an interrupted restore.")
+        description =
+                "Restore a backup or a tier into a running cluster. Run it again to resume an interrupted restore.")
 final class BackupRestore implements Callable<Integer> {
 
     private final Terminal terminal;
@@ -45,10 +46,15 @@ final class BackupRestore implements Callable<Integer> {
     @Option(names = "--id", paramLabel = "ID", description = "the backup ID (default: the newest)")
     private @Nullable String id;
 
-    @Option(names = "--tier", paramLabel = "ID", description = "the tier ID, if several clusters have tiered to the store")
+    @Option(
+            names = "--tier",
+            paramLabel = "ID",
+            description = "the tier ID, if several clusters have tiered to the store")
     private @Nullable String tier;
 
-    @Option(names = "--skip-damaged", description = "leave out the records of missing or corrupt tier segments instead of failing")
+    @Option(
+            names = "--skip-damaged",
+            description = "leave out the records of missing or corrupt tier segments instead of failing")
     private boolean skipDamaged;
 
     @Option(names = "--prefix", paramLabel = "TEXT", description = "add this prefix to the topic names")
@@ -83,7 +89,7 @@ final class BackupRestore implements Callable<Integer> {
     public Integer call() {
         var backups = new Backups(store.open());
         RestoreSource source = RestoreSource.find(backups, id, tier, this::isTarget, terminal::note);
-Manifest whole = source.manifest();
+        Manifest whole = source.manifest();
         if (id == null) {
             Omissions.ofRestore(backups, whole, topics::has).ifPresent(terminal::note);
         }
@@ -100,11 +106,11 @@ Manifest whole = source.manifest();
             }
             var target = new TargetCluster(client, options, job(manifest), report::note);
             reportUnusedQueues(whole, manifest, report);
-source.omissions(manifest).forEach(report::note);
-boolean complete;
+            source.omissions(manifest).forEach(report::note);
+            boolean complete;
             try (Progress progress = terminal.progress("restore", source.bytes(manifest))) {
-                complete =
-                        new Restore(source, client, target, report, progress::to, terminal::note, skipDamaged).run(manifest, options.withGroups());
+                complete = new Restore(source, client, target, report, progress::to, terminal::note, skipDamaged)
+                        .run(manifest, options.withGroups());
             }
             // Last, so that applications get in only when all is there.
             if (access != null && complete) {
@@ -191,13 +197,7 @@ boolean complete;
                         "notCopied",
                         report.entries()),
                 () -> Table.of("RESTORED", "TOPICS", "GROUPS", "ACCESS", "SIZE", "SHIFTED PARTITIONS")
-                        .row(
-                                manifest.id(),
-                                count,
-                                groups,
-                                Words.yesOrNo(access),
-                                Amount.bytes(bytes),
-                                shifted)
+                        .row(manifest.id(), count, groups, Words.yesOrNo(access), Amount.bytes(bytes), shifted)
                         .text());
     }
 }

@@ -1,8 +1,8 @@
 package io.thalweg.cli.backup.command;
 
-import io.thalweg.cli.backup.RestoreSource;
 import io.thalweg.cli.backup.Backups;
 import io.thalweg.cli.backup.Manifest;
+import io.thalweg.cli.backup.RestoreSource;
 import io.thalweg.cli.backup.store.StoreOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Progress;
@@ -25,7 +25,10 @@ final class BackupVerify implements Callable<Integer> {
     @Option(names = "--id", paramLabel = "ID", description = "the backup ID (default: the newest)")
     private @Nullable String id;
 
-    @Option(names = "--tier", paramLabel = "ID", description = "the tier ID, if several clusters have tiered to the store")
+    @Option(
+            names = "--tier",
+            paramLabel = "ID",
+            description = "the tier ID, if several clusters have tiered to the store")
     private @Nullable String tier;
 
     @Mixin
@@ -39,8 +42,8 @@ final class BackupVerify implements Callable<Integer> {
     public Integer call() {
         var backups = new Backups(store.open());
         RestoreSource source = RestoreSource.find(backups, id, tier, cluster -> false, terminal::note);
-Manifest manifest = source.manifest();
-source.omissions(manifest).forEach(terminal::note);
+        Manifest manifest = source.manifest();
+        source.omissions(manifest).forEach(terminal::note);
         try (Progress progress = terminal.progress("verify", source.bytes(manifest))) {
             source.verify(progress::to);
         }

@@ -26,7 +26,8 @@ final class BackupView {
         boolean access = manifest.access() != null;
         table.row(
                 manifest.id(),
-state + (manifest.needsTier() ? " (needs the tier)" : ""), manifest.topics().size(),
+                state + (manifest.needsTier() ? " (needs the tier)" : ""),
+                manifest.topics().size(),
                 manifest.groupCount(),
                 Words.yesOrNo(access),
                 Amount.bytes(manifest.bytes()),
@@ -49,7 +50,9 @@ state + (manifest.needsTier() ? " (needs the tier)" : ""), manifest.topics().siz
                 "bytes",
                 manifest.bytes(),
                 "newBytes",
-                manifest.newBytes(), "needsTier", manifest.needsTier()));
+                manifest.newBytes(),
+                "needsTier",
+                manifest.needsTier()));
     }
 
     void addUnreadable(String id) {
