@@ -78,7 +78,7 @@ final class SendLoop {
     /** Set before the loop looks at the topics for the last time. Other threads look at it after they added a topic. */
     private volatile boolean stopped;
 
-    private final Consumer<ClusterView> viewListener = view -> viewChanged();
+    private final Consumer<ClusterView> viewListener = this::viewChanged;
     private long nextCorrelation = 1;
     private long ticks;
     private long stalledBytes;
@@ -239,7 +239,8 @@ final class SendLoop {
         return leader != null && leader.isReady();
     }
 
-    private void viewChanged() {
+    /** One pass applies the newest view, however many changes arrive before it. */
+    private void viewChanged(ClusterView unused) {
         if (viewPending.getAndSet(true)) {
             return;
         }
