@@ -21,11 +21,15 @@ final class DiskWatch implements DiskSpace {
 
     private static final long FOLLOW_BYTES = 128L << 20;
 
+    /** Disk pressure begins when less than this share of the space above the reserve is free. */
+    private static final int PRESSURE_FREE_PERCENT = 30;
+
     private final LongSupplier space;
     private final LongSupplier size;
     private volatile long freeBytes;
     private volatile boolean nearlyFull;
     private volatile boolean tooFullToFollow;
+    private volatile boolean underPressure;
 
     DiskWatch(FreeSpace space) {
         this(space::usableBytes, space::totalBytes);
@@ -62,6 +66,8 @@ final class DiskWatch implements DiskSpace {
         }
         nearlyFull = noAppends;
         tooFullToFollow = noFollowing;
+        long pressureBytes = Math.max(0, size.getAsLong() - APPEND_BYTES) / 100 * PRESSURE_FREE_PERCENT;
+        underPressure = noAppends || isBelow(free - APPEND_BYTES, pressureBytes, underPressure);
     }
 
     private static boolean isBelow(long free, long limit, boolean before) {
@@ -76,6 +82,11 @@ final class DiskWatch implements DiskSpace {
     @Override
     public boolean tooFullToFollow() {
         return tooFullToFollow;
+    }
+
+    @Override
+    public boolean underPressure() {
+        return underPressure;
     }
 
     @Override

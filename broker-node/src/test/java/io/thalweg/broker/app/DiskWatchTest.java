@@ -1,5 +1,7 @@
 package io.thalweg.broker.app;
 
+import java.util.ArrayList;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -18,6 +20,20 @@ final class DiskWatchTest {
         assertStops(150, true, true);
         assertStops(161, true, false);
         assertStops(321, false, false);
+    }
+
+    @Test
+    void shouldReportPressureFromSeventyPercentOfTheSpaceAboveTheReserve() {
+        DiskWatch small = new DiskWatch(() -> freeMebibytes << 20, () -> 1_256L << 20);
+
+        List<Boolean> pressure = new ArrayList<>();
+        for (long free : new long[] {557, 555, 630, 632}) {
+            freeMebibytes = free;
+            small.look();
+            pressure.add(small.underPressure());
+        }
+
+        assertThat(pressure).containsExactly(false, true, true, false);
     }
 
     private void assertStops(long mebibytes, boolean appends, boolean following) {

@@ -35,8 +35,13 @@ final class PeerEvents implements PeerListener {
     }
 
     @Override
-    public void disk(PeerStream stream, boolean nearlyFull) {
-        environment.peerDisks().told(stream.peer(), nearlyFull);
+    public void disk(PeerStream stream, boolean nearlyFull, boolean pressure) {
+        environment.peerDisks().told(stream.peer(), nearlyFull, pressure);
+    }
+
+    @Override
+    public boolean diskPressure() {
+        return environment.disk().underPressure();
     }
 
     @Override

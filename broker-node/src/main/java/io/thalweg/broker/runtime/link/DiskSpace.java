@@ -29,6 +29,11 @@ public interface DiskSpace {
     /** Whether replicas must not take records of their leaders either. Comes later than {@link #nearlyFull}. */
     boolean tooFullToFollow();
 
+    /** Whether tiered partitions should keep as little as possible on this disk. True before it is nearly full. */
+    default boolean underPressure() {
+        return nearlyFull();
+    }
+
     /** Free bytes as last seen. */
     long freeBytes();
 

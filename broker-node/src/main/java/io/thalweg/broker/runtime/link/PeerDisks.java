@@ -9,10 +9,17 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class PeerDisks {
     private final Map<BrokerId, Boolean> nearlyFull = new ConcurrentHashMap<>();
+    private final Map<BrokerId, Boolean> underPressure = new ConcurrentHashMap<>();
 
     /** A peer told of its disk; it does so twice a second. */
-    public void told(BrokerId peer, boolean full) {
+    public void told(BrokerId peer, boolean full, boolean pressure) {
         nearlyFull.put(peer, full);
+        underPressure.put(peer, pressure);
+    }
+
+    /** Whether a peer's disk was {@linkplain DiskSpace#underPressure under pressure} at its last report. */
+    public boolean isUnderPressure(BrokerId peer) {
+        return underPressure.getOrDefault(peer, false);
     }
 
     /** Whether a peer has said that it has room for appends, and nothing else since. */

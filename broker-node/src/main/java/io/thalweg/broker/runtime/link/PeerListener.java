@@ -28,8 +28,13 @@ public interface PeerListener {
      */
     void fromLeader(PeerStream stream, PartitionUid partition, LeaderMessage message, long bytes, Runnable release);
 
-    /** The broker at the other end says whether its disk is nearly full; about twice a second. */
-    default void disk(PeerStream stream, boolean nearlyFull) {}
+    /** The broker at the other end reports how full its disk is; about twice a second. */
+    default void disk(PeerStream stream, boolean nearlyFull, boolean pressure) {}
+
+    /** Whether this broker's disk is {@linkplain DiskSpace#underPressure under pressure}. */
+    default boolean diskPressure() {
+        return false;
+    }
 
     /** Whether this broker's disk is nearly full, for the brokers at the other ends. */
     default boolean nearlyFull() {
