@@ -144,7 +144,9 @@ final class NodeBuilder {
         NodeGroups groups = new NodeGroups(view, clock);
         ProducerIds producerIds = new ProducerIds(self, membership.proposer());
         NodeTransactions transactions = startTransactions(membership, groups, peerChannels, producerIds, timer);
+        NodeTiering tiering = new NodeTiering(settings.node(), view, membership.proposer(), threads);
         BrokerRuntime runtime = startRuntime(membership, peers, events, groups, transactions);
+        tiering.start(runtime);
         AppendBudget appends = startAppendBudget(timer);
 
         // The services and their ports.

@@ -40,6 +40,21 @@ final class NodeThreads {
 
     /** A bounded pool whose idle threads end. */
     ExecutorService pool(String name, int threads) {
+        ThreadPoolExecutor pool = newPool(name, threads);
+        return assembly.add(name + " threads", pool, () -> terminate(name, pool));
+    }
+
+    /** A pool whose tasks are never interrupted, because an interrupt closes the file of the log that is being read. */
+    ExecutorService uninterruptedPool(String name, int threads) {
+        ThreadPoolExecutor pool = newPool(name, threads);
+        return assembly.add(name + " threads", pool, () -> {
+            pool.getQueue().clear();
+            pool.shutdown();
+            awaitTermination(name, pool);
+        });
+    }
+
+    private ThreadPoolExecutor newPool(String name, int threads) {
         ThreadPoolExecutor pool =
                 new ThreadPoolExecutor(
                         threads,
@@ -61,7 +76,7 @@ final class NodeThreads {
                     }
                 };
         pool.allowCoreThreadTimeOut(true);
-        return assembly.add(name + " threads", pool, () -> terminate(name, pool));
+        return pool;
     }
 
     /** One thread that also keeps time. */
@@ -85,6 +100,10 @@ final class NodeThreads {
     /** Waits for running tasks, because they may use the store or the data directory, which are released next. */
     private static void terminate(String name, ExecutorService executor) throws InterruptedException {
         executor.shutdownNow();
+        awaitTermination(name, executor);
+    }
+
+    private static void awaitTermination(String name, ExecutorService executor) throws InterruptedException {
         if (!executor.awaitTermination(TERMINATION_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             LOG.warn("A {} thread is still running {} s after its shutdown", name, TERMINATION_TIMEOUT_SECONDS);
         }

@@ -110,6 +110,11 @@ final class SyncObservingStore implements LogStore {
     }
 
     @Override
+    public long bytesBelow(LogId log, long offset) {
+        return store.bytesBelow(log, offset);
+    }
+
+    @Override
     public OptionalLong chainAt(LogId log, long offset) {
         return store.chainAt(log, offset);
     }

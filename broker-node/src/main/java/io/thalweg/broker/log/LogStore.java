@@ -141,6 +141,9 @@ public interface LogStore extends AutoCloseable {
     /** Bytes of all batches from the log start to the log end, within one batch; 0 for an unknown log. */
     long sizeBytes(LogId log);
 
+    /** The part of {@link #sizeBytes} in the batches that end at or below an offset. Takes one index lookup. */
+    long bytesBelow(LogId log, long offset);
+
     /** The value of a row of a derived table, or null. */
     byte @Nullable [] value(LogId log, byte table, byte[] key);
 

@@ -27,6 +27,9 @@ import io.thalweg.broker.runtime.sending.ColdReaders;
 import io.thalweg.broker.runtime.sending.FollowerSenders;
 import io.thalweg.broker.runtime.sending.MoveThrottle;
 import io.thalweg.broker.runtime.tail.TailCache;
+import io.thalweg.broker.runtime.tier.HostedTier;
+import io.thalweg.broker.runtime.tier.PassTime;
+import io.thalweg.broker.runtime.tier.TierPass;
 import io.thalweg.broker.tier.SegmentReader;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierKeys;
@@ -97,12 +100,16 @@ public final class BrokerRuntime implements AutoCloseable {
     private final AtomicBoolean closed = new AtomicBoolean();
     private final RemoteThreads remoteThreads;
     private final RemoteReads remoteReads;
+    private final PeerDisks peerDisks = new PeerDisks();
+    private final Consumer<Throwable> fatalErrors;
     private volatile @Nullable TierStore tierStore;
+    private volatile RetentionPass.ExpiryGate expiryGate = (positions, logStart) -> true;
 
     private BrokerRuntime(
             RuntimeSettings settings, RuntimePorts ports, RuntimeCallbacks callbacks, List<StoredLog> recovered) {
         this.ports = ports;
         this.self = settings.self();
+        this.fatalErrors = callbacks.onFatal();
         Consumer<Throwable> onFatal = callbacks.onFatal();
         hotReaders = Executors.newFixedThreadPool(HOT_READER_THREADS, named("thalweg-reader-", onFatal));
         bulkReader = Executors.newSingleThreadScheduledExecutor(named("thalweg-bulk-reader-", onFatal));
@@ -161,7 +168,7 @@ public final class BrokerRuntime implements AutoCloseable {
                 ports.listener(),
                 callbacks.leased(),
                 ports.disk(),
-                new PeerDisks(),
+                peerDisks,
                 coldReaders(callbacks.onFatal()),
                 ports.coordinators(),
                 remoteReads);
@@ -170,6 +177,20 @@ public final class BrokerRuntime implements AutoCloseable {
     /** Sets the bucket from which tiered records are read. Call it before the first image. */
     public void readTierFrom(TierStore store) {
         tierStore = store;
+    }
+
+    /** Runs the pass on the retention thread from now on. Call it before the first image. */
+    public void startUploads(TierPass pass, long intervalMillis) {
+        HostedTier tier = new HostedTier(hosting.partitions(), ports.disk(), peerDisks, this::passTime, pass);
+        expiryGate = tier::mayExpire;
+        housekeeping.scheduleWithFixedDelay(
+                () -> guarded(tier::run, fatalErrors), intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
+    }
+
+    private PassTime passTime() {
+        long monotonicMillis =
+                TimeUnit.NANOSECONDS.toMillis(ports.clock().nanos().getAsLong());
+        return new PassTime(monotonicMillis, time.earliestMillis(), time.latestAppendMillis());
     }
 
     public RemoteReads remoteReads() {
@@ -222,7 +243,8 @@ public final class BrokerRuntime implements AutoCloseable {
                 ports.listener(),
                 time,
                 () -> callbacks.isLedByAnother(settings.self()),
-                settings.producerExpiry().toMillis());
+                settings.producerExpiry().toMillis(),
+                (positions, logStart) -> expiryGate.mayExpire(positions, logStart));
         long interval = settings.reclaimInterval().toNanos();
         long check = interval / PassSchedule.CHECKS_PER_INTERVAL;
         PassSchedule schedule = new PassSchedule(ports.disk());

@@ -5,7 +5,7 @@ public final class SourceChangedException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    SourceChangedException(long offset) {
+    public SourceChangedException(long offset) {
         super("The log changed at offset " + offset + " during an upload.");
     }
 }

@@ -210,7 +210,11 @@ final class AcceptedStream implements StreamObserver<FollowerMessage> {
     void ping(long imageIndex) {
         long now = nanoClock.getAsLong();
         consumersHeardNanos.values().removeIf(heard -> now - heard >= PROMPT_NANOS);
-        send(message().setPing(Ping.newBuilder().setImageIndex(imageIndex).setNearlyFull(listener.nearlyFull()).setDiskPressure(listener.diskPressure())));
+        send(message()
+                .setPing(Ping.newBuilder()
+                        .setImageIndex(imageIndex)
+                        .setNearlyFull(listener.nearlyFull())
+                        .setDiskPressure(listener.diskPressure())));
     }
 
     /** Ends the stream from this side. */
@@ -273,7 +277,11 @@ final class AcceptedStream implements StreamObserver<FollowerMessage> {
                         stream,
                         new PartitionUid(message.getAskRows().getSlot()),
                         PeerDecoder.askRows(message.getAskRows()));
-            case PING -> listener.disk(stream, message.getPing().getNearlyFull(), message.getPing().getDiskPressure());
+            case PING ->
+                listener.disk(
+                        stream,
+                        message.getPing().getNearlyFull(),
+                        message.getPing().getDiskPressure());
             case HELLO, MESSAGE_NOT_SET ->
                 throw new IllegalArgumentException("unexpected message " + message.getMessageCase());
         }

@@ -175,7 +175,11 @@ final class DialedStream implements StreamObserver<ReceivedMessage> {
     }
 
     void ping(long imageIndex) {
-        send(message().setPing(Ping.newBuilder().setImageIndex(imageIndex).setNearlyFull(listener.nearlyFull()).setDiskPressure(listener.diskPressure())));
+        send(message()
+                .setPing(Ping.newBuilder()
+                        .setImageIndex(imageIndex)
+                        .setNearlyFull(listener.nearlyFull())
+                        .setDiskPressure(listener.diskPressure())));
     }
 
     /** Ends the stream from this side. */
@@ -232,7 +236,11 @@ final class DialedStream implements StreamObserver<ReceivedMessage> {
             case RESET -> deliver(stream, message.getReset().getSlot(), PeerDecoder.reset(message.getReset()));
             case TABLE -> deliver(stream, message.getTable().getSlot(), PeerDecoder.table(message.getTable()));
             case MOVE -> deliver(stream, message.getMove().getSlot(), PeerDecoder.move(message.getMove()));
-            case PING -> listener.disk(stream, message.getPing().getNearlyFull(), message.getPing().getDiskPressure());
+            case PING ->
+                listener.disk(
+                        stream,
+                        message.getPing().getNearlyFull(),
+                        message.getPing().getDiskPressure());
             case WELCOME, MESSAGE_NOT_SET ->
                 throw new IllegalArgumentException("unexpected message " + message.getMessageCase());
         }

@@ -125,7 +125,7 @@ public final class LogShortener {
         if (resources.tracker().isClosing()) {
             return;
         }
-        if (layout().isInCleanSection(logStart - 1)) {
+        if (layout().isInCleanSection(logStart - 1) || layout().hasTier()) {
             trim(turn, logStart, new Answer(LongUnaryOperator.identity()));
         } else {
             partition.onLogStart(turn, logStart);

@@ -30,7 +30,15 @@ public final class RetentionPass {
     private final TimeBounds time;
     private final BooleanSupplier metadataLedByAnother;
     private final long producerExpiryMillis;
+    private final ExpiryGate gate;
     private boolean heldBack;
+
+    /** Keeps retention from deleting local records that must continue a partition's segments in the bucket. */
+    @FunctionalInterface
+    public interface ExpiryGate {
+        /** Whether the local log may be shortened to begin at this offset. */
+        boolean mayExpire(PartitionPositions positions, long logStart);
+    }
 
     /**
      * Creates the pass.
@@ -43,12 +51,14 @@ public final class RetentionPass {
             RuntimeListener listener,
             TimeBounds time,
             BooleanSupplier metadataLedByAnother,
-            long producerExpiryMillis) {
+            long producerExpiryMillis,
+            ExpiryGate gate) {
         this.hosted = hosted;
         this.listener = listener;
         this.time = time;
         this.metadataLedByAnother = metadataLedByAnother;
         this.producerExpiryMillis = producerExpiryMillis;
+        this.gate = gate;
     }
 
     /** Asks the leaders to move their log starts. */
@@ -75,7 +85,7 @@ public final class RetentionPass {
     private boolean consider(HostedPartition partition, PartitionPositions positions) {
         try {
             LogicalLog log = partition.reader().log();
-            boolean heldByDoubt = partition.config().cleanupPolicy().deletes() && retain(partition, log);
+            boolean heldByDoubt = partition.config().cleanupPolicy().deletes() && retain(partition, positions, log);
             // Second, as a wish is dropped if the stored start moves before it is carried out.
             long needed = log.neededFrom();
             if (needed > log.layout().storedStart()) {
@@ -97,7 +107,7 @@ public final class RetentionPass {
     }
 
     /** @return as {@link #consider} */
-    private boolean retain(HostedPartition partition, LogicalLog log) {
+    private boolean retain(HostedPartition partition, PartitionPositions positions, LogicalLog log) {
         TopicConfig config = partition.config();
         if (config.retentionMillis() < 0
                 && config.retentionBytes() < 0
@@ -105,7 +115,9 @@ public final class RetentionPass {
             return false;
         }
         RetentionWish wish = wish(config, log, time.earliestMillis());
-        if (!wish.isEmpty()) {
+        boolean staysLocal = !log.layout().hasTier()
+                && (config.cleanupPolicy().compacts() || log.layout().hasWithheld());
+        if (!wish.isEmpty() && (staysLocal || gate.mayExpire(positions, wish.logStart()))) {
             partition.shortener().retain(wish);
         }
         return time.inDoubt() && wish(config, log, time.latestMillis()).logStart() > wish.logStart();

@@ -203,6 +203,19 @@ final class LogReader {
         return chosen;
     }
 
+    long bytesBelow(LogId log, long offset) {
+        LogHead head = heads.head(log);
+        if (head == null || offset <= head.state().logStart()) {
+            return 0;
+        }
+        if (offset >= head.end().offset()) {
+            return head.sizeBytes();
+        }
+        try (IndexCursor cursor = IndexCursor.below(database, log, offset)) {
+            return Math.max(0, Heads.floor(cursor, log, head.base(), offset).bytes() - head.startBytes());
+        }
+    }
+
     OptionalLong chainAt(LogId log, long offset) {
         LogHead head = heads.head(log);
         if (head == null

@@ -181,6 +181,11 @@ public final class RocksDbLogStore implements LogStore {
     }
 
     @Override
+    public long bytesBelow(LogId log, long offset) {
+        return whileOpen(() -> reader.bytesBelow(log, offset));
+    }
+
+    @Override
     public OptionalLong chainAt(LogId log, long offset) {
         return whileOpen(() -> reader.chainAt(log, offset));
     }

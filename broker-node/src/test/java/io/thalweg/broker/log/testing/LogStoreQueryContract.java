@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** What every log store answers about times, sizes and derived tables. */
@@ -146,6 +147,19 @@ public interface LogStoreQueryContract {
         assertThat(store().sizeBytes(id)).isEqualTo(2L * length);
         assertThat(store().retentionStart(id, RetentionLimits.bySize(2L * length), 3))
                 .isEqualTo(1);
+    }
+
+    @Test
+    default void shouldCountTheBytesFromTheLogStartToAnOffset() {
+        TestLog log = TestLog.created(store());
+        log.append(2);
+        long second = log.append(3).length();
+        long third = log.append(2).length();
+        log.state(2, 7, 7);
+
+        assertThat(LongStream.of(0, 2, 4, 5, 6, 7, 9).map(offset -> store().bytesBelow(log.id(), offset)))
+                .containsExactly(0L, 0L, 0L, second, second, second + third, second + third);
+        assertThat(store().bytesBelow(new LogId(404), 1)).isZero();
     }
 
     @Test

@@ -346,6 +346,16 @@ public final class MemoryLogStore implements LogStore {
     }
 
     @Override
+    public synchronized long bytesBelow(LogId log, long offset) {
+        long[] bytes = {0};
+        outline(log, 0, offset, batch -> {
+            bytes[0] += batch.length();
+            return true;
+        });
+        return bytes[0];
+    }
+
+    @Override
     public synchronized long sizeBytes(LogId log) {
         LogHead head = written.head(log);
         return head == null ? 0 : head.sizeBytes();

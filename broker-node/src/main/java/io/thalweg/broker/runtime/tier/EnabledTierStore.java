@@ -1,0 +1,62 @@
+package io.thalweg.broker.runtime.tier;
+
+import io.thalweg.broker.tier.TierFailure;
+import io.thalweg.broker.tier.TierStore;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.TierLocation;
+import io.thalweg.metadata.model.Tiering;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The store at the image's location, which is unknown at startup and never changes once it is set. Thread-safe. */
+public final class EnabledTierStore implements TierStore {
+
+    private final Supplier<ClusterImage> image;
+    private final Function<TierLocation, TierStore> open;
+    private @Nullable TierStore opened;
+
+    /** Creates the store; {@code open} must do no I/O. */
+    public EnabledTierStore(Supplier<ClusterImage> image, Function<TierLocation, TierStore> open) {
+        this.image = image;
+        this.open = open;
+    }
+
+    private synchronized TierStore store() {
+        if (opened == null) {
+            Tiering tiering = image.get().tiering();
+            if (tiering == null) {
+                throw new TierFailure(
+                        TierFailure.Kind.UNAVAILABLE, "This broker does not know the tier's location yet.");
+            }
+            opened = open.apply(tiering.location());
+        }
+        return opened;
+    }
+
+    @Override
+    public void put(String key, Body body) {
+        store().put(key, body);
+    }
+
+    @Override
+    public byte[] get(String key) {
+        return store().get(key);
+    }
+
+    @Override
+    public byte[] get(String key, long position, int length) {
+        return store().get(key, position, length);
+    }
+
+    @Override
+    public List<String> list(String prefix, String afterKey, int limit) {
+        return store().list(prefix, afterKey, limit);
+    }
+
+    @Override
+    public void delete(String key) {
+        store().delete(key);
+    }
+}

@@ -1,0 +1,28 @@
+package io.thalweg.broker.runtime.tier;
+
+import io.thalweg.broker.compaction.LogicalLog;
+import io.thalweg.broker.log.LogDamage;
+import io.thalweg.metadata.model.PartitionId;
+
+/** A partition whose established leader is this broker, as of one moment. */
+public interface LedPartition {
+
+    PartitionId id();
+
+    long leaderEpoch();
+
+    /** The committed log in that epoch. */
+    LogicalLog log();
+
+    /** The batch boundary below which the log survives a power failure of this broker. */
+    long durableEnd();
+
+    /** Whether the disk of any running replica is under pressure. */
+    boolean diskPressure();
+
+    /** Deletes the local batches below a batch boundary, on all replicas. Has no effect in a later epoch. */
+    void release(long offset);
+
+    /** Reports that the local log is damaged. */
+    void damaged(LogDamage damage);
+}

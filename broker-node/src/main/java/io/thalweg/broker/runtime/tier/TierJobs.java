@@ -1,0 +1,146 @@
+package io.thalweg.broker.runtime.tier;
+
+import io.thalweg.broker.compaction.LogicalLog;
+import io.thalweg.broker.tier.BatchSource;
+import io.thalweg.broker.tier.SegmentReader;
+import io.thalweg.broker.tier.SegmentUpload;
+import io.thalweg.broker.tier.SegmentWriter;
+import io.thalweg.broker.tier.SourceChangedException;
+import io.thalweg.broker.tier.TierFailure;
+import io.thalweg.broker.tier.TierKeys;
+import io.thalweg.broker.tier.TierRule;
+import io.thalweg.metadata.command.TierProposal;
+import io.thalweg.metadata.model.Partition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the work that prepares a partition's next root on the executor, and bounds it. While the bucket is unavailable,
+ * only one job runs at a time, with pauses. For the thread of the {@link TierPass}.
+ */
+final class TierJobs {
+
+    /** Enough small jobs to keep the executor busy until the next pass. */
+    private static final int MAX_JOBS = 256;
+
+    private final TierSettings settings;
+    private final TierPorts ports;
+    private final Set<TierRule> brokenRules;
+    private final List<Job> running = new ArrayList<>();
+    private long runningBytes;
+    private int failedPasses;
+    private long resumeMillis;
+
+    /** A job that was queued before this count rose is canceled instead of started. */
+    private final AtomicInteger outages = new AtomicInteger();
+
+    private record Job(CompletableFuture<TierProposal> result, long bytes) {}
+
+    /**
+     * The batches of one upload.
+     *
+     * @param end the upload stops here, or with the segment that reaches {@code bytes}
+     */
+    record Range(long logStart, long from, long end, long bytes) {}
+
+    TierJobs(TierSettings settings, TierPorts ports, Set<TierRule> brokenRules) {
+        this.settings = settings;
+        this.ports = ports;
+        this.brokenRules = brokenRules;
+    }
+
+    /** The exception of a future that is done; null if it has succeeded. */
+    static @Nullable Throwable failureOf(CompletableFuture<?> done) {
+        Throwable failure = done.handle((result, thrown) -> thrown).join();
+        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+    }
+
+    /** Frees the capacity of the finished jobs. */
+    void poll(long nowMillis) {
+        boolean outage = false;
+        for (Job job : List.copyOf(running)) {
+            if (job.result().isDone()) {
+                running.remove(job);
+                runningBytes -= job.bytes();
+                Throwable failure = failureOf(job.result());
+                outage |= failure instanceof TierFailure bucket && !bucket.isDamage();
+                failedPasses = failure == null ? 0 : failedPasses;
+            }
+        }
+        if (outage) {
+            outages.incrementAndGet();
+            resumeMillis = nowMillis + settings.backoffMillis(++failedPasses);
+        }
+    }
+
+    boolean hasCapacity(long nowMillis) {
+        if (failedPasses > 0) {
+            return running.isEmpty() && nowMillis >= resumeMillis;
+        }
+        return running.size() < MAX_JOBS
+                && runningBytes
+                        < 2L * TierSettings.PARALLEL_SEGMENTS * settings.sizes().segmentBytes();
+    }
+
+    /** Uploads segments. The result is complete only when every request has ended. */
+    CompletableFuture<TierProposal> upload(TierKeys keys, Partition partition, LogicalLog log, Range range) {
+        long bytes = failedPasses > 0 ? Math.min(range.bytes(), settings.sizes().segmentBytes()) : range.bytes();
+        Range bounded = new Range(range.logStart(), range.from(), range.end(), bytes);
+        List<CompletableFuture<Void>> puts = new ArrayList<>();
+        Consumer<SegmentUpload> send = upload -> puts.add(
+                CompletableFuture.runAsync(() -> upload.send(ports.store(), keys, partition.uid()), ports.executor()));
+        CompletableFuture<TierProposal> scanned = submit(() -> scan(keys, partition, log, bounded, send));
+        return track(
+                scanned.handle((proposal, failure) -> puts.toArray(CompletableFuture<?>[]::new))
+                        .thenCompose(CompletableFuture::allOf)
+                        .thenCompose(sent -> scanned),
+                bytes);
+    }
+
+    private TierProposal scan(
+            TierKeys keys, Partition partition, LogicalLog log, Range range, Consumer<SegmentUpload> send) {
+        SegmentWriter writer = new SegmentWriter(
+                partition.tier(),
+                new SegmentReader(ports.store(), keys, partition.uid()),
+                range.logStart(),
+                settings.sizes(),
+                brokenRules.contains(TierRule.UNIQUE_KEYS) ? () -> 0 : ports.random());
+        BatchSource source = BatchSource.of(log.store(), log.id());
+        long next = range.from();
+        for (long bytes = 0;
+                bytes < range.bytes() && next < range.end();
+                bytes += settings.sizes().segmentBytes()) {
+            SegmentUpload upload = writer.add(source, log.transactions()::isAborted, next, range.end());
+            send.accept(upload);
+            next = upload.segment().nextOffset();
+        }
+        long chain = log.store().chainAt(log.id(), next).orElseThrow(() -> new SourceChangedException(range.from()));
+        return new TierProposal(partition.uid(), partition.leaderEpoch(), writer.root(chain), range.logStart());
+    }
+
+    private CompletableFuture<TierProposal> submit(Supplier<TierProposal> task) {
+        int outagesBefore = outages.get();
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    if (outages.get() != outagesBefore) {
+                        throw new CancellationException();
+                    }
+                    return task.get();
+                },
+                ports.executor());
+    }
+
+    private CompletableFuture<TierProposal> track(CompletableFuture<TierProposal> result, long bytes) {
+        running.add(new Job(result, bytes));
+        runningBytes += bytes;
+        return result;
+    }
+}

@@ -1,0 +1,174 @@
+package io.thalweg.broker.runtime.tier;
+
+import io.thalweg.broker.compaction.LogLayout;
+import io.thalweg.broker.compaction.LogicalLog;
+import io.thalweg.broker.log.RetentionLimits;
+import io.thalweg.broker.tier.TierKeys;
+import io.thalweg.broker.tier.TierRule;
+import io.thalweg.metadata.command.TierProposal;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.TierRoot;
+import io.thalweg.metadata.model.Topic;
+import io.thalweg.metadata.model.TopicConfig;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Decides what one partition uploads, expires and releases, in one leader epoch. For the thread of the pass. */
+final class TierLeader {
+
+    private final long leaderEpoch;
+    private final TierSettings settings;
+    private final TierJobs jobs;
+    private final Set<TierRule> brokenRules;
+    private final RootChange change;
+    private final UploadBacklog backlog;
+    private boolean uploads;
+    private long tierEnd;
+    private long nextReleaseMillis = Long.MIN_VALUE;
+
+    /** The records below this offset have expired by the topic's retention, as found in the local log. */
+    private long expiredTo;
+
+    /**
+     * A job that waits for capacity.
+     *
+     * @param bytes the backlog that the job reduces; {@link Long#MAX_VALUE} for an expiry
+     */
+    record DueJob(RootChange change, long bytes, Supplier<CompletableFuture<TierProposal>> start) {}
+
+    TierLeader(long leaderEpoch, TierSettings settings, TierJobs jobs, RootChange change, Set<TierRule> brokenRules) {
+        this.leaderEpoch = leaderEpoch;
+        this.settings = settings;
+        this.jobs = jobs;
+        this.change = change;
+        this.brokenRules = brokenRules;
+        this.backlog = new UploadBacklog(settings);
+    }
+
+    boolean isCurrent(@Nullable Partition partition) {
+        return partition != null && partition.leaderEpoch().value() == leaderEpoch;
+    }
+
+    RootChange change() {
+        return change;
+    }
+
+    long backlogBytes() {
+        return uploads ? backlog.bytes() : 0;
+    }
+
+    /** As {@link TierPass#mayExpire}. */
+    boolean mayExpire(TierRoot root, long logStart) {
+        if (change.proposal() != null) {
+            return false;
+        }
+        // Retention never returns less than the stored start, so an offset up to the tier end may only show a release.
+        if (logStart > root.endOffset()) {
+            expiredTo = Math.max(expiredTo, logStart);
+        }
+        return root.isEmpty();
+    }
+
+    /** Advances the change in progress, releases local batches, and returns the next job if one is due. */
+    @Nullable
+    DueJob step(ClusterImage image, TierKeys keys, Partition partition, LedPartition led, PassTime time) {
+        DueJob due = advance(image, keys, partition, led, time);
+        // Last, because the backlog is measured from the stored start.
+        release(led, Objects.requireNonNull(image.topic(partition.id().topic())).config(), time);
+        return due;
+    }
+
+    private @Nullable DueJob advance(
+            ClusterImage image, TierKeys keys, Partition partition, LedPartition led, PassTime time) {
+        Topic topic = Objects.requireNonNull(image.topic(partition.id().topic()));
+        TierRoot root = partition.tier();
+        LogicalLog log = led.log();
+        long now = time.monotonicMillis();
+        long logStart = logStart(partition, log.layout());
+        change.pollProposal(root, image.index(), now);
+        change.pollJob(led, logStart, now);
+        if (tierEnd != root.endOffset()) {
+            tierEnd = root.endOffset();
+            nextReleaseMillis = now;
+            backlog.uploaded();
+        }
+        uploads = image.uploadsToTier(topic)
+                && !log.layout().hasWithheld()
+                && (!UploadBacklog.expiresLocally(topic.config()) || led.diskPressure());
+        if (uploads || !root.isEmpty()) {
+            backlog.measure(log, Math.max(logStart, tierEnd));
+        }
+        if (!change.isReady(now)) {
+            return null;
+        }
+        boolean expired = !root.isEmpty() && logStart >= tierEnd;
+        if (expired || change.hasAbandoned()) {
+            TierRoot next = expired ? root.emptied() : root.unchanged();
+            change.propose(
+                    new TierProposal(partition.uid(), partition.leaderEpoch(), next, expired ? logStart : 0), now);
+            return null;
+        }
+        DueJob due = uploads ? dueUpload(keys, partition, led, topic.config(), time) : null;
+        if (due == null) {
+            change.idle();
+        }
+        return due;
+    }
+
+    /**
+     * The log start to commit with the next root. The stored start counts unless segments reach up to it. It can be
+     * above the tier end if this replica applied a retention that the uploading leader had not seen.
+     */
+    private long logStart(Partition partition, LogLayout layout) {
+        TierRoot root = partition.tier();
+        boolean continues = !root.isEmpty() && layout.storedStart() <= root.endOffset();
+        return Math.max(Math.max(partition.trimmedTo(), expiredTo), continues ? layout.trimmedTo() : layout.earliest());
+    }
+
+    private @Nullable DueJob dueUpload(
+            TierKeys keys, Partition partition, LedPartition led, TopicConfig config, PassTime time) {
+        LogicalLog log = led.log();
+        long stableEnd = brokenRules.contains(TierRule.UPLOAD_ONLY_STABLE) ? Long.MAX_VALUE : log.stableEnd();
+        // The tier end becomes the log start one day, and must not pass a consumer that has read every record.
+        long end = Math.min(Math.min(stableEnd, led.durableEnd()), log.layout().recordsEnd());
+        long bytes = backlog.dueBytes(led, end, config.tier(), time);
+        if (bytes == 0) {
+            return null;
+        }
+        var range = new TierJobs.Range(logStart(partition, log.layout()), backlog.from(), end, bytes);
+        return new DueJob(change, backlog.bytes(), () -> jobs.upload(keys, partition, log, range));
+    }
+
+    /** The layout has the tier end that readers see, which the image may be ahead of. */
+    private void release(LedPartition led, TopicConfig config, PassTime time) {
+        LogicalLog log = led.log();
+        long end = log.layout().tierEnd();
+        TierProposal open = change.proposal();
+        if (open != null && brokenRules.contains(TierRule.RELEASE_ONLY_BELOW_COMMITTED_TIER_END)) {
+            led.release(open.root().endOffset());
+        }
+        if (end <= log.layout().storedStart()) {
+            return;
+        }
+        if (led.diskPressure()) {
+            led.release(end);
+        } else if (time.monotonicMillis() >= nextReleaseMillis) {
+            nextReleaseMillis = time.monotonicMillis() + settings.releaseMillis();
+            RetentionLimits limits = time.limits(
+                    lower(config.tier().localRetentionMillis(), config.retentionMillis()),
+                    lower(config.tier().localRetentionBytes(), config.retentionBytes()));
+            long start = Math.min(end, log.store().retentionStart(log.id(), limits, end));
+            if (start > log.layout().storedStart()) {
+                led.release(start);
+            }
+        }
+    }
+
+    private static long lower(long limit, long other) {
+        return limit < 0 || other < 0 ? Math.max(limit, other) : Math.min(limit, other);
+    }
+}

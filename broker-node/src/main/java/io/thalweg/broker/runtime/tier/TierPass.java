@@ -1,0 +1,188 @@
+package io.thalweg.broker.runtime.tier;
+
+import io.thalweg.broker.runtime.link.MetadataLink;
+import io.thalweg.broker.runtime.link.Proposed;
+import io.thalweg.broker.tier.TierKeys;
+import io.thalweg.broker.tier.TierRule;
+import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.command.TierChange;
+import io.thalweg.metadata.command.TierProposal;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Broker;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.BrokerIdentity;
+import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.Tiering;
+import io.thalweg.metadata.model.Topic;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Moves the records of the partitions that this broker leads to the bucket, in three steps:
+ *
+ * <ol>
+ *   <li>A job uploads segments with unique keys.
+ *   <li>The metadata commits a root that references them, if the leader epoch and the previous root are unchanged.
+ *   <li>Once readers see that root, the local retention may delete the local copy.
+ * </ol>
+ *
+ * <p>A pass never waits: it polls the jobs and proposals of earlier passes. For one thread, which must also be the
+ * thread of the local log's retention.
+ */
+public final class TierPass {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TierPass.class);
+    private static final int MAX_COMMAND_ITEMS = 1_000;
+
+    /** A partition that keeps failing must not be the only one that tests the bucket. */
+    private static final Comparator<TierLeader.DueJob> ORDER = Comparator.<TierLeader.DueJob>comparingInt(
+                    job -> job.change().failures())
+            .thenComparingLong(job -> -job.bytes());
+
+    private final BrokerId self;
+    private final TierSettings settings;
+    private final TierPorts ports;
+    private final Set<TierRule> brokenRules;
+    private final TierJobs jobs;
+    private final Map<PartitionId, TierLeader> leaders = new LinkedHashMap<>();
+    private final Set<PartitionUid> commitRequests = ConcurrentHashMap.newKeySet();
+    private volatile UploadFigures figures = UploadFigures.NONE;
+
+    /** Creates the pass; {@code brokenRules} is empty in production. */
+    public TierPass(BrokerId self, TierSettings settings, TierPorts ports, Set<TierRule> brokenRules) {
+        this.self = self;
+        this.settings = settings;
+        this.ports = ports;
+        this.brokenRules = brokenRules;
+        this.jobs = new TierJobs(settings, ports, brokenRules);
+    }
+
+    /** Runs one pass, and proposes at most one command. */
+    public void run(ClusterImage image, List<? extends LedPartition> partitions, PassTime time) {
+        Tiering tiering = image.tiering();
+        if (tiering == null) {
+            return;
+        }
+        TierKeys keys = new TierKeys(tiering.id().toString());
+        long now = time.monotonicMillis();
+        jobs.poll(now);
+        leaders.entrySet().removeIf(entry -> !entry.getValue().isCurrent(image.partition(entry.getKey())));
+        Set<PartitionUid> requested = Set.copyOf(commitRequests);
+        commitRequests.removeAll(requested);
+        List<TierLeader.DueJob> due = new ArrayList<>();
+        for (LedPartition led : partitions) {
+            Partition partition = image.partition(led.id());
+            if (partition == null || partition.leaderEpoch().value() != led.leaderEpoch()) {
+                continue;
+            }
+            TierLeader leader = leaderOf(partition);
+            if (requested.contains(partition.uid())) {
+                leader.change().abandon();
+            }
+            try {
+                Optional.ofNullable(leader.step(image, keys, partition, led, time))
+                        .ifPresent(due::add);
+            } catch (RuntimeException failure) {
+                leader.change().failed(led, failure, now);
+            }
+        }
+        due.sort(ORDER);
+        for (TierLeader.DueJob job : due) {
+            if (jobs.hasCapacity(now)) {
+                job.change().start(job.start().get(), now);
+            }
+        }
+        propose(image);
+        publish(image, now);
+    }
+
+    /**
+     * Returns whether retention may delete the local log below an offset. It may not if the partition has segments, or
+     * may be about to have some: the log start then moves through the metadata.
+     *
+     * @param image the newest image, obtained after {@code logStart} was computed
+     */
+    public boolean mayExpire(ClusterImage image, PartitionId id, long leaderEpoch, long logStart) {
+        if (image.tiering() == null) {
+            return true;
+        }
+        Partition partition = image.partition(id);
+        return partition != null
+                && partition.leaderEpoch().value() == leaderEpoch
+                && leaderOf(partition).mayExpire(partition.tier(), logStart);
+    }
+
+    /** Raises a led partition's root version, so that an earlier leader's uploads become deletable. Thread-safe. */
+    public void requestCommit(PartitionUid uid) {
+        commitRequests.add(uid);
+    }
+
+    /** The figures of the last pass. Thread-safe. */
+    public UploadFigures figures() {
+        return figures;
+    }
+
+    private TierLeader leaderOf(Partition partition) {
+        TierLeader leader = leaders.get(partition.id());
+        if (leader == null || !leader.isCurrent(partition)) {
+            RootChange change = new RootChange(settings, ports.abandoned());
+            leader = new TierLeader(partition.leaderEpoch().value(), settings, jobs, change, brokenRules);
+            leaders.put(partition.id(), leader);
+        }
+        return leader;
+    }
+
+    private void propose(ClusterImage image) {
+        List<RootChange> changes = leaders.values().stream()
+                .map(TierLeader::change)
+                .filter(change -> change.unsent() != null)
+                .limit(MAX_COMMAND_ITEMS)
+                .toList();
+        Broker broker = image.broker(self);
+        if (changes.isEmpty() || broker == null) {
+            return;
+        }
+        List<TierProposal> items = changes.stream()
+                .map(change -> Objects.requireNonNull(change.unsent()))
+                .toList();
+        Command command = new TierChange.Advance(new BrokerIdentity(self, broker.epoch()), items).command();
+        CompletableFuture<Proposed> response =
+                ports.metadata().propose(command, false, MetadataLink.USUAL_TIMEOUT_MILLIS);
+        for (int i = 0; i < changes.size(); i++) {
+            changes.get(i).sent(response, i);
+        }
+    }
+
+    private void publish(ClusterImage image, long nowMillis) {
+        long backlogBytes = 0;
+        long failingMillis = 0;
+        String error = "";
+        for (Map.Entry<PartitionId, TierLeader> entry : leaders.entrySet()) {
+            backlogBytes += entry.getValue().backlogBytes();
+            RootChange change = entry.getValue().change();
+            if (change.failingMillis(nowMillis) > failingMillis) {
+                failingMillis = change.failingMillis(nowMillis);
+                Topic topic = Objects.requireNonNull(image.topic(entry.getKey().topic()));
+                error = topic.name() + "/" + entry.getKey().index() + ": " + change.error();
+            }
+        }
+        if (failingMillis > 0 && figures.failingMillis() == 0) {
+            LOG.warn("Tiering is delayed, and records stay on disk until a retry succeeds. {}", error);
+        } else if (failingMillis == 0 && figures.failingMillis() > 0) {
+            LOG.info("Tiering has resumed");
+        }
+        figures = new UploadFigures(backlogBytes, failingMillis, error);
+    }
+}

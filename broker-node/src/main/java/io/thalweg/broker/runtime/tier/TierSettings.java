@@ -1,0 +1,57 @@
+package io.thalweg.broker.runtime.tier;
+
+import io.thalweg.broker.tier.SegmentSizes;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sizes and the pace of uploads.
+ *
+ * @param minSegmentBytes a smaller backlog stays on disk, however old it is
+ * @param passMillis the interval of {@link TierPass#run}; all other delays are multiples of it
+ * @param eraseAfter how long deleted records may stay in the bucket; null for no limit
+ */
+public record TierSettings(
+        SegmentSizes sizes,
+        long minSegmentBytes,
+        long passMillis,
+        @Nullable Duration eraseAfter) {
+
+    /** System property that replaces the segment size, for tests. */
+    public static final String SEGMENT_BYTES_PROPERTY = "thalweg.tier.segment.bytes";
+
+    /** System property that replaces {@code passMillis}, for tests. */
+    public static final String PASS_MILLIS_PROPERTY = "thalweg.tier.pass.millis";
+
+    /** How many segments of a partition are uploaded at once, and committed together. */
+    public static final int PARALLEL_SEGMENTS = 8;
+
+    private static final int BLOCKS_PER_SEGMENT = 64;
+    private static final long DEFAULT_PASS_MILLIS = 500;
+
+    /** The production settings, unless the system properties replace them. */
+    public static TierSettings defaults(@Nullable Duration eraseAfter) {
+        int segmentBytes = Integer.getInteger(SEGMENT_BYTES_PROPERTY, SegmentSizes.DEFAULT.segmentBytes());
+        int blockBytes = segmentBytes / BLOCKS_PER_SEGMENT;
+        return new TierSettings(
+                new SegmentSizes(blockBytes, segmentBytes, SegmentSizes.DEFAULT.pageEntries()),
+                blockBytes,
+                Long.getLong(PASS_MILLIS_PROPERTY, DEFAULT_PASS_MILLIS),
+                eraseAfter);
+    }
+
+    /** The delay after consecutive failures: 1 s after the first, and at most 8 s, by default. */
+    long backoffMillis(int failures) {
+        return passMillis << Math.min(failures, 4);
+    }
+
+    /** How long a segment may fill even if its records are due, so that a busy partition writes full segments. */
+    long lingerMillis() {
+        return 20 * passMillis;
+    }
+
+    /** How often the local retention is applied. */
+    long releaseMillis() {
+        return 20 * passMillis;
+    }
+}

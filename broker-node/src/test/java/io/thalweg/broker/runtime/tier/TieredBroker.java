@@ -1,0 +1,217 @@
+package io.thalweg.broker.runtime.tier;
+
+import static java.util.Objects.requireNonNull;
+
+import io.thalweg.broker.compaction.LogLayout;
+import io.thalweg.broker.compaction.LogicalLog;
+import io.thalweg.broker.log.LogDamage;
+import io.thalweg.broker.log.LogStore;
+import io.thalweg.broker.log.testing.MemoryLogStore;
+import io.thalweg.broker.log.testing.TestLog;
+import io.thalweg.broker.record.LogId;
+import io.thalweg.broker.runtime.link.MetadataLink;
+import io.thalweg.broker.runtime.testing.DirectMetadata;
+import io.thalweg.broker.tier.MemoryTierStore;
+import io.thalweg.broker.tier.SegmentSizes;
+import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.command.CommandReply;
+import io.thalweg.metadata.command.TierChange;
+import io.thalweg.metadata.command.TrimProposal;
+import io.thalweg.metadata.model.BrokerEpoch;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.BrokerIdentity;
+import io.thalweg.metadata.model.BrokerRegistration;
+import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.RestartKind;
+import io.thalweg.metadata.model.TierLocation;
+import io.thalweg.metadata.model.TierRoot;
+import io.thalweg.metadata.model.TopicId;
+import java.lang.reflect.Proxy;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/** A {@link TierPass} with real metadata, and with logs, a bucket, an executor and a clock that the test controls. */
+final class TieredBroker {
+
+    /** Each batch has one record, and fills one block. */
+    static final int BATCH_BYTES =
+            TestLog.created(new MemoryLogStore()).append(1).length();
+
+    static final int SEGMENT_BATCHES = 10;
+    static final long PASS_MILLIS = 500;
+
+    private static final BrokerId SELF = new BrokerId(1);
+    private static final TopicId TOPIC = new TopicId(new UUID(7, 7));
+
+    final MemoryTierStore bucket = new MemoryTierStore();
+    final DirectMetadata metadata = new DirectMetadata(new UUID(1, 1));
+    final List<PartitionUid> abandoned = new ArrayList<>();
+    final List<Led> partitions = new ArrayList<>();
+    final TierPass pass;
+    MetadataLink link = metadata.linkOf(1);
+    boolean pressure;
+    long nowMillis = 1_790_000_000_000L;
+
+    /** Calls of the log store that would read its index. */
+    int storeReads;
+
+    private final Queue<Runnable> tasks = new ArrayDeque<>();
+    private final MemoryLogStore store = new MemoryLogStore();
+    private final LogStore counted = (LogStore) Proxy.newProxyInstance(
+            LogStore.class.getClassLoader(), new Class<?>[] {LogStore.class}, (proxy, method, arguments) -> {
+                storeReads += method.getName().equals("sizeBytes") ? 0 : 1;
+                return method.invoke(store, arguments);
+            });
+    private final BrokerIdentity identity;
+
+    TieredBroker(int partitionCount, Map<String, String> topicSettings) {
+        metadata.connect(1, (image, changes) -> {});
+        CommandReply reply = metadata.apply(new Command.RegisterBroker(new BrokerRegistration(
+                SELF,
+                new UUID(2, 2),
+                new UUID(3, 3),
+                new TreeMap<>(),
+                "",
+                RestartKind.LOSSY,
+                BrokerEpoch.NONE,
+                0,
+                List.of(),
+                FeatureLevel.SUPPORTED)));
+        identity = new BrokerIdentity(SELF, ((CommandReply.Accepted) reply).brokerEpoch());
+        metadata.apply(new Command.ActivateBroker(identity));
+        metadata.apply(new TierChange.Enable(new TierLocation("/bucket", "", ""), new UUID(4, 4)).command());
+        Map<String, String> all = new HashMap<>(topicSettings);
+        all.put("min.insync.replicas", "1");
+        metadata.apply(new Command.CreateTopic(
+                TOPIC, "orders", false, all, Collections.nCopies(partitionCount, List.of(SELF))));
+        for (int index = 0; index < partitionCount; index++) {
+            partitions.add(new Led(new PartitionId(TOPIC, index)));
+        }
+        var sizes = new SegmentSizes(BATCH_BYTES, SEGMENT_BATCHES * BATCH_BYTES, 4);
+        MetadataLink current = (command, wait, timeout) -> link.propose(command, wait, timeout);
+        var ports = new TierPorts(bucket, tasks::add, current, new Random(1)::nextLong, abandoned::add);
+        pass = new TierPass(SELF, new TierSettings(sizes, 2L * BATCH_BYTES, PASS_MILLIS, null), ports, Set.of());
+    }
+
+    /** Runs passes, each followed by all its tasks. */
+    void run(int passes) {
+        for (int i = 0; i < passes; i++) {
+            runWithoutTasks();
+            while (!tasks.isEmpty()) {
+                tasks.remove().run();
+            }
+        }
+    }
+
+    void runWithoutTasks() {
+        nowMillis += PASS_MILLIS;
+        pass.run(metadata.image(), partitions, new PassTime(nowMillis, nowMillis, nowMillis + 3_600_000));
+    }
+
+    void alter(Map<String, String> settings) {
+        long version = requireNonNull(metadata.image().topic(TOPIC)).version();
+        metadata.apply(new Command.AlterTopic(TOPIC, version, settings, Set.of(), partitions.size(), List.of()));
+    }
+
+    int puts() {
+        return bucket.requests(MemoryTierStore.Request.PUT);
+    }
+
+    /** One partition, all of whose batches are committed. */
+    final class Led implements LedPartition {
+        long storedStart;
+        long durableEnd = Long.MAX_VALUE;
+
+        /** Whether the partition's loop has seen the root. */
+        boolean seesRoot = true;
+
+        private final PartitionId id;
+        private final TestLog batches;
+
+        private Led(PartitionId id) {
+            this.id = id;
+            this.batches = TestLog.created(store, new LogId(id.index() + 1));
+        }
+
+        void append(int count) {
+            for (int i = 0; i < count; i++) {
+                batches.appendAt(1, nowMillis);
+            }
+        }
+
+        long chain() {
+            return batches.chain();
+        }
+
+        Partition partition() {
+            return requireNonNull(metadata.image().partition(id));
+        }
+
+        TierRoot root() {
+            return partition().tier();
+        }
+
+        /** Acts as the retention of the local log does. */
+        boolean expire(long logStart) {
+            boolean allowed = pass.mayExpire(metadata.image(), id, leaderEpoch(), logStart);
+            if (allowed) {
+                release(logStart);
+            }
+            return allowed;
+        }
+
+        void trim(long offset) {
+            var trim = new TrimProposal(partition().uid(), partition().leaderEpoch(), offset);
+            metadata.apply(new Command.TrimPartitions(identity, List.of(trim)));
+        }
+
+        @Override
+        public PartitionId id() {
+            return id;
+        }
+
+        @Override
+        public long leaderEpoch() {
+            return partition().leaderEpoch().value();
+        }
+
+        @Override
+        public LogicalLog log() {
+            var layout = new LogLayout(storedStart, batches.end(), partition().trimmedTo(), null, batches.end(), 0);
+            return new LogicalLog(counted, batches.id(), seesRoot ? layout.tiered(root(), true) : layout);
+        }
+
+        @Override
+        public long durableEnd() {
+            return durableEnd;
+        }
+
+        @Override
+        public boolean diskPressure() {
+            return pressure;
+        }
+
+        @Override
+        public void release(long offset) {
+            storedStart = offset;
+            batches.state(offset, batches.end(), batches.end());
+        }
+
+        @Override
+        public void damaged(LogDamage damage) {
+            throw new AssertionError(damage);
+        }
+    }
+}
