@@ -53,7 +53,7 @@ final class ArchitectureTest implements ArchitectureRules {
                 .row("compaction", "record", "log", "transaction", "tier", MODEL)
                 .row("runtime", ABOVE, MODEL, COMMAND, IMAGE)
                 .shell("storage", "record", "log")
-                .shell("bucket", "tier", "io.thalweg.objectstore")
+                .shell("bucket", "tier", MODEL, "io.thalweg.objectstore")
                 .shell("rpc", ABOVE, COMPRESSION, HASH, MODEL, COMMAND, IMAGE, APPLY, PLANNING, CODEC, PROTO, STREAM)
                 .shell("membership", "runtime", MODEL, COMMAND, IMAGE, APPLY, CODEC, PROTO)
                 .shell("metrics", "log", "transaction", "share", "security", "runtime", MODEL, IMAGE)

@@ -1,5 +1,6 @@
 package io.thalweg.broker.app;
 
+import io.thalweg.broker.rpc.admin.TierEnabler;
 import io.grpc.BindableService;
 import io.thalweg.broker.app.security.NodeAuthorization;
 import io.thalweg.broker.kafka.KafkaParts;
@@ -71,7 +72,7 @@ final class ClientServices {
             NodeGroups groups,
             IntSupplier coordinatorReplicas,
             IntSupplier metadataLeader,
-            Payload.Source memory,
+            Payload.Source memory, TierEnabler tierEnabler,
             int consumerSessionMillis) {
         ProduceParts produceParts(String listenerName, RequestListener listener) {
             return new ProduceParts(view, partitions, new LeaderHints(view, listenerName), listener, appends, rewrites);
@@ -181,6 +182,10 @@ final class ClientServices {
         return admin(PEER);
     }
 
+    BindableService tierForPeers() {
+return sources.tierEnabler().probes();
+}
+
     BindableService statisticsForPeers() {
         return statistics.forPeers();
     }
@@ -208,7 +213,7 @@ final class ClientServices {
                 sources.membership().proposer(),
                 sources.membership().voters(),
                 new TopicRules(planning(), this::topicGuard),
-                sources.membership().channels(),
+new AdminEndpoint.PeerWork(sources.membership().channels(), sources.tierEnabler()),
                 new LocalSignals(sources.membership()::diskDelayMillis, authorization.activity()),
                 sources.metadataLeader(),
                 new AdminEndpoint.Settings(listenerName, sources.consumerSessionMillis()));

@@ -360,7 +360,7 @@ final class NodeBuilder {
                 () -> coordinatorReplicas(events),
                 events::metadataLeader,
                 listeners.clientLoops().payloads(),
-                consumerSessionMillis());
+NodeTierSetup.create(membership, threads), consumerSessionMillis());
     }
 
     private int consumerSessionMillis() {
@@ -415,6 +415,7 @@ final class NodeBuilder {
         all.addAll(services.queues().forPeers());
         all.add(services.adminForPeers());
         all.add(services.statisticsForPeers());
+all.add(services.tierForPeers());
         all.addAll(voter.peerServices());
         return all;
     }

@@ -1,5 +1,7 @@
 package io.thalweg.broker.rpc.admin;
 
+import io.thalweg.proto.v1.EnableTieringResponse;
+import io.thalweg.proto.v1.EnableTieringRequest;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.stub.StreamObserver;
@@ -110,6 +112,8 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     private final RebalancePlans rebalance;
     private final Function<MetadataChanges, BrokerRemoval> removal;
     private final Features features;
+    private final FreshImages images;
+    private final TierEnabler tiering;
     private final OperatorLog log = new OperatorLog();
 
     /**
@@ -121,6 +125,13 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     public record Settings(String listener, int consumerSessionMillis) {}
 
     /**
+     * The parts of the service that call other brokers.
+     *
+     * @param leaders asks other brokers for positions
+     */
+    public record PeerWork(LeaderAsker leaders, TierEnabler tiering) {}
+
+    /**
      * Creates the service.
      *
      * @param security knows this broker, and how it and the others are secured
@@ -128,7 +139,6 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
      * @param metadata the way to the metadata leader
      * @param voters the metadata leader's voters
      * @param rules plan and check the changes of topics
-     * @param leaders asks other brokers for positions
      * @param signals what the health check reports of this broker
      * @param metadataLeader broker id of the metadata leader, 0 when unknown
      */
@@ -139,7 +149,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
             MetadataLink metadata,
             VoterGateway voters,
             TopicRules rules,
-            LeaderAsker leaders,
+            PeerWork peers,
             LocalSignals signals,
             IntSupplier metadataLeader,
             Settings settings) {
@@ -153,9 +163,10 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         ImageAnswers answers = new ImageAnswers(listener);
         LeaderHints hints = new LeaderHints(view, listener);
         this.proposals = new MetadataChanges(metadata, view);
-        FreshImages images = new FreshImages(proposals);
+        this.tiering = peers.tiering();
+this.images = new FreshImages(proposals);
         this.trims = new PartitionTrims(partitions, hints, ForkJoinPool.commonPool());
-        this.topics = new TopicDescriber(view, images, answers, hints, leaders);
+        this.topics = new TopicDescriber(view, images, answers, hints, peers.leaders());
         this.changes = marked -> new TopicChanges(rules, images, marked, topics::describe);
         this.cluster = new ClusterDescriber(answers);
         this.positions = new LocalPositions(view, partitions, hints, self);
@@ -303,6 +314,11 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     public void finaliseFeatureLevel(
             FinaliseFeatureLevelRequest request, StreamObserver<DescribeFeaturesResponse> client) {
         Replies.send(log.tell(features.finalise(request.getLevel()), done -> Deeds.finalised(request)), client);
+    }
+
+    @Override
+    public void enableTiering(EnableTieringRequest request, StreamObserver<EnableTieringResponse> client) {
+        Replies.send(log.tell(fenced(marked -> tiering.enable(request, images, marked)), Deeds::tieringEnabled), client);
     }
 
     @Override

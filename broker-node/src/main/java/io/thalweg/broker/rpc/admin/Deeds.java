@@ -1,5 +1,6 @@
 package io.thalweg.broker.rpc.admin;
 
+import io.thalweg.proto.v1.EnableTieringResponse;
 import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.AlterTopicResponse;
 import io.thalweg.proto.v1.CancelReassignmentRequest;
@@ -72,6 +73,10 @@ final class Deeds {
 
     static String finalised(FinaliseFeatureLevelRequest request) {
         return "Feature level " + request.getLevel() + " finalised";
+    }
+
+    static @Nullable String tieringEnabled(EnableTieringResponse done) {
+        return done.getChanged() ? "Tiering to " + done.getLocation() + " enabled with tier id " + done.getTierId() : null;
     }
 
     static String votersChanged(ChangeVotersRequest request) {

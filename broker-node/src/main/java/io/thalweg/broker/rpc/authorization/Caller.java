@@ -1,5 +1,6 @@
 package io.thalweg.broker.rpc.authorization;
 
+import io.thalweg.broker.security.authentication.CredentialKind;
 import io.grpc.Context;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.security.audit.Actor;
@@ -180,6 +181,20 @@ public final class Caller {
                 && !QuotaManagement.isOpenToAnyone(method, authorizer.policy().access())) {
             authorizer.recordRefusal(AuditEvent.refused(actor, method, "cluster", "needs a super user"));
             throw new RejectedException(Refusals.reserved(actor.user(), method, "a super user"));
+        }
+    }
+
+    /**
+     * For a call that sends all records and the password verifiers to a place of the caller's choice. As for
+     * {@code ExportAccess}, it needs a super user without an API token, unless the cluster has no users and ACLs.
+     */
+    void requireFullExport() throws RejectedException {
+        checked = true;
+        boolean trusted = grants().isSuperUser() && !actor.credential().equals(CredentialKind.API_TOKEN.label());
+        if (!trusted && !authorizer.policy().access().isUnsecured()) {
+            String needed = "a super user without an API token";
+            authorizer.recordRefusal(AuditEvent.refused(actor, method, "cluster", "needs " + needed));
+            throw new RejectedException(Refusals.reserved(actor.user(), method, needed));
         }
     }
 

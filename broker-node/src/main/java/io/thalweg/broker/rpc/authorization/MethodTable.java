@@ -292,6 +292,16 @@ final class MethodTable {
                 AdminRights::alterCluster,
                 request -> CLUSTER.with("level", request.getLevel()),
                 response -> 0);
+        change(
+                AdminServiceGrpc.getEnableTieringMethod(),
+                (caller, request) -> caller.requireFullExport(),
+                request -> CLUSTER.with("location", withoutUserInfo(request.getLocation())).with("endpoint", withoutUserInfo(request.getEndpoint())),
+                response -> response.getMetadataIndex());
+    }
+
+    /** A URL with a password is rejected, but rejected requests are audited too. */
+    private static String withoutUserInfo(String url) {
+        return url.contains("://") ? url.substring(url.lastIndexOf('@') + 1) : url;
     }
 
     private void add(Need need, String service, String... methods) {

@@ -1,5 +1,6 @@
 package io.thalweg.broker.rpc.peer;
 
+import io.thalweg.proto.v1.PeerTierServiceGrpc;
 import io.grpc.BindableService;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerServiceDefinition;
@@ -21,7 +22,7 @@ public final class PeerMethods {
                     PeerTransactionServiceGrpc.getExchangeTransactionsMethod(),
                     PeerShareServiceGrpc.getExchangeSharesMethod(),
                     PeerQueueServiceGrpc.getExchangeQueuesMethod(),
-                    MetadataServiceGrpc.getSessionMethod(),
+                    PeerTierServiceGrpc.getProbeTierMethod(), MetadataServiceGrpc.getSessionMethod(),
                     MetadataServiceGrpc.getProposeMethod(),
                     MetadataServiceGrpc.getDescribeVoterMethod(),
                     MetadataServiceGrpc.getListVotersMethod(),

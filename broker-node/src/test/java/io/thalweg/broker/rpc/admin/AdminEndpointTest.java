@@ -42,7 +42,7 @@ final class AdminEndpointTest implements ReplicaAsker, TopicPlanning, VoterGatew
             metadata,
             this,
             new TopicRules(this, () -> (before, after, sizes) -> CompletableFuture.completedFuture(List.of())),
-            (peer, request) -> new CompletableFuture<>(),
+            new AdminEndpoint.PeerWork((peer, request) -> new CompletableFuture<>(), TierEnablerTest.enabler()),
             new LocalSignals(() -> 0, new ClientActivity(() -> 0)),
             () -> 2,
             new AdminEndpoint.Settings("peer", 45_000));

@@ -67,6 +67,7 @@ final class AccessGateTest {
 
     private final ScriptedAccess access = new ScriptedAccess();
     private final AccessGate gate = new AccessGate(access.authorizer, access.quotas, access.audited::add);
+    private CredentialKind adminCredential = CredentialKind.ADMIN_SECRET;
     private Runnable beforeHalfClose = () -> {};
 
     AccessGateTest() {
@@ -159,6 +160,20 @@ final class AccessGateTest {
 
         assertThat(Stream.of("", "alice", "admin").map(user -> call(user, AccessServiceGrpc.getAddRulesMethod()).code))
                 .containsExactly(Status.Code.UNAUTHENTICATED, Status.Code.PERMISSION_DENIED, Status.Code.OK);
+    }
+
+    @Test
+    void shouldGuardTieringLikeTheExportOfUsers() {
+        var enable = AdminServiceGrpc.getEnableTieringMethod();
+        access.change(edit -> edit.mode(AccessMode.OPEN));
+        assertThat(call("", enable).code).isEqualTo(Status.Code.OK);
+
+        allow(Right.cluster(Operation.ALTER));
+        assertThat(Stream.of("", "alice", "admin").map(user -> call(user, enable).code))
+                .containsExactly(Status.Code.UNAUTHENTICATED, Status.Code.PERMISSION_DENIED, Status.Code.OK);
+
+        adminCredential = CredentialKind.API_TOKEN;
+        assertThat(call("admin", enable).code).isEqualTo(Status.Code.PERMISSION_DENIED);
     }
 
     @Test
@@ -272,7 +287,7 @@ final class AccessGateTest {
         Principal principal =
                 user.isEmpty() ? Principal.ANONYMOUS : new Principal(user, CredentialKind.JWT, false, Principal.NEVER);
         Context.current()
-                .withValue(CallerPrincipal.KEY, user.equals("admin") ? Principal.ADMIN : principal)
+                .withValue(CallerPrincipal.KEY, user.equals("admin") ? new Principal(user, adminCredential, true, Principal.NEVER) : principal)
                 .run(() -> {
                     ServerCall.Listener<Q> listener = gate.interceptCall(call, new Metadata(), handler);
                     listener.onMessage(request);

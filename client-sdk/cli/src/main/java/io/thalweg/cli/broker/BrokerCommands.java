@@ -27,14 +27,18 @@ public final class BrokerCommands {
                 .addSubcommand(new VoterReplace(terminal));
     }
 
+    private static CommandLine tiering(Terminal terminal) {
+        return CommandGroup.of("tiering", "Keep older records in object storage.", new TieringEnable(terminal));
+    }
+
     public static CommandLine assembleCluster(Terminal terminal) {
         return CommandGroup.of(
                 "cluster",
-                "Manage the cluster: setup, status, health, rebalancing, voters and features.",
+                "Manage the cluster: setup, status, health, rebalancing, voters, tiering and features.",
                 new ClusterStatus(terminal),
                 new HealthCheck(terminal),
                 new ClusterRebalance(terminal),
-                voters(terminal),
+                voters(terminal), tiering(terminal),
                 new ClusterFeatures(terminal));
     }
 }

@@ -71,7 +71,7 @@ final class AuditIT {
             Login WhoAmI ListUsers ListTokens ListRules TestAccess ListQuotas DescribeAccess""";
 
     /**
-     * Method, request and the start of the line, in the order of the calls. Three changes cannot succeed on one healthy
+     * Method, request and the start of the line, in the order of the calls. Some changes cannot succeed on one healthy
      * broker; {@code AccessGateTest} has their successes. {@code TransactionRightsIT} has those of transactions.
      */
     private static final String GRPC_CHANGES = """
@@ -90,6 +90,7 @@ final class AuditIT {
             DecommissionBroker   | broker_id: 9                              | failed broker:9
             ChangeVoters         | add_broker: 9                             | failed cluster
             FinaliseFeatureLevel | level: $LEVEL                             | done cluster level=
+            EnableTiering        | location: "not/absolute"                  | failed cluster
             ResetOffsets         | group: "grpc" offsets { $ID offset: 1 }   | done group:grpc partitions=1
             CommitOffsets        | group: "grpc" offsets { $ID offset: 2 }   | done group:grpc partitions=1
             AddOffsets           | $TRANSACTION offsets { group: "grpc" }    | failed group:grpc

@@ -156,6 +156,19 @@ public interface Admin {
      */
     CompletableFuture<FeatureLevels> finaliseFeatureLevel(int level);
 
+    /**
+     * Enables tiering to object storage, permanently. Every active broker first tests the location with its own
+     * credentials; the call fails with {@code INVALID_CONFIG} if one cannot use it. A call with the current location
+     * only repeats the test. Requires feature level 4 and, in a cluster with users, a super user without an API token.
+     *
+     * @param location {@code s3://BUCKET/PATH}, or the absolute path of a directory that all brokers share
+     * @param endpoint the URL of the S3 server; empty for a broker's {@code AWS_ENDPOINT_URL}, or else for AWS
+     * @param region empty for a broker's {@code AWS_REGION}
+     */
+    default CompletableFuture<EnabledTiering> enableTiering(String location, String endpoint, String region) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("enableTiering"));
+    }
+
     /** Describes the voters of the metadata quorum, as currently seen by the metadata leader. */
     CompletableFuture<QuorumDescription> describeVoters();
 

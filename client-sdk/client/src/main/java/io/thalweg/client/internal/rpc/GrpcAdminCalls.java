@@ -1,5 +1,8 @@
 package io.thalweg.client.internal.rpc;
 
+import io.thalweg.proto.v1.EnableTieringResponse;
+import io.thalweg.proto.v1.EnableTieringRequest;
+import io.thalweg.client.api.admin.EnabledTiering;
 import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.AlteredTopic;
@@ -301,6 +304,14 @@ final class GrpcAdminCalls implements AdminCalls {
         return UnaryCall.<DescribeFeaturesResponse, FeatureLevels>start(
                 answer -> stub(broker).describeFeatures(DescribeFeaturesRequest.getDefaultInstance(), answer),
                 AdminMapping::toFeatures);
+    }
+
+    @Override
+    public CompletableFuture<EnabledTiering> enableTiering(BrokerAddress broker, String location, String endpoint, String region) {
+        EnableTieringRequest request = EnableTieringRequest.newBuilder().setLocation(location).setEndpoint(endpoint).setRegion(region).build();
+        return UnaryCall.<EnableTieringResponse, EnabledTiering>start(
+                answer -> stub(broker).enableTiering(request, new UnlessUnsupported<>(broker, "tiering", 4, answer)),
+                done -> new EnabledTiering(done.getLocation(), done.getEndpoint(), done.getTierId(), done.getChanged(), done.getWarningsList()));
     }
 
     @Override

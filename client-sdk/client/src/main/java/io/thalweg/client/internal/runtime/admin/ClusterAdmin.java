@@ -1,5 +1,6 @@
 package io.thalweg.client.internal.runtime.admin;
 
+import io.thalweg.client.api.admin.EnabledTiering;
 import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.Position;
@@ -219,6 +220,11 @@ public final class ClusterAdmin implements Admin {
     public CompletableFuture<FeatureLevels> finaliseFeatureLevel(int level) {
         return core.callbacks()
                 .handOver(core.changeOnAny(broker -> core.network().admin().finaliseFeatures(broker, level)));
+    }
+
+    @Override
+    public CompletableFuture<EnabledTiering> enableTiering(String location, String endpoint, String region) {
+        return core.callbacks().handOver(core.changeOnAny(broker -> core.network().admin().enableTiering(broker, location, endpoint, region)));
     }
 
     @Override

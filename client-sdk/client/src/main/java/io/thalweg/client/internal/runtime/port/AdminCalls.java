@@ -1,5 +1,6 @@
 package io.thalweg.client.internal.runtime.port;
 
+import io.thalweg.client.api.admin.EnabledTiering;
 import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.AlteredTopic;
@@ -79,6 +80,8 @@ public interface AdminCalls {
     CompletableFuture<FeatureLevels> describeFeatures(BrokerAddress broker);
 
     CompletableFuture<FeatureLevels> finaliseFeatures(BrokerAddress broker, int level);
+
+CompletableFuture<EnabledTiering> enableTiering(BrokerAddress broker, String location, String endpoint, String region);
 
     CompletableFuture<QuorumDescription> describeVoters(BrokerAddress broker);
 

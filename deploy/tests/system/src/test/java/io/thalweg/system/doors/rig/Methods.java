@@ -1,5 +1,6 @@
 package io.thalweg.system.doors.rig;
 
+import io.thalweg.proto.v1.ProbeTierRequest;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors;
 import com.google.protobuf.TextFormat;
@@ -71,7 +72,7 @@ public final class Methods {
                 CountRecordsRequest.getDescriptor(),
                 PeerQueueRequest.getDescriptor(),
                 PeerShareRequest.getDescriptor(),
-                PeerMarker.getDescriptor());
+                ProbeTierRequest.getDescriptor(), PeerMarker.getDescriptor());
     }
 
     private static Stream<Descriptors.MethodDescriptor> inFilesOf(Descriptors.Descriptor... messages) {
