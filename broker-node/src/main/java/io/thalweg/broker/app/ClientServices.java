@@ -1,6 +1,5 @@
 package io.thalweg.broker.app;
 
-import io.thalweg.broker.rpc.admin.TierEnabler;
 import io.grpc.BindableService;
 import io.thalweg.broker.app.security.NodeAuthorization;
 import io.thalweg.broker.kafka.KafkaParts;
@@ -16,6 +15,7 @@ import io.thalweg.broker.rpc.admin.LocalSignals;
 import io.thalweg.broker.rpc.admin.MetadataChanges;
 import io.thalweg.broker.rpc.admin.PlacedTopics;
 import io.thalweg.broker.rpc.admin.SecurityCensus;
+import io.thalweg.broker.rpc.admin.TierEnabler;
 import io.thalweg.broker.rpc.admin.TopicRules;
 import io.thalweg.broker.rpc.authorization.AccessGate;
 import io.thalweg.broker.rpc.cluster.ClusterEndpoint;
@@ -72,7 +72,8 @@ final class ClientServices {
             NodeGroups groups,
             IntSupplier coordinatorReplicas,
             IntSupplier metadataLeader,
-            Payload.Source memory, TierEnabler tierEnabler,
+            Payload.Source memory,
+            TierEnabler tierEnabler,
             int consumerSessionMillis) {
         ProduceParts produceParts(String listenerName, RequestListener listener) {
             return new ProduceParts(view, partitions, new LeaderHints(view, listenerName), listener, appends, rewrites);
@@ -183,8 +184,8 @@ final class ClientServices {
     }
 
     BindableService tierForPeers() {
-return sources.tierEnabler().probes();
-}
+        return sources.tierEnabler().probes();
+    }
 
     BindableService statisticsForPeers() {
         return statistics.forPeers();
@@ -213,7 +214,7 @@ return sources.tierEnabler().probes();
                 sources.membership().proposer(),
                 sources.membership().voters(),
                 new TopicRules(planning(), this::topicGuard),
-new AdminEndpoint.PeerWork(sources.membership().channels(), sources.tierEnabler()),
+                new AdminEndpoint.PeerWork(sources.membership().channels(), sources.tierEnabler()),
                 new LocalSignals(sources.membership()::diskDelayMillis, authorization.activity()),
                 sources.metadataLeader(),
                 new AdminEndpoint.Settings(listenerName, sources.consumerSessionMillis()));

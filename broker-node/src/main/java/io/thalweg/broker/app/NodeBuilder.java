@@ -360,7 +360,8 @@ final class NodeBuilder {
                 () -> coordinatorReplicas(events),
                 events::metadataLeader,
                 listeners.clientLoops().payloads(),
-NodeTierSetup.create(membership, threads), consumerSessionMillis());
+                NodeTierSetup.create(membership, threads),
+                consumerSessionMillis());
     }
 
     private int consumerSessionMillis() {
@@ -415,7 +416,7 @@ NodeTierSetup.create(membership, threads), consumerSessionMillis());
         all.addAll(services.queues().forPeers());
         all.add(services.adminForPeers());
         all.add(services.statisticsForPeers());
-all.add(services.tierForPeers());
+        all.add(services.tierForPeers());
         all.addAll(voter.peerServices());
         return all;
     }

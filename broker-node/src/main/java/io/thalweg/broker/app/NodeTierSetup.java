@@ -17,7 +17,9 @@ final class NodeTierSetup {
         TierProbes probes = new TierProbes(
                 membership.self(),
                 location -> new Buckets(System.getenv()).open(location.place(), location.endpoint(), location.region()),
-                (peer, request, timeoutMillis) -> membership.channels().call(peer, PeerTierServiceGrpc.getProbeTierMethod(), request, timeoutMillis),
+                (peer, request, timeoutMillis) -> membership
+                        .channels()
+                        .call(peer, PeerTierServiceGrpc.getProbeTierMethod(), request, timeoutMillis),
                 threads.pool("tier-probe", PROBE_THREADS),
                 TierProbes.TIMEOUT_MILLIS);
         return new TierEnabler(probes, location -> TierLocations.resolve(location, System.getenv()), UUID::randomUUID);

@@ -46,6 +46,12 @@ public final class TopicSettings {
                 }
             }
         }
+        for (Map.Entry<String, String> change : new TreeMap<>(changes).entrySet()) {
+            if (image.counters().featureLevel() < FeatureLevel.TIERING
+                    && TierConfig.needsTieringLevel(change.getKey(), change.getValue())) {
+                return FinaliseFeaturesHandler.notFinalised("this value of " + change.getKey(), FeatureLevel.TIERING);
+            }
+        }
         String later = Stream.concat(changes.keySet().stream(), reset.stream())
                 .filter(name -> TopicSetting.isAbove(image.counters().featureLevel(), name))
                 .min(Comparator.naturalOrder())
@@ -63,7 +69,7 @@ public final class TopicSettings {
     }
 
     /** Why the topic's segments in object storage rule out these settings, or null. */
-    public static @Nullable CommandReply tierRefusal(ClusterImage image, Topic topic, TopicConfig next) {
+    static @Nullable CommandReply tierRefusal(ClusterImage image, Topic topic, TopicConfig next) {
         if (!next.cleanupPolicy().compacts()
                 || topic.partitions().stream()
                         .map(image::partition)

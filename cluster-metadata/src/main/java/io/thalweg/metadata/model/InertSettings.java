@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The names are a fixed set and each value has at most {@link #MAX_VALUE_LENGTH} characters, which bounds the size.
  *
  * <p>The lists of {@link ThrottledReplicas} are an exception: they take effect, and have their own size limit. They are
- * stored here because release 0.3.0 stores their empty values here. Pure.
+ * stored here because release 0.3.0 stores their empty values here. The settings of {@link TierConfig} also take
+ * effect. Pure.
  */
 public final class InertSettings {
 
@@ -79,11 +80,11 @@ public final class InertSettings {
         any("compression.gzip.level", KafkaType.INT, "-1");
         any("compression.lz4.level", KafkaType.INT, "9");
         any("compression.zstd.level", KafkaType.INT, "3");
-        any("local.retention.ms", KafkaType.LONG, "-2");
-        any("local.retention.bytes", KafkaType.LONG, "-2");
+        localRetention(TierConfig.LOCAL_RETENTION_MS, Quantity.Unit.MILLIS);
+        localRetention(TierConfig.LOCAL_RETENTION_BYTES, Quantity.Unit.BYTES);
         any("remote.copy.lag.ms", KafkaType.LONG, "0");
         any("remote.copy.lag.bytes", KafkaType.LONG, "-1");
-        any("remote.log.copy.disable", KafkaType.BOOLEAN, "false");
+        any(TierConfig.COPY_DISABLE, KafkaType.BOOLEAN, "false");
         any("remote.log.delete.on.disable", KafkaType.BOOLEAN, "false");
         any("message.downconversion.enable", KafkaType.BOOLEAN, null);
         any("message.format.version", KafkaType.STRING, null);
@@ -95,7 +96,7 @@ public final class InertSettings {
         add("message.timestamp.difference.max.ms", KafkaType.LONG, null, duration, expected);
         String recovery = "an out-of-sync replica becomes the leader only through `thalweg partition recover`";
         only("unclean.leader.election.enable", KafkaType.BOOLEAN, "false", recovery);
-        only("remote.storage.enable", KafkaType.BOOLEAN, "false", "tiered storage is not supported");
+        any(TierConfig.ENABLE, KafkaType.BOOLEAN, "false");
         any(ThrottledReplicas.LEADERS, KafkaType.LIST, "");
         any(ThrottledReplicas.FOLLOWERS, KafkaType.LIST, "");
         // Kafka's default, the size of the largest array, is a few bytes below the largest int.
@@ -146,7 +147,7 @@ public final class InertSettings {
         Setting setting = SETTINGS.get(name);
         return setting != null && setting.type() == KafkaType.BOOLEAN
                 ? value.strip().toLowerCase(Locale.ROOT)
-                : value.strip();
+                : TierConfig.withoutUnit(name, value.strip());
     }
 
     /** Why a value in canonical form is rejected, or null. */
@@ -163,6 +164,10 @@ public final class InertSettings {
 
     private static void any(String name, KafkaType type, @Nullable String defaultValue) {
         SETTINGS.put(name, new Setting(name, type, defaultValue, type.values, type.expectation));
+    }
+
+    private static void localRetention(String name, Quantity.Unit unit) {
+        add(name, KafkaType.LONG, "-2", KafkaType.LONG.values.pattern(), unit.expectation());
     }
 
     private static void only(String name, KafkaType type, String value, String why) {

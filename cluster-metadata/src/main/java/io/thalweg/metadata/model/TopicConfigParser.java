@@ -1,10 +1,10 @@
 package io.thalweg.metadata.model;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Reads topic settings, and checks the rules that involve several. Stops at the first problem in a fixed order, so
@@ -102,7 +102,10 @@ final class TopicConfigParser {
     private static String nearest(String key) {
         return NearestName.of(
                 key.substring(0, Math.min(key.length(), 64)),
-                List.copyOf(TopicConfig.DEFAULT.everySetting().keySet()));
+                Stream.concat(
+                                TopicConfig.DEFAULT.everySetting().keySet().stream(),
+                                TierConfig.NAMES.stream().sorted())
+                        .toList());
     }
 
     static final class BadValue extends RuntimeException {

@@ -39,7 +39,11 @@ final class RecoveryLosses {
         if (leader.incomplete()) {
             sentences.add("The new leader's replica" + incompleteness(leader) + " These keys will be lost.");
         }
-        if (leader.logEnd() == 0) {
+        long tierEnd = partition.tier().endOffset();
+        if (leader.logEnd() < tierEnd) {
+            sentences.add("The new leader's log ends below offset " + tierEnd + ", where the records in object storage"
+                    + " end: these records are kept, and the log continues at that offset.");
+        } else if (leader.logEnd() == 0) {
             sentences.add("The new leader's log is empty: the partition restarts without records.");
         }
         if (sentences.isEmpty()) {
@@ -62,7 +66,7 @@ final class RecoveryLosses {
     }
 
     private void compare(RecoveryEvidence other) {
-        long end = leader.logEnd();
+        long end = Math.max(leader.logEnd(), partition.tier().endOffset());
         if (other.damaged()) {
             sentences.add("The replica on broker " + name(other) + " is damaged.");
         }

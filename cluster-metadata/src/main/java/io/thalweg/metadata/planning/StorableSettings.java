@@ -4,8 +4,10 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.InertSettings;
 import io.thalweg.metadata.model.ThrottledReplicas;
+import io.thalweg.metadata.model.TierConfig;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicSetting;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,17 +30,26 @@ record StorableSettings(Map<String, String> config, Set<String> reset, List<Stri
         keptReset.removeIf(name -> TopicSetting.isAbove(level, name));
         List<String> inert = config.keySet().stream()
                 .filter(name -> InertSettings.isOfKafka(name) && !ThrottledReplicas.isSetting(name))
+                .filter(name -> !stores || !TierConfig.NAMES.contains(name))
                 .sorted()
                 .toList();
         String fate =
                 stores ? "stored for Kafka's tools" : "not stored below feature level " + FeatureLevel.KAFKA_TOPICS;
         String warning = "These settings have no effect, and are " + fate + ": " + String.join(", ", inert) + ".";
-        return new StorableSettings(kept, keptReset, inert.isEmpty() ? List.of() : List.of(warning));
+        List<String> warnings = new ArrayList<>(inert.isEmpty() ? List.of() : List.of(warning));
+        List<String> ofTier =
+                kept.keySet().stream().filter(TierConfig.NAMES::contains).toList();
+        if (image.tiering() == null && !ofTier.isEmpty()) {
+            warnings.add("These settings have no effect until you run `thalweg cluster tiering enable`: "
+                    + String.join(", ", ofTier) + ".");
+        }
+        return new StorableSettings(kept, keptReset, warnings);
     }
 
     private static boolean changesNothing(int level, String name, String value) {
         return TopicSetting.isAbove(level, name)
                 && !InertSettings.needsRunbooksLevel(name, value)
+                && !TierConfig.needsTieringLevel(name, value)
                 && TopicConfig.parse(Map.of(name, value))
                         .fold(
                                 config -> config.everySetting().equals(TopicConfig.DEFAULT.everySetting()),

@@ -6,6 +6,7 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.CompactionConfig;
 import io.thalweg.metadata.model.Durability;
 import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.TierConfig;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicConfig;
 import java.util.ArrayList;
@@ -66,6 +67,12 @@ final class TopicRisks {
     static List<String> ofValues(TopicConfig config) {
         List<String> risks = new ArrayList<>(config.cleanupPolicy().deletes() ? ofRetention(config) : List.of());
         risks.addAll(ofIdleSettings(config));
+        boolean asksForTier = "true".equals(config.inert().get(TierConfig.ENABLE))
+                || !config.tier().equals(TierConfig.DEFAULT);
+        if (asksForTier && config.tier().uploads() && config.cleanupPolicy().compacts()) {
+            risks.add(
+                    "A compacted topic is not tiered: " + TierConfig.ENABLE + " and local.retention.* have no effect.");
+        }
         if (config.maxMessageBytes() < KIB) {
             risks.add("Batches above " + config.maxMessageBytes()
                     + " bytes are rejected, which is nearly every batch: a number without a unit is in bytes, so one"

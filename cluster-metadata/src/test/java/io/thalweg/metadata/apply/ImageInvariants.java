@@ -46,6 +46,7 @@ final class ImageInvariants {
             Partition old = before.partition(partition.uid());
             if (old != null) {
                 numbersGrow(old, partition);
+                tierIsSound(old, partition, command);
                 removalLeavesEnough(old, partition, command);
                 changesAreListed(old, partition);
                 replicasChangeByReassignment(old, partition, command);
@@ -118,9 +119,19 @@ final class ImageInvariants {
         if (now.recoveryEpoch() == old.recoveryEpoch()) {
             assertThat(now.trimmedTo()).isGreaterThanOrEqualTo(old.trimmedTo());
         }
-        if (!old.trimmed(now.trimmedTo()).equals(now)) {
+        if (!old.tiered(now.tier(), 0).trimmed(now.trimmedTo()).equals(now)) {
             assertThat(now.version()).isEqualTo(after.index());
         }
+    }
+
+    /** Only its own command changes a root, the tier has no gap, and a compacted topic has no segments. */
+    private void tierIsSound(Partition old, Partition now, Command command) {
+        assertThat(now.tier().equals(old.tier()) || command instanceof Command.ChangeTier)
+                .isTrue();
+        assertThat(now.tier().startOffset()).isBetween(old.tier().startOffset(), now.trimmedTo());
+        assertThat(now.tier().isEmpty()
+                        || Objects.requireNonNull(after.topic(now.topic())).supportsTiering())
+                .isTrue();
     }
 
     /** S8: every removal leaves enough validated entries; only the leader adds one, or a recovery its winner. */

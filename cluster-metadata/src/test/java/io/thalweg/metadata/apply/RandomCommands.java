@@ -14,6 +14,7 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.model.Degradation;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.GroupSetting;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.Partition;
@@ -92,6 +93,8 @@ public final class RandomCommands {
             return alter(image, partition);
         } else if (dice < 60 || partition == null) {
             return dice < 57 ? tickOrIds(image) : move(image, partition);
+        } else if (dice < 62 && image.counters().featureLevel() >= FeatureLevel.TIERING) {
+            return TierFixture.any(image, leader(image, partition), partition, random.nextInt(100));
         } else if (dice < 63) {
             return new Command.TrimPartitions(
                     leader(image, partition),

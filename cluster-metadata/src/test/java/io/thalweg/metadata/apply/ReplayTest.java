@@ -124,6 +124,12 @@ final class ReplayTest {
     }
 
     @Test
+    void shouldReachPartitionsWithSegments() {
+        assertThat(seeds().mapToObj(ReplayTest::record).flatMap(recording -> recording.image.partitions().stream()))
+                .anyMatch(partition -> !partition.tier().isEmpty());
+    }
+
+    @Test
     void shouldReachTheEndOfReassignments() {
         int ended = 0;
         int cancelled = 0;

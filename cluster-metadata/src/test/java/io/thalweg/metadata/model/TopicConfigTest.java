@@ -161,7 +161,7 @@ final class TopicConfigTest {
         "segment.bytes, big, whole number",
         "message.timestamp.after.max.ms, -1, not negative",
         "unclean.leader.election.enable, true, partition recover",
-        "remote.storage.enable, true, tiered storage is not supported",
+        "local.retention.ms, 1GB, expected milliseconds",
         "follower.replication.throttled.replicas, 0-1, partition:broker",
         "max.decompressed.message.bytes, 1000000, max.message.bytes"
     })

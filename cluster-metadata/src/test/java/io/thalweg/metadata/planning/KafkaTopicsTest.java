@@ -82,7 +82,7 @@ final class KafkaTopicsTest {
         "message.timestamp.type, LogAppendTime, --finalise 3",
         "errors.deadletterqueue.group.enable, true, --finalise 3",
         "max.message.bytes, 9MiB, --finalise 3",
-        "remote.storage.enable, true, not supported"
+        "remote.storage.enable, true, --finalise 4"
     })
     void shouldNotDropOtherSettingsBelowTheLevel(String key, String value, String why) {
         assertThat(plan(before, "t", Map.of(key, value)).toString()).contains("Refused", key, why);

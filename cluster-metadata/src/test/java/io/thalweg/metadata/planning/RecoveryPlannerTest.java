@@ -3,12 +3,14 @@ package io.thalweg.metadata.planning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.metadata.apply.ClusterFixture;
+import io.thalweg.metadata.apply.TierFixture;
 import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.RecoveryEvidence;
 import io.thalweg.metadata.model.RestartKind;
+import io.thalweg.metadata.model.TierRoot;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -68,6 +70,20 @@ final class RecoveryPlannerTest {
                 .singleElement()
                 .asString()
                 .contains("Broker 2 has every acknowledged record and is not running");
+    }
+
+    @Test
+    void shouldNotCountTieredRecordsAsLost() {
+        loseBoth();
+        Partition tiered = cluster.now(partition).tiered(TierFixture.uploaded(TierRoot.NONE, 0, 50), 0);
+        RecoveryEvidence empty = evidence(1, 0, 0, 0);
+
+        var losses = new RecoveryLosses(cluster.image(), tiered, empty)
+                .sentences(List.of(empty, evidence(2, 5, 60, 60)), List.of());
+
+        assertThat(losses.toString())
+                .contains("Records 50..59 were committed", "below offset 50")
+                .doesNotContain("without records");
     }
 
     @Test

@@ -224,6 +224,7 @@ final class AlterConfigsApi {
         if (wanted.deletesOthers()) {
             changes.deleteOthers();
         }
+        changes.checkTiering(image.tiering() != null);
         return AlterTopicRequest.newBuilder()
                 .setName(topic.name())
                 .putAllConfig(changes.changed())

@@ -82,12 +82,17 @@ final class CreateTopicsApi implements ApiTable.Handler<CreateTopicsRequestData>
                 .build();
     }
 
-    private static Map<String, String> configs(CreatableTopic topic) throws RejectedException {
+    private Map<String, String> configs(CreatableTopic topic) throws RejectedException {
         ConfigChanges configs = ConfigChanges.ofNewTopic();
         for (CreatableTopicConfig config : topic.configs()) {
             configs.set(config.name(), config.value());
         }
+        configs.checkTiering(hasTiering());
         return configs.changed();
+    }
+
+    private boolean hasTiering() {
+        return parts.view().image().tiering() != null;
     }
 
     private static List<ReplicaPlacement> placement(CreatableTopic topic) {
@@ -126,7 +131,7 @@ final class CreateTopicsApi implements ApiTable.Handler<CreateTopicsRequestData>
                 .setErrorMessage(error.message());
     }
 
-    private static CreatableTopicResult created(CreatableTopic topic, CreateTopicResponse created, KafkaCall call) {
+    private CreatableTopicResult created(CreatableTopic topic, CreateTopicResponse created, KafkaCall call) {
         CreatableTopicResult result =
                 new CreatableTopicResult().setName(topic.name()).setErrorMessage(null);
         if (!created.getTopicId().isEmpty()) {
@@ -139,7 +144,7 @@ final class CreateTopicsApi implements ApiTable.Handler<CreateTopicsRequestData>
         // The native response leaves out the declarations.
         Map<String, String> stored = new HashMap<>(created.getConfigMap());
         topic.configs().forEach(config -> ConfigChanges.declare(config.name(), config.value(), stored));
-        for (ShownConfig config : ShownConfigs.ofTopic(stored, created.getReplicas())) {
+        for (ShownConfig config : ShownConfigs.ofTopic(stored, created.getReplicas(), hasTiering())) {
             result.configs()
                     .add(new CreatableTopicConfigs()
                             .setName(config.key().name())

@@ -123,7 +123,10 @@ final class DescribeConfigsApi implements ApiTable.Handler<DescribeConfigsReques
                 throw Errors.INVALID_TOPIC_EXCEPTION.exception(problem);
             }
             Topic topic = resource.topic(image);
-            return ShownConfigs.ofTopic(topic.config().toMap(), ConfigResource.fewestReplicas(image, topic));
+            return ShownConfigs.ofTopic(
+                    topic.config().toMap(),
+                    ConfigResource.fewestReplicas(image, topic),
+                    image.tiering() != null && !topic.internal());
         }
         if (resource.isLogger()) {
             resource.requireBroker(parts.self());

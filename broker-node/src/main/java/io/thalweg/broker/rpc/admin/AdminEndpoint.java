@@ -1,7 +1,5 @@
 package io.thalweg.broker.rpc.admin;
 
-import io.thalweg.proto.v1.EnableTieringResponse;
-import io.thalweg.proto.v1.EnableTieringRequest;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.stub.StreamObserver;
@@ -53,6 +51,8 @@ import io.thalweg.proto.v1.DescribeVotersRequest;
 import io.thalweg.proto.v1.DescribeVotersResponse;
 import io.thalweg.proto.v1.DrainBrokerRequest;
 import io.thalweg.proto.v1.DrainBrokerResponse;
+import io.thalweg.proto.v1.EnableTieringRequest;
+import io.thalweg.proto.v1.EnableTieringResponse;
 import io.thalweg.proto.v1.FinaliseFeatureLevelRequest;
 import io.thalweg.proto.v1.ListGroupSettingsRequest;
 import io.thalweg.proto.v1.ListGroupSettingsResponse;
@@ -164,7 +164,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         LeaderHints hints = new LeaderHints(view, listener);
         this.proposals = new MetadataChanges(metadata, view);
         this.tiering = peers.tiering();
-this.images = new FreshImages(proposals);
+        this.images = new FreshImages(proposals);
         this.trims = new PartitionTrims(partitions, hints, ForkJoinPool.commonPool());
         this.topics = new TopicDescriber(view, images, answers, hints, peers.leaders());
         this.changes = marked -> new TopicChanges(rules, images, marked, topics::describe);
@@ -318,7 +318,8 @@ this.images = new FreshImages(proposals);
 
     @Override
     public void enableTiering(EnableTieringRequest request, StreamObserver<EnableTieringResponse> client) {
-        Replies.send(log.tell(fenced(marked -> tiering.enable(request, images, marked)), Deeds::tieringEnabled), client);
+        Replies.send(
+                log.tell(fenced(marked -> tiering.enable(request, images, marked)), Deeds::tieringEnabled), client);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.thalweg.broker.rpc.admin;
 
-import io.thalweg.proto.v1.EnableTieringResponse;
 import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.AlterTopicResponse;
 import io.thalweg.proto.v1.CancelReassignmentRequest;
@@ -13,6 +12,7 @@ import io.thalweg.proto.v1.DecommissionBrokerResponse;
 import io.thalweg.proto.v1.DeleteTopicRequest;
 import io.thalweg.proto.v1.DemoteBrokerRequest;
 import io.thalweg.proto.v1.DrainBrokerRequest;
+import io.thalweg.proto.v1.EnableTieringResponse;
 import io.thalweg.proto.v1.FinaliseFeatureLevelRequest;
 import io.thalweg.proto.v1.ReassignPartitionRequest;
 import io.thalweg.proto.v1.ReassignPartitionResponse;
@@ -76,7 +76,9 @@ final class Deeds {
     }
 
     static @Nullable String tieringEnabled(EnableTieringResponse done) {
-        return done.getChanged() ? "Tiering to " + done.getLocation() + " enabled with tier id " + done.getTierId() : null;
+        return done.getChanged()
+                ? "Tiering to " + done.getLocation() + " enabled with tier id " + done.getTierId()
+                : null;
     }
 
     static String votersChanged(ChangeVotersRequest request) {

@@ -32,20 +32,24 @@ import org.jspecify.annotations.Nullable;
 public record TierEnabler(TierProbes probes, UnaryOperator<TierLocation> resolver, Supplier<UUID> ids) {
     private static final int MAX_NAMED_TOPICS = 10;
 
-    CompletableFuture<EnableTieringResponse> enable(EnableTieringRequest request, FreshImages images, MetadataChanges proposals) {
-        return images.next().thenCompose(before -> propose(before, request, proposals)
-                // A concurrent call may have won, so the tier id is read from the image.
-                .thenCompose(index -> images.next()
-                        .exceptionallyCompose(MetadataChanges::unconfirmed)
-                        .thenApply(after -> response(before, after, index))));
+    CompletableFuture<EnableTieringResponse> enable(
+            EnableTieringRequest request, FreshImages images, MetadataChanges proposals) {
+        return images.next()
+                .thenCompose(before -> propose(before, request, proposals)
+                        // A concurrent call may have won, so the tier id is read from the image.
+                        .thenCompose(index -> images.next()
+                                .exceptionallyCompose(MetadataChanges::unconfirmed)
+                                .thenApply(after -> response(before, after, index))));
     }
 
-    private CompletableFuture<Long> propose(ClusterImage image, EnableTieringRequest request, MetadataChanges proposals) {
+    private CompletableFuture<Long> propose(
+            ClusterImage image, EnableTieringRequest request, MetadataChanges proposals) {
         TierLocation location;
         try {
             location = locate(request, image.tiering());
         } catch (IllegalArgumentException e) {
-            return CompletableFuture.failedFuture(new RejectedException(Failure.invalid(String.valueOf(e.getMessage()))));
+            return CompletableFuture.failedFuture(
+                    new RejectedException(Failure.invalid(String.valueOf(e.getMessage()))));
         }
         UUID id = ids.get();
         Command command = new TierChange.Enable(location, id).command();
@@ -54,7 +58,8 @@ public record TierEnabler(TierProbes probes, UnaryOperator<TierLocation> resolve
             return CompletableFuture.failedFuture(new RejectedException(Replies.failure(rejected)));
         }
         List<Broker> active = image.brokers().stream().filter(Broker::active).toList();
-        return probes.check(location, active, id.getLeastSignificantBits()).thenCompose(checked -> proposals.accepted(command, false));
+        return probes.check(location, active, id.getLeastSignificantBits())
+                .thenCompose(checked -> proposals.accepted(command, false));
     }
 
     /** In a repeated call, an omitted endpoint or region is the stored one, whatever this broker's defaults are. */
@@ -90,7 +95,8 @@ public record TierEnabler(TierProbes probes, UnaryOperator<TierLocation> resolve
                 .forEach(broker -> warnings.add("Broker " + broker.id()
                         + " is down and was not checked. Enable tiering again when it is back, to test its access."));
         List<String> excluded = image.topics().stream()
-                .filter(topic -> topic.supportsTiering() && !topic.config().tier().uploads())
+                .filter(topic ->
+                        topic.supportsTiering() && !topic.config().tier().uploads())
                 .map(Topic::name)
                 .sorted()
                 .toList();

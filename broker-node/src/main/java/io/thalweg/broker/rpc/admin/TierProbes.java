@@ -39,7 +39,8 @@ public final class TierProbes extends PeerTierServiceGrpc.PeerTierServiceImplBas
     private static final long PEER_MARGIN_MILLIS = 2_000;
     private static final String PREFIX = "probes/";
     private static final int MAX_LISTED = 1_000;
-    private static final byte[] CONTENT = "Written by `thalweg cluster tiering enable`; safe to delete.".getBytes(UTF_8);
+    private static final byte[] CONTENT =
+            "Written by `thalweg cluster tiering enable`; safe to delete.".getBytes(UTF_8);
 
     /** Calls {@code ProbeTier} on a peer port, without blocking. */
     public interface Transport {
@@ -52,7 +53,12 @@ public final class TierProbes extends PeerTierServiceGrpc.PeerTierServiceImplBas
     private final Executor executor;
     private final long timeoutMillis;
 
-    public TierProbes(BrokerId self, Function<TierLocation, TierStore> stores, Transport transport, Executor executor, long timeoutMillis) {
+    public TierProbes(
+            BrokerId self,
+            Function<TierLocation, TierStore> stores,
+            Transport transport,
+            Executor executor,
+            long timeoutMillis) {
         this.self = self;
         this.stores = stores;
         this.transport = transport;
@@ -63,14 +69,18 @@ public final class TierProbes extends PeerTierServiceGrpc.PeerTierServiceImplBas
     /** Fails with the problem of one broker, unless all can use the location. */
     CompletableFuture<Void> check(TierLocation location, List<Broker> brokers, long nonce) {
         ProbeTierRequest request = ProbeTierRequest.newBuilder()
-                .setLocation(EnableTieringRequest.newBuilder().setLocation(location.place()).setEndpoint(location.endpoint()).setRegion(location.region()))
+                .setLocation(EnableTieringRequest.newBuilder()
+                        .setLocation(location.place())
+                        .setEndpoint(location.endpoint())
+                        .setRegion(location.region()))
                 .setNonce(nonce)
                 .build();
         return attempt(request, store -> step("write", () -> store.put(marker(request), CONTENT)))
                 .thenCompose(problem -> verdict(self, location, problem))
                 .thenCompose(written -> {
                     CompletableFuture<Void> all = CompletableFuture.allOf(brokers.stream()
-                            .map(broker -> ask(broker, request).thenCompose(problem -> verdict(broker.id(), location, problem)))
+                            .map(broker -> ask(broker, request)
+                                    .thenCompose(problem -> verdict(broker.id(), location, problem)))
                             .toArray(CompletableFuture<?>[]::new));
                     return all.handle((done, failure) -> attempt(request, store -> store.delete(marker(request))))
                             .thenCompose(deletion -> deletion)
@@ -85,16 +95,19 @@ public final class TierProbes extends PeerTierServiceGrpc.PeerTierServiceImplBas
 
     CompletableFuture<ProbeTierResponse> probe(ProbeTierRequest request) {
         return attempt(request, store -> exercise(store, marker(request)))
-                .thenApply(problem -> ProbeTierResponse.newBuilder().setProblem(problem).build());
+                .thenApply(problem ->
+                        ProbeTierResponse.newBuilder().setProblem(problem).build());
     }
 
     private CompletableFuture<String> ask(Broker broker, ProbeTierRequest request) {
         CompletableFuture<ProbeTierResponse> response = broker.id().equals(self)
                 ? probe(request)
-                : transport.probe(Objects.requireNonNull(broker.listener("peer")), request, timeoutMillis + PEER_MARGIN_MILLIS);
+                : transport.probe(
+                        Objects.requireNonNull(broker.listener("peer")), request, timeoutMillis + PEER_MARGIN_MILLIS);
         return response.exceptionallyCompose(failure -> rejection(
                         ErrorReason.ERROR_REASON_BROKER_NOT_READY,
-                        "Broker " + broker.id() + " did not respond to the check of the location: " + failure.getMessage()))
+                        "Broker " + broker.id() + " did not respond to the check of the location: "
+                                + failure.getMessage()))
                 .thenApply(ProbeTierResponse::getProblem);
     }
 
@@ -102,14 +115,20 @@ public final class TierProbes extends PeerTierServiceGrpc.PeerTierServiceImplBas
         String key = marker + "-" + self;
         step("write", () -> store.put(key, CONTENT));
         try {
-            step("read", () -> expect(
-                    Arrays.equals(store.get(key, 1, 8), Arrays.copyOfRange(CONTENT, 1, 9)),
-                    "the store returned the wrong bytes for a range"));
-            step("list", () -> expect(store.list(PREFIX, marker, MAX_LISTED).contains(key), "a new object is not listed"));
-            step("read", () -> expect(
-                    exists(store, marker),
-                    "an object that another broker wrote is missing; all brokers must reach the same bucket or"
-                            + " shared directory"));
+            step(
+                    "read",
+                    () -> expect(
+                            Arrays.equals(store.get(key, 1, 8), Arrays.copyOfRange(CONTENT, 1, 9)),
+                            "the store returned the wrong bytes for a range"));
+            step(
+                    "list",
+                    () -> expect(store.list(PREFIX, marker, MAX_LISTED).contains(key), "a new object is not listed"));
+            step(
+                    "read",
+                    () -> expect(
+                            exists(store, marker),
+                            "an object that another broker wrote is missing; all brokers must reach the same bucket or"
+                                    + " shared directory"));
         } finally {
             step("delete", () -> store.delete(key));
         }
@@ -130,14 +149,16 @@ public final class TierProbes extends PeerTierServiceGrpc.PeerTierServiceImplBas
     private CompletableFuture<String> attempt(ProbeTierRequest request, Consumer<TierStore> requests) {
         return CompletableFuture.supplyAsync(() -> problemOf(request.getLocation(), requests), executor)
                 .completeOnTimeout(
-                        "no response within " + timeoutMillis + " ms; check the endpoint, the network and the source of the broker's credentials",
+                        "no response within " + timeoutMillis
+                                + " ms; check the endpoint, the network and the source of the broker's credentials",
                         timeoutMillis,
                         TimeUnit.MILLISECONDS);
     }
 
     private String problemOf(EnableTieringRequest location, Consumer<TierStore> requests) {
         try {
-            requests.accept(stores.apply(new TierLocation(location.getLocation(), location.getEndpoint(), location.getRegion())));
+            requests.accept(stores.apply(
+                    new TierLocation(location.getLocation(), location.getEndpoint(), location.getRegion())));
             return "";
         } catch (TierFailure | IllegalArgumentException e) {
             return String.valueOf(e.getMessage());
@@ -165,7 +186,9 @@ public final class TierProbes extends PeerTierServiceGrpc.PeerTierServiceImplBas
     private static CompletableFuture<Void> verdict(BrokerId broker, TierLocation location, String problem) {
         return problem.isEmpty()
                 ? CompletableFuture.allOf()
-                : rejection(ErrorReason.ERROR_REASON_INVALID_CONFIG, "Broker " + broker + " cannot use " + location + ": " + problem);
+                : rejection(
+                        ErrorReason.ERROR_REASON_INVALID_CONFIG,
+                        "Broker " + broker + " cannot use " + location + ": " + problem);
     }
 
     private static <T> CompletableFuture<T> rejection(ErrorReason reason, String message) {

@@ -1,10 +1,10 @@
 package io.thalweg.broker.rpc.authorization;
 
-import io.thalweg.broker.security.authentication.CredentialKind;
 import io.grpc.Context;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.security.audit.Actor;
 import io.thalweg.broker.security.audit.AuditEvent;
+import io.thalweg.broker.security.authentication.CredentialKind;
 import io.thalweg.broker.security.authorization.Authorizer;
 import io.thalweg.broker.security.authorization.Grants;
 import io.thalweg.broker.security.authorization.Right;

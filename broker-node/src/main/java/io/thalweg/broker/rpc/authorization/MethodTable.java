@@ -295,7 +295,8 @@ final class MethodTable {
         change(
                 AdminServiceGrpc.getEnableTieringMethod(),
                 (caller, request) -> caller.requireFullExport(),
-                request -> CLUSTER.with("location", withoutUserInfo(request.getLocation())).with("endpoint", withoutUserInfo(request.getEndpoint())),
+                request -> CLUSTER.with("location", withoutUserInfo(request.getLocation()))
+                        .with("endpoint", withoutUserInfo(request.getEndpoint())),
                 response -> response.getMetadataIndex());
     }
 

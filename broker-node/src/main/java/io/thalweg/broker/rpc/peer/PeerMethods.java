@@ -1,6 +1,5 @@
 package io.thalweg.broker.rpc.peer;
 
-import io.thalweg.proto.v1.PeerTierServiceGrpc;
 import io.grpc.BindableService;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerServiceDefinition;
@@ -9,6 +8,7 @@ import io.thalweg.proto.v1.MetadataServiceGrpc;
 import io.thalweg.proto.v1.PeerQueueServiceGrpc;
 import io.thalweg.proto.v1.PeerShareServiceGrpc;
 import io.thalweg.proto.v1.PeerStatisticsServiceGrpc;
+import io.thalweg.proto.v1.PeerTierServiceGrpc;
 import io.thalweg.proto.v1.PeerTransactionServiceGrpc;
 import io.thalweg.proto.v1.ReplicationServiceGrpc;
 import java.util.Set;
@@ -22,7 +22,8 @@ public final class PeerMethods {
                     PeerTransactionServiceGrpc.getExchangeTransactionsMethod(),
                     PeerShareServiceGrpc.getExchangeSharesMethod(),
                     PeerQueueServiceGrpc.getExchangeQueuesMethod(),
-                    PeerTierServiceGrpc.getProbeTierMethod(), MetadataServiceGrpc.getSessionMethod(),
+                    PeerTierServiceGrpc.getProbeTierMethod(),
+                    MetadataServiceGrpc.getSessionMethod(),
                     MetadataServiceGrpc.getProposeMethod(),
                     MetadataServiceGrpc.getDescribeVoterMethod(),
                     MetadataServiceGrpc.getListVotersMethod(),

@@ -52,7 +52,8 @@ final class TierEnablerTest {
 
         assertThat(first.getChanged()).isTrue();
         assertThat(first.getWarningsList()).isEmpty();
-        assertThat(requireNonNull(metadata.image().tiering()).location()).isEqualTo(new TierLocation(PLACE, SERVER, ""));
+        assertThat(requireNonNull(metadata.image().tiering()).location())
+                .isEqualTo(new TierLocation(PLACE, SERVER, ""));
         assertThat(bucket.requests(MemoryTierStore.Request.LIST)).isEqualTo(3);
         assertThat(bucket.objects()).isEmpty();
         assertRejected("s3://other", ErrorReason.ERROR_REASON_INVALID_REQUEST, "already enabled with " + PLACE);
@@ -100,7 +101,8 @@ final class TierEnablerTest {
         unreachable = 3;
         assertRejected(PLACE, ErrorReason.ERROR_REASON_BROKER_NOT_READY, "Broker 3 did not respond");
 
-        metadata.elsewhere(new Command.FenceBrokers(List.of(requireNonNull(metadata.image().broker(new BrokerId(3))).identity())));
+        metadata.elsewhere(new Command.FenceBrokers(
+                List.of(requireNonNull(metadata.image().broker(new BrokerId(3))).identity())));
 
         assertThat(enable(PLACE).getWarningsList()).singleElement().asString().startsWith("Broker 3 is down");
     }
@@ -109,7 +111,8 @@ final class TierEnablerTest {
     void shouldNameTheTopicsThatStayLocal() {
         metadata.elsewhere(metadata.creation("tiered"));
         Command.CreateTopic local = metadata.creation("local");
-        metadata.elsewhere(new Command.CreateTopic(local.topic(), local.name(), false, Map.of(TierConfig.ENABLE, "false"), local.replicas()));
+        metadata.elsewhere(new Command.CreateTopic(
+                local.topic(), local.name(), false, Map.of(TierConfig.ENABLE, "false"), local.replicas()));
 
         assertThat(enable(PLACE).getWarningsList()).singleElement().asString().endsWith(": local.");
     }
@@ -136,7 +139,8 @@ final class TierEnablerTest {
         TierLocation requested = new TierLocation(PLACE, "", "eu-west-1");
 
         assertThat(TierLocations.resolve(requested, environment).endpoint()).isEqualTo(SERVER);
-        assertThat(TierLocations.resolve(requested, Map.of()).endpoint()).isEqualTo("https://s3.eu-west-1.amazonaws.com");
+        assertThat(TierLocations.resolve(requested, Map.of()).endpoint())
+                .isEqualTo("https://s3.eu-west-1.amazonaws.com");
     }
 
     private void assertRejected(String place, ErrorReason reason, String... words) {
@@ -168,8 +172,11 @@ final class TierEnablerTest {
     private TierProbes probes(int broker) {
         TierProbes.Transport peers = (peer, request, timeoutMillis) -> {
             int id = Integer.parseInt(peer.host().substring(1));
-            return id == unreachable ? CompletableFuture.failedFuture(new IOException("refused")) : probes(id).probe(request);
+            return id == unreachable
+                    ? CompletableFuture.failedFuture(new IOException("refused"))
+                    : probes(id).probe(request);
         };
-        return new TierProbes(new BrokerId(broker), location -> stores.getOrDefault(broker, bucket), peers, executor, 1);
+        return new TierProbes(
+                new BrokerId(broker), location -> stores.getOrDefault(broker, bucket), peers, executor, 1);
     }
 }

@@ -287,7 +287,9 @@ final class AccessGateTest {
         Principal principal =
                 user.isEmpty() ? Principal.ANONYMOUS : new Principal(user, CredentialKind.JWT, false, Principal.NEVER);
         Context.current()
-                .withValue(CallerPrincipal.KEY, user.equals("admin") ? new Principal(user, adminCredential, true, Principal.NEVER) : principal)
+                .withValue(
+                        CallerPrincipal.KEY,
+                        user.equals("admin") ? new Principal(user, adminCredential, true, Principal.NEVER) : principal)
                 .run(() -> {
                     ServerCall.Listener<Q> listener = gate.interceptCall(call, new Metadata(), handler);
                     listener.onMessage(request);

@@ -38,7 +38,8 @@ public final class BrokerCommands {
                 new ClusterStatus(terminal),
                 new HealthCheck(terminal),
                 new ClusterRebalance(terminal),
-                voters(terminal), tiering(terminal),
+                voters(terminal),
+                tiering(terminal),
                 new ClusterFeatures(terminal));
     }
 }

@@ -33,7 +33,9 @@ final class TieringEnable implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Parameters(paramLabel = "LOCATION", description = "s3://BUCKET[/PATH], or the absolute path of a directory that all brokers share")
+    @Parameters(
+            paramLabel = "LOCATION",
+            description = "s3://BUCKET[/PATH], or the absolute path of a directory that all brokers share")
     private String location = "";
 
     @Option(
@@ -56,10 +58,11 @@ final class TieringEnable implements Callable<Integer> {
     @Override
     public Integer call() {
         try (var client = cluster.connect("cluster-tiering")) {
-            EnabledTiering tiering = cluster.await(client.admin().enableTiering(
-                    location,
-                    endpoint == null ? variable("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL") : endpoint,
-                    region == null ? variable("AWS_REGION", "AWS_DEFAULT_REGION") : region));
+            EnabledTiering tiering = cluster.await(client.admin()
+                    .enableTiering(
+                            location,
+                            endpoint == null ? variable("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL") : endpoint,
+                            region == null ? variable("AWS_REGION", "AWS_DEFAULT_REGION") : region));
             if (!output.json()) {
                 tiering.warnings().forEach(terminal::note);
             }
@@ -69,7 +72,8 @@ final class TieringEnable implements Callable<Integer> {
     }
 
     private String variable(String name, String fallback) {
-        Map<String, String> environment = location.startsWith("s3://") ? Invocation.of(command).environment() : Map.of();
+        Map<String, String> environment =
+                location.startsWith("s3://") ? Invocation.of(command).environment() : Map.of();
         String value = environment.getOrDefault(name, "");
         return value.isBlank() ? environment.getOrDefault(fallback, "") : value;
     }
@@ -85,6 +89,7 @@ final class TieringEnable implements Callable<Integer> {
 
     private static String text(EnabledTiering tiering) {
         return (tiering.changed() ? "enabled tiering to " : "tiering is already enabled to ") + tiering.location()
-                + (tiering.endpoint().isEmpty() ? "" : " at " + tiering.endpoint()) + " (tier id " + tiering.tierId() + ")\n";
+                + (tiering.endpoint().isEmpty() ? "" : " at " + tiering.endpoint()) + " (tier id " + tiering.tierId()
+                + ")\n";
     }
 }

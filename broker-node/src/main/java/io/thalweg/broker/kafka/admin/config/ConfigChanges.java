@@ -5,6 +5,7 @@ import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.InertSettings;
 import io.thalweg.metadata.model.ThrottledReplicas;
+import io.thalweg.metadata.model.TierConfig;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicSetting;
 import io.thalweg.proto.v1.ErrorReason;
@@ -122,6 +123,14 @@ public final class ConfigChanges {
             }
         }
         return new TreeMap<>(changed);
+    }
+
+    /** As Kafka does, rejects a new request for tiering in a cluster without it: the protocol has no warnings. */
+    public void checkTiering(boolean enabled) throws RejectedException {
+        String name = TierConfig.ENABLE;
+        if (!enabled && "true".equalsIgnoreCase(changed.get(name)) && !"true".equals(before.get(name))) {
+            throw invalid(name + "=true requires tiering; run `thalweg cluster tiering enable` first");
+        }
     }
 
     /** Those that go back to their default. */

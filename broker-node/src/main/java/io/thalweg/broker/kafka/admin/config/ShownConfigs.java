@@ -9,6 +9,7 @@ import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.model.InertSettings;
 import io.thalweg.metadata.model.ThrottledReplicas;
+import io.thalweg.metadata.model.TierConfig;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicSetting;
 import io.thalweg.metadata.planning.TopicPlanner;
@@ -34,6 +35,12 @@ public final class ShownConfigs {
 
     private static final String THROTTLED = "The replicas to which the brokers' replication rates apply.";
 
+    private static final Map<String, String> TIER = Map.of(
+            TierConfig.ENABLE, "Whether records are uploaded to object storage; true by default with tiering.",
+            TierConfig.COPY_DISABLE, "Stops uploads to object storage. Uploaded records stay readable.",
+            TierConfig.LOCAL_RETENTION_MS, "How long tiered records stay on disk; -2 for 6 hours, -1 for no limit.",
+            TierConfig.LOCAL_RETENTION_BYTES, "How much of a tiered partition stays on disk; -2 or -1 for no limit.");
+
     private ShownConfigs() {}
 
     private static ShownConfig fixed(String name, ValueType type, String value, String meaning) {
@@ -46,8 +53,9 @@ public final class ShownConfigs {
      *
      * @param stored in canonical form; those with their default may be missing
      * @param replicas fewest that a partition of the topic has
+     * @param tiering whether the cluster has tiering and the topic is not internal
      */
-    public static List<ShownConfig> ofTopic(Map<String, String> stored, int replicas) {
+    public static List<ShownConfig> ofTopic(Map<String, String> stored, int replicas, boolean tiering) {
         List<ShownConfig> shown = new ArrayList<>();
         OURS.forEach(key -> shown.add(ours(key, stored, replicas)));
         for (InertSettings.Setting setting : InertSettings.ofKafka()) {
@@ -57,9 +65,13 @@ public final class ShownConfigs {
                     name,
                     name,
                     ValueType.valueOf(setting.type().name()),
-                    ThrottledReplicas.isSetting(name) ? THROTTLED : NO_EFFECT);
+                    ThrottledReplicas.isSetting(name) ? THROTTLED : TIER.getOrDefault(name, NO_EFFECT));
             if (value != null) {
                 shown.add(new ShownConfig(key, value, null, Source.TOPIC, false));
+            } else if (tiering && name.equals(TierConfig.ENABLE)) {
+                boolean compacted =
+                        stored.getOrDefault(TopicConfig.CLEANUP_POLICY, "").contains("compact");
+                shown.add(new ShownConfig(key, Boolean.toString(!compacted), null, Source.DEFAULT, false));
             } else if (setting.defaultValue() != null) {
                 shown.add(new ShownConfig(key, setting.defaultValue(), null, Source.DEFAULT, false));
             }

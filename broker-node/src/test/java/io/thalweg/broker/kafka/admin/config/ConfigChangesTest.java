@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.metadata.model.InertSettings;
+import io.thalweg.metadata.model.TierConfig;
 import io.thalweg.metadata.model.TopicConfig;
 import java.lang.reflect.Field;
 import java.util.Map;
@@ -132,12 +133,23 @@ final class ConfigChangesTest {
 
     @Test
     void shouldShowAllOurSettingsAndTakeBackWhatItShows() throws RejectedException {
-        for (ShownConfig shown : ShownConfigs.ofTopic(Map.of(), 3)) {
+        for (ShownConfig shown : ShownConfigs.ofTopic(Map.of(), 3, false)) {
             changes.set(shown.key().name(), shown.value());
         }
 
         assertThat(applied(TopicConfig.DEFAULT, changes).everySetting()).isEqualTo(OURS);
         assertThat(changes.changed()).containsAllEntriesOf(OURS).containsKey("segment.ms");
+    }
+
+    @Test
+    void shouldKeepATopicTieredIfAToolWritesBackWhatItRead() throws RejectedException {
+        for (ShownConfig shown : ShownConfigs.ofTopic(Map.of(), 3, true)) {
+            changes.set(shown.key().name(), shown.value());
+        }
+
+        changes.checkTiering(true);
+        assertThat(applied(TopicConfig.DEFAULT, changes).tier()).isEqualTo(TierConfig.DEFAULT);
+        assertThatThrownBy(() -> changes.checkTiering(false)).hasMessageContaining("cluster tiering enable");
     }
 
     private static TopicConfig applied(TopicConfig before, ConfigChanges changes) throws RejectedException {
@@ -147,7 +159,7 @@ final class ConfigChangesTest {
     }
 
     private static Map<String, String> describedAsSet(TopicConfig config, int replicas) {
-        return ShownConfigs.ofTopic(config.toMap(), replicas).stream()
+        return ShownConfigs.ofTopic(config.toMap(), replicas, false).stream()
                 .filter(shown -> shown.source() == ShownConfig.Source.TOPIC)
                 .collect(Collectors.toMap(shown -> shown.key().name(), shown -> String.valueOf(shown.value())));
     }

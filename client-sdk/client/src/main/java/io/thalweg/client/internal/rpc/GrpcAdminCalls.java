@@ -1,8 +1,5 @@
 package io.thalweg.client.internal.rpc;
 
-import io.thalweg.proto.v1.EnableTieringResponse;
-import io.thalweg.proto.v1.EnableTieringRequest;
-import io.thalweg.client.api.admin.EnabledTiering;
 import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.AlteredTopic;
@@ -10,6 +7,7 @@ import io.thalweg.client.api.admin.ClusterDescription;
 import io.thalweg.client.api.admin.ClusterHealth;
 import io.thalweg.client.api.admin.CreatedTopic;
 import io.thalweg.client.api.admin.DegradedBroker;
+import io.thalweg.client.api.admin.EnabledTiering;
 import io.thalweg.client.api.admin.FeatureLevels;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.admin.QuorumDescription;
@@ -64,6 +62,8 @@ import io.thalweg.proto.v1.DescribeVotersRequest;
 import io.thalweg.proto.v1.DescribeVotersResponse;
 import io.thalweg.proto.v1.DrainBrokerRequest;
 import io.thalweg.proto.v1.DrainBrokerResponse;
+import io.thalweg.proto.v1.EnableTieringRequest;
+import io.thalweg.proto.v1.EnableTieringResponse;
 import io.thalweg.proto.v1.FinaliseFeatureLevelRequest;
 import io.thalweg.proto.v1.ListGroupSettingsRequest;
 import io.thalweg.proto.v1.ListGroupSettingsResponse;
@@ -307,11 +307,21 @@ final class GrpcAdminCalls implements AdminCalls {
     }
 
     @Override
-    public CompletableFuture<EnabledTiering> enableTiering(BrokerAddress broker, String location, String endpoint, String region) {
-        EnableTieringRequest request = EnableTieringRequest.newBuilder().setLocation(location).setEndpoint(endpoint).setRegion(region).build();
+    public CompletableFuture<EnabledTiering> enableTiering(
+            BrokerAddress broker, String location, String endpoint, String region) {
+        EnableTieringRequest request = EnableTieringRequest.newBuilder()
+                .setLocation(location)
+                .setEndpoint(endpoint)
+                .setRegion(region)
+                .build();
         return UnaryCall.<EnableTieringResponse, EnabledTiering>start(
                 answer -> stub(broker).enableTiering(request, new UnlessUnsupported<>(broker, "tiering", 4, answer)),
-                done -> new EnabledTiering(done.getLocation(), done.getEndpoint(), done.getTierId(), done.getChanged(), done.getWarningsList()));
+                done -> new EnabledTiering(
+                        done.getLocation(),
+                        done.getEndpoint(),
+                        done.getTierId(),
+                        done.getChanged(),
+                        done.getWarningsList()));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.thalweg.client.internal.runtime.admin;
 
-import io.thalweg.client.api.admin.EnabledTiering;
 import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.Position;
@@ -12,6 +11,7 @@ import io.thalweg.client.api.admin.ClusterDescription;
 import io.thalweg.client.api.admin.ClusterHealth;
 import io.thalweg.client.api.admin.CreatedTopic;
 import io.thalweg.client.api.admin.DegradedBroker;
+import io.thalweg.client.api.admin.EnabledTiering;
 import io.thalweg.client.api.admin.FeatureLevels;
 import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.admin.NewTopic;
@@ -224,7 +224,9 @@ public final class ClusterAdmin implements Admin {
 
     @Override
     public CompletableFuture<EnabledTiering> enableTiering(String location, String endpoint, String region) {
-        return core.callbacks().handOver(core.changeOnAny(broker -> core.network().admin().enableTiering(broker, location, endpoint, region)));
+        return core.callbacks()
+                .handOver(core.changeOnAny(
+                        broker -> core.network().admin().enableTiering(broker, location, endpoint, region)));
     }
 
     @Override

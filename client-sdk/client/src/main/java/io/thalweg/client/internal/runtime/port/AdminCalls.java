@@ -1,6 +1,5 @@
 package io.thalweg.client.internal.runtime.port;
 
-import io.thalweg.client.api.admin.EnabledTiering;
 import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.AlteredTopic;
@@ -8,6 +7,7 @@ import io.thalweg.client.api.admin.ClusterDescription;
 import io.thalweg.client.api.admin.ClusterHealth;
 import io.thalweg.client.api.admin.CreatedTopic;
 import io.thalweg.client.api.admin.DegradedBroker;
+import io.thalweg.client.api.admin.EnabledTiering;
 import io.thalweg.client.api.admin.FeatureLevels;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.admin.QuorumDescription;
@@ -81,7 +81,8 @@ public interface AdminCalls {
 
     CompletableFuture<FeatureLevels> finaliseFeatures(BrokerAddress broker, int level);
 
-CompletableFuture<EnabledTiering> enableTiering(BrokerAddress broker, String location, String endpoint, String region);
+    CompletableFuture<EnabledTiering> enableTiering(
+            BrokerAddress broker, String location, String endpoint, String region);
 
     CompletableFuture<QuorumDescription> describeVoters(BrokerAddress broker);
 

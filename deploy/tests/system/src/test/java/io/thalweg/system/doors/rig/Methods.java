@@ -1,6 +1,5 @@
 package io.thalweg.system.doors.rig;
 
-import io.thalweg.proto.v1.ProbeTierRequest;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors;
 import com.google.protobuf.TextFormat;
@@ -17,6 +16,7 @@ import io.thalweg.proto.v1.MetadataRequest;
 import io.thalweg.proto.v1.PeerMarker;
 import io.thalweg.proto.v1.PeerQueueRequest;
 import io.thalweg.proto.v1.PeerShareRequest;
+import io.thalweg.proto.v1.ProbeTierRequest;
 import io.thalweg.proto.v1.ProduceRequest;
 import io.thalweg.proto.v1.ProposeRequest;
 import io.thalweg.proto.v1.ReceiveRequest;
@@ -72,7 +72,8 @@ public final class Methods {
                 CountRecordsRequest.getDescriptor(),
                 PeerQueueRequest.getDescriptor(),
                 PeerShareRequest.getDescriptor(),
-                ProbeTierRequest.getDescriptor(), PeerMarker.getDescriptor());
+                ProbeTierRequest.getDescriptor(),
+                PeerMarker.getDescriptor());
     }
 
     private static Stream<Descriptors.MethodDescriptor> inFilesOf(Descriptors.Descriptor... messages) {
