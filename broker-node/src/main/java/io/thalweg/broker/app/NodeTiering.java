@@ -9,11 +9,16 @@ import io.thalweg.broker.runtime.tier.EnabledTierStore;
 import io.thalweg.broker.runtime.tier.TierPass;
 import io.thalweg.broker.runtime.tier.TierPorts;
 import io.thalweg.broker.runtime.tier.TierSettings;
+import io.thalweg.broker.runtime.tier.TierSweeper;
 import io.thalweg.broker.runtime.tier.UploadFigures;
 import io.thalweg.broker.tier.TierStore;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.PartitionUid;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 /** The components of tiering on one broker. They do nothing until the image has a location. */
 final class NodeTiering {
@@ -22,15 +27,34 @@ final class NodeTiering {
     private final TierSettings settings;
     private final TierStore store;
     private final TierPass uploads;
+    private final TierSweeper sweeper;
 
     /** Create it before the runtime, so that its threads end after the last pass. */
     NodeTiering(NodeSettings node, ImageView view, MetadataLink metadata, NodeThreads threads) {
         settings = TierSettings.defaults(node.eraseAfter());
         store = new EnabledTierStore(view::image, at -> buckets.open(at.place(), at.endpoint(), at.region()));
         Executor executor = threads.uninterruptedPool("tier-upload", TierSettings.PARALLEL_SEGMENTS);
-        var ports =
-                new TierPorts(store, executor, metadata, () -> UUID.randomUUID().getLeastSignificantBits(), uid -> {});
+        sweeper = new TierSweeper(
+                node.broker(),
+                store,
+                threads.pool("tier-sweep", 2),
+                settings.passMillis(),
+                this::requestCommit,
+                Set.of());
+        var ports = new TierPorts(
+                store, executor, metadata, () -> UUID.randomUUID().getLeastSignificantBits(), sweeper::request);
         uploads = new TierPass(node.broker(), settings, ports, Set.of());
+        ScheduledExecutorService timer = threads.timer("tier-timer");
+        timer.scheduleWithFixedDelay(
+                () -> sweep(view.image()), settings.passMillis(), settings.passMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void sweep(ClusterImage image) {
+        sweeper.run(image, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    }
+
+    private void requestCommit(PartitionUid uid) {
+        uploads.requestCommit(uid);
     }
 
     /** Call it before the first image. */
@@ -41,6 +65,10 @@ final class NodeTiering {
 
     Buckets buckets() {
         return buckets;
+    }
+
+    TierSweeper sweeper() {
+        return sweeper;
     }
 
     UploadFigures uploadFigures() {

@@ -29,7 +29,7 @@ final class SegmentCodec {
     /** "TWS" and the format version. */
     private static final int MAGIC = 0x54575301;
 
-    private static final int ENTRY_BYTES = 10 * Long.BYTES + 5 * Integer.BYTES;
+    private static final int ENTRY_BYTES = 11 * Long.BYTES + 5 * Integer.BYTES;
     private static final int BLOCK_ENTRY_BYTES = 4 * Long.BYTES + 4 * Integer.BYTES;
 
     private SegmentCodec() {}
@@ -134,7 +134,10 @@ final class SegmentCodec {
         out.putInt(layout.dataBytes()).putInt(layout.indexBytes()).putInt(layout.indexCrc());
         out.putInt(layout.directoryBytes()).putInt(layout.directoryCrc());
         out.putLong(times.minAppendMillis()).putLong(times.maxAppendMillis()).putLong(times.maxCreateMillis());
-        return out.putLong(totals.bytesEnd()).putLong(totals.recordsBefore()).putLong(totals.recordsEnd());
+        return out.putLong(totals.bytesEnd())
+                .putLong(totals.recordsBefore())
+                .putLong(totals.recordsEnd())
+                .putLong(totals.maxCreateMillis());
     }
 
     private static TierSegment entry(ByteBuffer in) {
@@ -145,6 +148,6 @@ final class SegmentCodec {
                 in.getLong(),
                 new TierSegment.Layout(in.getInt(), in.getInt(), in.getInt(), in.getInt(), in.getInt()),
                 new TierSegment.Times(in.getLong(), in.getLong(), in.getLong()),
-                new TierSegment.Totals(in.getLong(), in.getLong(), in.getLong()));
+                new TierSegment.Totals(in.getLong(), in.getLong(), in.getLong(), in.getLong()));
     }
 }

@@ -95,7 +95,11 @@ final class SegmentScan {
                         directory.length,
                         SegmentCodec.crc(ByteBuffer.wrap(directory))),
                 new TierSegment.Times(Math.min(minAppendMillis, maxAppendMillis), maxAppendMillis, maxCreateMillis),
-                new TierSegment.Totals(bytesEnd, recordsEnd - records, recordsEnd));
+                new TierSegment.Totals(
+                        bytesEnd,
+                        recordsEnd - records,
+                        recordsEnd,
+                        Math.max(maxCreateMillis, predecessors.maxCreateMillis())));
         byte[] footer = SegmentCodec.footer(index, directory, segment);
         return new SegmentUpload(segment, source, blocks, footer, md5.digest(footer));
     }

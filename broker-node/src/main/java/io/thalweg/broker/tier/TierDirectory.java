@@ -3,6 +3,7 @@ package io.thalweg.broker.tier;
 import io.thalweg.metadata.model.TierSegment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /**
  * What precedes a segment, oldest first. Entries may have expired since the segment was written; {@link TierLog}
@@ -35,6 +36,14 @@ public record TierDirectory(List<Page> pages, List<TierSegment> segments) {
                         .max()
                         .orElseThrow()));
         return new TierDirectory(full, List.of());
+    }
+
+    long maxCreateMillis() {
+        return LongStream.concat(
+                        pages.stream().mapToLong(Page::maxCreateMillis),
+                        segments.stream().mapToLong(entry -> entry.times().maxCreateMillis()))
+                .max()
+                .orElse(Long.MIN_VALUE);
     }
 
     /** Only the entries that end above an offset. */

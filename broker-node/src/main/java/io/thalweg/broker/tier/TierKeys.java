@@ -7,10 +7,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The keys of one cluster's segments: {@code TIERID/UID/VERSION-NONCE}. */
+/** The keys of one cluster's segments: {@code TIERID/UID/BASEOFFSET-VERSION-NONCE}, which sort by offset. */
 public record TierKeys(String tierId) {
 
-    private static final Pattern SEGMENT = Pattern.compile("([1-9]\\d{0,9})/(\\d{1,18})-([0-9a-f]{16})");
+    private static final Pattern SEGMENT =
+            Pattern.compile("([1-9]\\d{0,9})/(\\d{20})-(\\d+)-([0-9a-f]{16})(\\.draft-.*)?");
 
     /** The prefix of all keys. */
     public String prefix() {
@@ -23,24 +24,31 @@ public record TierKeys(String tierId) {
     }
 
     public String segment(PartitionUid uid, TierSegment segment) {
-        return partition(uid) + String.format(Locale.ROOT, "%d-%016x", segment.version(), segment.nonce());
+        return partition(uid)
+                + String.format(
+                        Locale.ROOT, "%020d-%d-%016x", segment.baseOffset(), segment.version(), segment.nonce());
     }
 
-    /** Returns null unless the key is that of a segment of this cluster. */
+    /** Returns null unless the key is that of a segment of this cluster, or of its unfinished file in a directory. */
     public @Nullable SegmentName parse(String key) {
         if (!key.startsWith(prefix())) {
             return null;
         }
         Matcher parts = SEGMENT.matcher(key.substring(prefix().length()));
-        if (!parts.matches() || Long.parseLong(parts.group(1)) > Integer.MAX_VALUE) {
+        if (!parts.matches()) {
             return null;
         }
-        return new SegmentName(
-                new PartitionUid(Integer.parseInt(parts.group(1))),
-                Long.parseLong(parts.group(2)),
-                Long.parseUnsignedLong(parts.group(3), 16));
+        try {
+            return new SegmentName(
+                    new PartitionUid(Integer.parseInt(parts.group(1))),
+                    Long.parseLong(parts.group(2)),
+                    Long.parseLong(parts.group(3)),
+                    Long.parseUnsignedLong(parts.group(4), 16));
+        } catch (NumberFormatException tooLarge) {
+            return null;
+        }
     }
 
     /** The components of a segment's key. */
-    public record SegmentName(PartitionUid uid, long version, long nonce) {}
+    public record SegmentName(PartitionUid uid, long baseOffset, long version, long nonce) {}
 }

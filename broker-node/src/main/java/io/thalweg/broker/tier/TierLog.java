@@ -76,6 +76,9 @@ public record TierLog(TierRoot root, TierParts parts) {
         if (first.nextOffset() > offset && wanted.test(first)) {
             return first;
         }
+        if (last.totals().maxCreateMillis() < timeMillis) {
+            return null;
+        }
         long from = Math.max(offset, first.nextOffset());
         TierDirectory newest = directoryOf(last, from);
         for (TierDirectory.Page page : newest.pages()) {

@@ -62,6 +62,7 @@ final class TierCodec {
                 .setBytesEnd(segment.totals().bytesEnd())
                 .setRecordsBefore(segment.totals().recordsBefore())
                 .setRecordsEnd(segment.totals().recordsEnd())
+                .setRunningMaxCreateMillis(segment.totals().maxCreateMillis())
                 .build();
     }
 
@@ -119,7 +120,11 @@ final class TierCodec {
                         message.getDirectoryCrc()),
                 new TierSegment.Times(
                         message.getMinAppendMillis(), message.getMaxAppendMillis(), message.getMaxCreateMillis()),
-                new TierSegment.Totals(message.getBytesEnd(), message.getRecordsBefore(), message.getRecordsEnd()));
+                new TierSegment.Totals(
+                        message.getBytesEnd(),
+                        message.getRecordsBefore(),
+                        message.getRecordsEnd(),
+                        message.getRunningMaxCreateMillis()));
     }
 
     private static final class ChangeEncoder implements TierChange.Handler<ChangeTier> {

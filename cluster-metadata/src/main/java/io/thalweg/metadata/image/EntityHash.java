@@ -249,7 +249,10 @@ final class EntityHash {
         TierSegment.Times times = segment.times();
         add(times.minAppendMillis()).add(times.maxAppendMillis()).add(times.maxCreateMillis());
         TierSegment.Totals totals = segment.totals();
-        return add(totals.bytesEnd()).add(totals.recordsBefore()).add(totals.recordsEnd());
+        return add(totals.bytesEnd())
+                .add(totals.recordsBefore())
+                .add(totals.recordsEnd())
+                .add(totals.maxCreateMillis());
     }
 
     private EntityHash add(SecretBytes bytes) {

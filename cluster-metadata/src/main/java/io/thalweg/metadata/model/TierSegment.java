@@ -20,8 +20,12 @@ public record TierSegment(
     /** The bounds of the batches' timestamps, in milliseconds since 1970. */
     public record Times(long minAppendMillis, long maxAppendMillis, long maxCreateMillis) {}
 
-    /** Running totals over the partition's segments, before and after this one. */
-    public record Totals(long bytesEnd, long recordsBefore, long recordsEnd) {}
+    /**
+     * Running totals over the partition's segments, before and after this one.
+     *
+     * @param maxCreateMillis an upper bound of the create times in this segment and those that its directory lists
+     */
+    public record Totals(long bytesEnd, long recordsBefore, long recordsEnd, long maxCreateMillis) {}
 
     public TierSegment {
         Require.atLeast(version, 1, "segment version");

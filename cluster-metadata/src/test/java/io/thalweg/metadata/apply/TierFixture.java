@@ -29,7 +29,7 @@ public final class TierFixture {
                 end,
                 new TierSegment.Layout((int) (end - from) * 10, 101, -102, 103, -104),
                 new TierSegment.Times(105, 106, 107),
-                new TierSegment.Totals(end * 10, from + 1_000, end + 1_000));
+                new TierSegment.Totals(end * 10, from + 1_000, end + 1_000, end + 9_000));
     }
 
     /** The root after the upload of one more segment. */

@@ -6,11 +6,13 @@ import io.thalweg.broker.tier.SegmentReader;
 import io.thalweg.broker.tier.SegmentUpload;
 import io.thalweg.broker.tier.SegmentWriter;
 import io.thalweg.broker.tier.SourceChangedException;
+import io.thalweg.broker.tier.TierExpiry;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierKeys;
 import io.thalweg.broker.tier.TierRule;
 import io.thalweg.metadata.command.TierProposal;
 import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.TierRoot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -103,6 +105,19 @@ final class TierJobs {
                         .thenCompose(CompletableFuture::allOf)
                         .thenCompose(sent -> scanned),
                 bytes);
+    }
+
+    /** Drops the expired segments from the root, and if asked to, replaces a partly deleted one. */
+    CompletableFuture<TierProposal> expire(TierKeys keys, Partition partition, TierExpiry expiry, boolean erase) {
+        SegmentReader parts = new SegmentReader(ports.store(), keys, partition.uid());
+        Consumer<SegmentUpload> send = upload -> upload.send(ports.store(), keys, partition.uid());
+        CompletableFuture<TierProposal> result = submit(() -> {
+            TierRoot next = erase ? expiry.erase(parts, ports.random().getAsLong(), send) : expiry.expire(parts);
+            return new TierProposal(
+                    partition.uid(), partition.leaderEpoch(), next, Math.max(expiry.logStart(), next.startOffset()));
+        });
+        return track(
+                result, erase ? Math.min(expiry.root().bytes(), settings.sizes().segmentBytes()) : 0);
     }
 
     private TierProposal scan(

@@ -3,6 +3,8 @@ package io.thalweg.broker.runtime.tier;
 import io.thalweg.broker.compaction.LogLayout;
 import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.log.RetentionLimits;
+import io.thalweg.broker.tier.ExpirySchedule;
+import io.thalweg.broker.tier.TierExpiry;
 import io.thalweg.broker.tier.TierKeys;
 import io.thalweg.broker.tier.TierRule;
 import io.thalweg.metadata.command.TierProposal;
@@ -26,6 +28,7 @@ final class TierLeader {
     private final Set<TierRule> brokenRules;
     private final RootChange change;
     private final UploadBacklog backlog;
+    private final ExpirySchedule expiries;
     private boolean uploads;
     private long tierEnd;
     private long nextReleaseMillis = Long.MIN_VALUE;
@@ -33,10 +36,23 @@ final class TierLeader {
     /** The records below this offset have expired by the topic's retention, as found in the local log. */
     private long expiredTo;
 
+    /** The last job, if it was an expiry. */
+    private @Nullable StartedExpiry lastExpiry;
+
+    private record StartedExpiry(
+            ExpirySchedule.Work work, TierExpiry expiry, long startedMillis, CompletableFuture<TierProposal> job) {
+
+        boolean produced(TierRoot root) {
+            return job.isDone()
+                    && !job.isCompletedExceptionally()
+                    && job.join().root().equals(root);
+        }
+    }
+
     /**
      * A job that waits for capacity.
      *
-     * @param bytes the backlog that the job reduces; {@link Long#MAX_VALUE} for an expiry
+     * @param bytes the backlog that the job reduces; {@link Long#MAX_VALUE} for an expiry without erasure
      */
     record DueJob(RootChange change, long bytes, Supplier<CompletableFuture<TierProposal>> start) {}
 
@@ -47,6 +63,7 @@ final class TierLeader {
         this.change = change;
         this.brokenRules = brokenRules;
         this.backlog = new UploadBacklog(settings);
+        this.expiries = new ExpirySchedule(settings.eraseAfter());
     }
 
     boolean isCurrent(@Nullable Partition partition) {
@@ -91,6 +108,9 @@ final class TierLeader {
         long logStart = logStart(partition, log.layout());
         change.pollProposal(root, image.index(), now);
         change.pollJob(led, logStart, now);
+        if (lastExpiry != null && lastExpiry.produced(root)) {
+            expiries.committed(lastExpiry.work(), lastExpiry.expiry(), lastExpiry.startedMillis());
+        }
         if (tierEnd != root.endOffset()) {
             tierEnd = root.endOffset();
             nextReleaseMillis = now;
@@ -113,6 +133,13 @@ final class TierLeader {
             return null;
         }
         DueJob due = uploads ? dueUpload(keys, partition, led, topic.config(), time) : null;
+        // Uploads and expiries alternate, so that one that keeps failing cannot block the other.
+        if (!root.isEmpty() && (due == null || lastExpiry == null)) {
+            RetentionLimits limits =
+                    time.limits(topic.config().retentionMillis(), topic.config().retentionBytes());
+            DueJob expiry = dueExpiry(keys, partition, new TierExpiry(root, logStart, limits, backlog.bytes()), now);
+            due = expiry == null ? due : expiry;
+        }
         if (due == null) {
             change.idle();
         }
@@ -140,7 +167,22 @@ final class TierLeader {
             return null;
         }
         var range = new TierJobs.Range(logStart(partition, log.layout()), backlog.from(), end, bytes);
-        return new DueJob(change, backlog.bytes(), () -> jobs.upload(keys, partition, log, range));
+        return new DueJob(change, backlog.bytes(), () -> {
+            lastExpiry = null;
+            return jobs.upload(keys, partition, log, range);
+        });
+    }
+
+    private @Nullable DueJob dueExpiry(TierKeys keys, Partition partition, TierExpiry expiry, long nowMillis) {
+        ExpirySchedule.Work work = expiries.due(expiry, nowMillis);
+        if (work == ExpirySchedule.Work.NONE) {
+            return null;
+        }
+        boolean erase = work == ExpirySchedule.Work.ERASE;
+        return new DueJob(change, erase ? settings.sizes().segmentBytes() : Long.MAX_VALUE, () -> {
+            lastExpiry = new StartedExpiry(work, expiry, nowMillis, jobs.expire(keys, partition, expiry, erase));
+            return lastExpiry.job();
+        });
     }
 
     /** The layout has the tier end that readers see, which the image may be ahead of. */

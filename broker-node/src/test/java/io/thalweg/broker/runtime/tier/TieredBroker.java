@@ -30,6 +30,7 @@ import io.thalweg.metadata.model.TierLocation;
 import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TopicId;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,6 +42,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** A {@link TierPass} with real metadata, and with logs, a bucket, an executor and a clock that the test controls. */
 final class TieredBroker {
@@ -77,6 +79,10 @@ final class TieredBroker {
     private final BrokerIdentity identity;
 
     TieredBroker(int partitionCount, Map<String, String> topicSettings) {
+        this(partitionCount, topicSettings, null);
+    }
+
+    TieredBroker(int partitionCount, Map<String, String> topicSettings, @Nullable Duration eraseAfter) {
         metadata.connect(1, (image, changes) -> {});
         CommandReply reply = metadata.apply(new Command.RegisterBroker(new BrokerRegistration(
                 SELF,
@@ -102,7 +108,7 @@ final class TieredBroker {
         var sizes = new SegmentSizes(BATCH_BYTES, SEGMENT_BATCHES * BATCH_BYTES, 4);
         MetadataLink current = (command, wait, timeout) -> link.propose(command, wait, timeout);
         var ports = new TierPorts(bucket, tasks::add, current, new Random(1)::nextLong, abandoned::add);
-        pass = new TierPass(SELF, new TierSettings(sizes, 2L * BATCH_BYTES, PASS_MILLIS, null), ports, Set.of());
+        pass = new TierPass(SELF, new TierSettings(sizes, 2L * BATCH_BYTES, PASS_MILLIS, eraseAfter), ports, Set.of());
     }
 
     /** Runs passes, each followed by all its tasks. */

@@ -1,0 +1,45 @@
+package io.thalweg.broker.runtime.tier;
+
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.BrokerId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deletes the segments of deleted topics. The active broker with the lowest id lists the bucket when it takes that
+ * role, after each deletion, and once a day. For one thread at a time.
+ */
+final class DeletedTopicSweep {
+
+    private final BrokerId self;
+    private final SweepTimer timer;
+    private long deletedPartitions;
+    private @Nullable String afterKey;
+
+    DeletedTopicSweep(BrokerId self, long passMillis) {
+        this.self = self;
+        this.timer = new SweepTimer(passMillis, TierSweeper.PERIOD_PASSES / 7);
+    }
+
+    /** Returns whether work is left. */
+    boolean run(SweepStep step) {
+        ClusterImage safe = step.safe();
+        long deleted =
+                safe.counters().nextPartitionUid() - 1L - safe.partitions().size();
+        if (deleted != deletedPartitions) {
+            deletedPartitions = deleted;
+            timer.trigger();
+        }
+        if (deleted == 0
+                || step.current().brokers().stream()
+                        .anyMatch(other -> other.active() && other.id().compareTo(self) < 0)) {
+            return false;
+        }
+        if (afterKey == null && timer.take(step.nowMillis())) {
+            afterKey = "";
+        }
+        if (afterKey != null) {
+            afterKey = step.garbage().sweepDeleted(safe, afterKey);
+        }
+        return afterKey != null;
+    }
+}

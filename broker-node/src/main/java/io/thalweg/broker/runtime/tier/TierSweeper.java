@@ -1,0 +1,155 @@
+package io.thalweg.broker.runtime.tier;
+
+import io.thalweg.broker.tier.TierFailure;
+import io.thalweg.broker.tier.TierGarbage;
+import io.thalweg.broker.tier.TierKeys;
+import io.thalweg.broker.tier.TierRule;
+import io.thalweg.broker.tier.TierStore;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.Tiering;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Schedules a broker's deletions in the bucket; {@link TierGarbage} has the rule. It stores nothing, because a listing
+ * finds whatever a crash has left.
+ *
+ * <p>The sweeper holds an image until the committed catalog has reached its index, and only then deletes by it. So the
+ * newest catalog is always restorable, and a deletion follows its cause within two catalog intervals.
+ *
+ * <p>{@link #run} is for one thread and never blocks; the other methods are thread-safe. At most two tasks run at once.
+ */
+public final class TierSweeper {
+
+    /** The longest interval between two listings of a partition: a week, by default. */
+    public static final long PERIOD_PASSES = 7 * 24 * 60 * 60 * 2;
+
+    private static final Logger LOG = LoggerFactory.getLogger(TierSweeper.class);
+
+    /** The pause after a step that has failed or found nothing to do. */
+    private static final int PAUSE_PASSES = 20;
+
+    private final TierStore store;
+    private final Executor executor;
+    private final long passMillis;
+    private final Set<TierRule> brokenRules;
+    private final LeaderSweeps leaderSweeps;
+    private final List<Lane> lanes;
+    private final AtomicLong failures = new AtomicLong();
+    private @Nullable ClusterImage waiting;
+    private @Nullable ClusterImage safe;
+
+    /**
+     * Creates the sweeper.
+     *
+     * @param requestCommit raises the version of a led partition's root; called on the executor
+     * @param brokenRules empty in production
+     */
+    public TierSweeper(
+            BrokerId self,
+            TierStore store,
+            Executor executor,
+            long passMillis,
+            Consumer<PartitionUid> requestCommit,
+            Set<TierRule> brokenRules) {
+        this.store = store;
+        this.executor = executor;
+        this.passMillis = passMillis;
+        this.brokenRules = brokenRules;
+        this.leaderSweeps = new LeaderSweeps(self, passMillis, requestCommit);
+        this.lanes = List.of(new Lane(leaderSweeps::run), new Lane(new DeletedTopicSweep(self, passMillis)::run));
+    }
+
+    /** Starts the steps that are due at a monotonic time. Call it once per pass, with images that never go back. */
+    public void run(ClusterImage image, long nowMillis) {
+        Tiering tiering = image.tiering();
+        if (tiering == null) {
+            return;
+        }
+        if (waiting == null
+                || waiting.index() <= tiering.catalogIndex()
+                || brokenRules.contains(TierRule.DELETE_ONLY_BELOW_CATALOG)) {
+            safe = waiting;
+            waiting = image;
+        }
+        if (safe != null) {
+            TierGarbage garbage =
+                    new TierGarbage(store, new TierKeys(tiering.id().toString()), brokenRules);
+            SweepStep step = new SweepStep(garbage, safe, image, nowMillis);
+            lanes.forEach(lane -> advance(lane, step));
+        }
+    }
+
+    /** Notes that a failed upload of a led partition may have left objects. */
+    public void request(PartitionUid uid) {
+        if (!brokenRules.contains(TierRule.SWEEP_AFTER_FAILED_UPLOAD)) {
+            leaderSweeps.request(uid);
+        }
+    }
+
+    /** The number of failed steps since the broker started. */
+    public long failures() {
+        return failures.get();
+    }
+
+    /** Why deletions fail; empty if the latest steps succeeded. */
+    public String lastError() {
+        return lanes.stream()
+                .map(lane -> lane.error)
+                .filter(error -> !error.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
+    private void advance(Lane lane, SweepStep step) {
+        CompletableFuture<Boolean> task = lane.task;
+        if (task != null && task.isDone()) {
+            lane.task = null;
+            Throwable failure = TierJobs.failureOf(task);
+            if (failure != null) {
+                failed(failure, lane.error.isEmpty());
+            }
+            lane.error = failure == null ? "" : String.valueOf(failure.getMessage());
+            lane.resumeMillis = step.nowMillis() + (failure == null && task.join() ? 0 : PAUSE_PASSES * passMillis);
+        }
+        if (lane.task == null && step.nowMillis() >= lane.resumeMillis) {
+            lane.task = CompletableFuture.supplyAsync(() -> lane.work.test(step), executor);
+        }
+    }
+
+    private void failed(Throwable failure, boolean first) {
+        failures.incrementAndGet();
+        if (failure instanceof Error fatal) {
+            throw fatal;
+        } else if (first && failure instanceof TierFailure) {
+            LOG.warn("Deleted records stay in the bucket until a retry succeeds. {}", failure.getMessage());
+        } else if (first) {
+            LOG.error("A sweep of the bucket failed and will be retried.", failure);
+        }
+    }
+
+    /** Steps that run one after the other. Each returns whether work is left. */
+    private static final class Lane {
+        final Predicate<SweepStep> work;
+
+        @Nullable
+        CompletableFuture<Boolean> task;
+
+        long resumeMillis = Long.MIN_VALUE;
+        volatile String error = "";
+
+        Lane(Predicate<SweepStep> work) {
+            this.work = work;
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package io.thalweg.broker.tier;
+
+import io.thalweg.broker.log.RetentionLimits;
+import io.thalweg.metadata.model.TierRoot;
+import io.thalweg.metadata.model.TierSegment;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/**
+ * Applies the log start and the topic's retention to a root. It only computes the next root; {@link TierGarbage}
+ * deletes the objects after that root is committed.
+ *
+ * @param tailBytes the size of the log above the tier end, which counts toward the size limit
+ */
+public record TierExpiry(TierRoot root, long logStart, RetentionLimits limits, long tailBytes) {
+
+    /** Whether the whole first segment is trimmed or has expired. */
+    public boolean dropsFirst() {
+        TierSegment first = root.first();
+        return first != null && (first.nextOffset() <= logStart || hasExpired(first));
+    }
+
+    /** Whether a wrong clock stamped the first segment, so that only later segments can tell its age. */
+    public boolean isAgeUnknown() {
+        TierSegment first = root.first();
+        return first != null
+                && first.nextOffset() < root.endOffset()
+                && limits.isFromTheFuture(first.times().maxAppendMillis());
+    }
+
+    /** Whether the first segment has a batch that expired more than this long ago. */
+    public boolean hasBatchExpiredFor(long millis) {
+        TierSegment first = root.first();
+        return first != null && first.times().minAppendMillis() + millis < limits.appendedBeforeMillis();
+    }
+
+    /** The next root, without the segments that are wholly trimmed or expired. Reads directories. */
+    public TierRoot expire(TierParts parts) {
+        // As in the local log, a segment from the future expires with the next one that has a plausible time.
+        Deque<TierSegment> kept = new ArrayDeque<>();
+        new TierLog(root, parts).visit(logStart, segment -> {
+            if (hasExpired(segment)) {
+                kept.clear();
+                return true;
+            }
+            if (kept.isEmpty()) {
+                kept.add(segment);
+            }
+            return limits.isFromTheFuture(segment.times().maxAppendMillis());
+        });
+        return kept.isEmpty() ? root.emptied() : startingWith(kept.getFirst());
+    }
+
+    /**
+     * As {@link #expire}, and replaces the first remaining segment if it has trimmed or expired batches.
+     *
+     * @param send stores the replacement, or throws an exception
+     */
+    public TierRoot erase(TierParts parts, long nonce, Consumer<SegmentUpload> send) {
+        TierRoot expired = expire(parts);
+        TierSegment first = expired.first();
+        if (first == null) {
+            return expired;
+        }
+        StoredBatches batches = new StoredBatches(parts, first);
+        long start = batches.retainedFrom(logStart, limits);
+        if (start == first.baseOffset()) {
+            return expired;
+        }
+        if (start == first.nextOffset()) {
+            return new TierExpiry(root, start, limits, tailBytes).expire(parts);
+        }
+        SegmentUpload replacement = batches.copyFrom(start, expired.version(), nonce);
+        send.accept(replacement);
+        return startingWith(replacement.segment());
+    }
+
+    private TierRoot startingWith(TierSegment first) {
+        TierSegment last = first.nextOffset() == root.endOffset() ? first : root.last();
+        return root.next(first, last, root.endOffset(), root.endChain());
+    }
+
+    private boolean hasExpired(TierSegment segment) {
+        long bytesAfter = Objects.requireNonNull(root.last()).totals().bytesEnd()
+                - segment.totals().bytesEnd();
+        return limits.passes(segment.times().maxAppendMillis(), bytesAfter + tailBytes);
+    }
+}
