@@ -1,0 +1,254 @@
+package io.thalweg.broker.runtime.tier;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.broker.tier.MemoryTierStore;
+import io.thalweg.broker.tier.TierKeys;
+import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.command.TierChange;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.TopicId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Retention, erasure and sweeps, with the real pass and metadata. Segments have ten batches of one record. */
+final class TierDeletionTest {
+
+    private static final long DAY = 86_400_000;
+
+    @Test
+    void shouldExpireWholeSegmentsByAgeAndDeleteThemOnlyAfterTheCatalog() {
+        Node node = new Node(Map.of("retention.ms", "" + 3 * DAY), null);
+        node.log.append(25);
+        node.broker.nowMillis += 2 * DAY;
+        node.log.append(35);
+        node.settle(0);
+        assertThat(node.objectOffsets()).hasSize(6);
+
+        node.writesCatalogs = false;
+        node.settle(2 * DAY);
+        assertThat(node.log.partition().trimmedTo()).isEqualTo(20);
+        assertThat(node.objectOffsets()).hasSize(6);
+
+        node.writesCatalogs = true;
+        node.settle(0);
+        assertThat(node.objectOffsets()).containsExactly(20L, 30L, 40L, 50L);
+
+        node.settle(2 * DAY);
+        assertThat(node.log.partition().trimmedTo()).isEqualTo(60);
+        assertThat(node.objectOffsets()).isEmpty();
+    }
+
+    @Test
+    void shouldCountBothTiersOnceTowardTheRetentionBytes() {
+        Node node = new Node(Map.of("retention.bytes", "" + 25 * TieredBroker.BATCH_BYTES), null);
+        node.log.append(54);
+        node.settle(0);
+        assertThat(node.objectOffsets()).containsExactly(20L, 30L, 40L);
+
+        node.log.append(1);
+        node.settle(0);
+        assertThat(node.objectOffsets()).containsExactly(30L, 40L);
+    }
+
+    @Test
+    void shouldExpireASegmentFromTheFutureWithItsSuccessor() {
+        Node node = new Node(Map.of("retention.ms", "" + DAY), null);
+        node.broker.nowMillis += 900 * DAY;
+        node.log.append(10);
+        node.broker.nowMillis -= 900 * DAY;
+        node.log.append(10);
+        node.settle(0);
+        assertThat(node.objectOffsets()).hasSize(2);
+        assertThat(node.log.root().version()).as("the upload and one check").isEqualTo(2);
+
+        node.settle(2 * DAY);
+        assertThat(node.objectOffsets()).isEmpty();
+    }
+
+    @Test
+    void shouldEraseTrimmedRecordsOncePerHalfOfTheLimitAndRetryAfterAnOutage() {
+        Node node = new Node(Map.of(), Duration.ofDays(2));
+        node.log.append(30);
+        node.settle(0);
+        node.broker.bucket.setDown(true);
+        node.log.trim(13);
+        node.settle(0);
+        node.broker.bucket.setDown(false);
+        node.settle(0);
+        assertThat(node.objectOffsets()).containsExactly(13L, 20L);
+
+        node.log.trim(15);
+        node.settle(0);
+        assertThat(node.objectOffsets()).containsExactly(13L, 20L);
+        node.settle(DAY);
+        assertThat(node.objectOffsets()).containsExactly(15L, 20L);
+    }
+
+    @Test
+    void shouldEraseExpiredBatchesOfASegmentThatIsRetained() {
+        Node node = new Node(Map.of("retention.ms", "" + 10 * DAY), Duration.ofDays(2));
+        node.log.append(4);
+        node.broker.nowMillis += 8 * DAY;
+        node.log.append(6);
+        node.settle(0);
+        assertThat(node.objectOffsets()).containsExactly(0L);
+
+        node.settle(3 * DAY);
+        assertThat(node.objectOffsets()).containsExactly(4L);
+        assertThat(node.log.partition().trimmedTo()).isEqualTo(4);
+    }
+
+    @Test
+    void shouldUploadWhileAnErasureKeepsFailing() {
+        Node node = new Node(Map.of(), Duration.ofDays(2));
+        node.log.append(20);
+        node.settle(0);
+        node.broker.bucket.objects().pollFirstEntry();
+        node.log.trim(3);
+        node.log.append(20);
+        node.settle(0);
+
+        assertThat(node.log.root().endOffset()).isEqualTo(40);
+        assertThat(node.broker.pass.figures().lastError()).contains("is missing");
+    }
+
+    @Test
+    void shouldDeleteTheUploadOfACrashedLeaderAndThenRest() {
+        Node node = new Node(Map.of(), null);
+        node.plant(1, 0, 1);
+        node.settle(0);
+        assertThat(node.objectOffsets()).isEmpty();
+        assertThat(node.log.root().version()).isEqualTo(1);
+
+        for (int day = 0; day < 5; day++) {
+            node.settle(DAY);
+        }
+        int requests = node.broker.bucket.requests();
+        node.settle(DAY);
+        assertThat(node.broker.bucket.requests()).isEqualTo(requests);
+
+        node.plant(1, 0, 1);
+        node.settle(7 * DAY);
+        assertThat(node.objectOffsets()).isEmpty();
+    }
+
+    @Test
+    void shouldDeleteAPutThatLandsAfterItsFailure() {
+        Node node = new Node(Map.of(), null);
+        node.settle(0);
+        node.broker.bucket.setDown(true);
+        node.log.append(10);
+        node.broker.run(3);
+        node.broker.bucket.setDown(false);
+        node.settle(0);
+
+        node.plant(1, 0, 1);
+        node.settle(3_600_000);
+        assertThat(node.objectOffsets()).containsExactly(0L);
+    }
+
+    @Test
+    void shouldNotListABusyPartitionAgainAndAgain() {
+        Node node = new Node(Map.of(), null);
+        for (int pass = 0; pass < 500; pass++) {
+            node.log.append(5);
+            node.step();
+        }
+
+        assertThat(node.broker.bucket.requests(MemoryTierStore.Request.LIST)).isEqualTo(2);
+        assertThat(node.broker.bucket.requests(MemoryTierStore.Request.DELETE)).isZero();
+    }
+
+    @Test
+    void shouldDeleteOnlyTheObjectsOfADeletedTopicDespiteAnOutageAndLatePuts() {
+        Node node = new Node(Map.of(), null);
+        TopicId doomed = new TopicId(new UUID(8, 8));
+        node.broker.metadata.apply(new Command.CreateTopic(
+                doomed, "doomed", false, Map.of("min.insync.replicas", "1"), List.of(List.of(new BrokerId(1)))));
+        node.log.append(20);
+        node.settle(0);
+        // An image that is stale does not know the uid 10 yet.
+        IntStream.range(0, 1_500).forEach(offset -> node.plant(10, offset, 1));
+        List<String> others = List.copyOf(node.broker.bucket.objects().keySet());
+        IntStream.range(0, 2_500).forEach(offset -> node.plant(2, offset, 1));
+
+        node.broker.bucket.setDown(true);
+        node.broker.metadata.apply(new Command.DeleteTopic(doomed));
+        node.settle(0);
+        assertThat(node.sweeper.failures()).isBetween(1L, 10L);
+        assertThat(node.sweeper.lastError()).contains("down");
+
+        node.broker.bucket.setDown(false);
+        node.settle(0);
+        assertThat(List.copyOf(node.broker.bucket.objects().keySet())).isEqualTo(others);
+        assertThat(node.sweeper.lastError()).isEmpty();
+
+        node.plant(2, 0, 1);
+        node.settle(DAY);
+        assertThat(List.copyOf(node.broker.bucket.objects().keySet())).isEqualTo(others);
+    }
+
+    /** A broker with one partition and a sweeper. */
+    private static final class Node {
+        final TieredBroker broker;
+        final TieredBroker.Led log;
+        final TierSweeper sweeper;
+        boolean writesCatalogs = true;
+        private final TierKeys keys;
+        private int passes;
+
+        Node(Map<String, String> settings, @Nullable Duration eraseAfter) {
+            broker = new TieredBroker(1, settings, eraseAfter);
+            log = broker.partitions.get(0);
+            keys = new TierKeys(Objects.requireNonNull(broker.metadata.image().tiering())
+                    .id()
+                    .toString());
+            sweeper = new TierSweeper(
+                    new BrokerId(1),
+                    broker.bucket,
+                    Runnable::run,
+                    TieredBroker.PASS_MILLIS,
+                    broker.pass::requestCommit,
+                    Set.of());
+        }
+
+        void settle(long skippedMillis) {
+            broker.nowMillis += skippedMillis;
+            for (int i = 0; i < 120; i++) {
+                step();
+            }
+        }
+
+        void step() {
+            broker.run(1);
+            broker.abandoned.forEach(sweeper::request);
+            broker.abandoned.clear();
+            if (++passes % 10 == 0 && writesCatalogs) {
+                broker.metadata.apply(
+                        new TierChange.CommitCatalog(broker.metadata.image().index()).command());
+            }
+            sweeper.run(broker.metadata.image(), broker.nowMillis);
+        }
+
+        void plant(int uid, long offset, long version) {
+            String name = String.format(Locale.ROOT, "%020d-%d-%016x", offset, version, 0);
+            broker.bucket.objects().put(keys.partition(new PartitionUid(uid)) + name, new byte[1]);
+        }
+
+        List<Long> objectOffsets() {
+            return broker.bucket.objects().keySet().stream()
+                    .map(key -> Objects.requireNonNull(keys.parse(key)).baseOffset())
+                    .toList();
+        }
+    }
+}

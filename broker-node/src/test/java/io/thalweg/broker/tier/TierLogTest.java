@@ -1,0 +1,167 @@
+package io.thalweg.broker.tier;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.thalweg.broker.log.RetentionLimits;
+import io.thalweg.metadata.model.TierRoot;
+import io.thalweg.metadata.model.TierSegment;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+final class TierLogTest {
+
+    private final TieredLog tier = new TieredLog(4);
+
+    @Test
+    void shouldEqualTheLocalLogAfterAnyUploadsTrimsErasuresAndStaleSweeps() {
+        for (int seed = 0; seed < 20; seed++) {
+            runHistory(new TieredLog(1 + seed % 5), new Random(seed));
+        }
+    }
+
+    private static void runHistory(TieredLog log, Random random) {
+        long logStart = 0;
+        for (int step = 0; step < 40; step++) {
+            TierRoot before = log.root;
+            TierRoot next;
+            if (before.isEmpty() || random.nextBoolean()) {
+                log.append(1 + random.nextInt(25), () -> 1 + log.local.end() + random.nextInt(100));
+                next = log.upload();
+            } else {
+                logStart = Math.min(before.endOffset(), logStart + random.nextInt(30));
+                var expiry = new TierExpiry(before, logStart, RetentionLimits.bySize(Long.MAX_VALUE), 0);
+                boolean erase = random.nextBoolean();
+                next = erase ? expiry.erase(log.reader, random.nextLong(), log::send) : expiry.expire(log.reader);
+                assertThat(logStart - next.startOffset()).isBetween(0L, erase ? 1L : TieredLog.SEGMENT_OFFSETS - 1L);
+            }
+            log.sweep(before);
+            log.root = random.nextInt(4) == 0 ? before.unchanged() : next;
+            log.sweep(log.root);
+
+            log.verify();
+            assertThat(log.bucket.objects().keySet()).containsExactlyElementsOf(log.referencedKeys());
+            long end = log.root.endOffset();
+            for (long time = logStart; time < end + 110; time += 7) {
+                assertThat(log.log().offsetForTime(time, logStart).orElse(end))
+                        .isEqualTo(log.store.offsetForTime(log.local.id(), time, logStart, end));
+            }
+        }
+    }
+
+    @Test
+    void shouldNeedFewRequestsAmongThousandsOfSegments() {
+        TieredLog large = new TieredLog(256);
+        large.fill(2_100);
+
+        assertThat(requests(large, () -> large.keyAt(9_000))).isEqualTo(2);
+        assertThat(requests(
+                        large,
+                        () -> assertThat(large.log().offsetForTime(10_000, 0)).hasValue(9_000)))
+                .isEqualTo(4);
+        assertThat(requests(
+                        large,
+                        () -> assertThat(large.log().offsetForTime(99_000, 0)).isEmpty()))
+                .isZero();
+        assertThat(requests(large, () -> large.sweep(large.root))).isLessThan(20);
+        assertThat(large.log().segmentsFrom(0))
+                .hasSize(2_100)
+                .allMatch(segment -> segment.layout().directoryBytes() < 30_000);
+
+        large.root = new TierExpiry(large.root, 36, RetentionLimits.bySize(Long.MAX_VALUE), 0).expire(large.reader);
+        assertThat(requests(large, () -> large.garbage.sweepExpired(TieredLog.UID, large.root, "")))
+                .as("one listing and three deletions")
+                .isEqualTo(4);
+    }
+
+    private static int requests(TieredLog log, Runnable action) {
+        int before = log.bucket.requests();
+        action.run();
+        return log.bucket.requests() - before;
+    }
+
+    @Test
+    void shouldDetectAFlippedBitInEveryByteThatIsRead() {
+        tier.fill(7);
+        String key = tier.keyAt(83);
+        TierSegment.Layout layout = tier.log().segmentAt(83).layout();
+        byte[] object = Objects.requireNonNull(tier.bucket.objects().get(key));
+
+        for (int i = 0; i < layout.dataBytes() + layout.indexBytes() + layout.directoryBytes(); i++) {
+            object[i] ^= 1;
+            assertThatThrownBy(tier::verify).isInstanceOf(TierFailure.class).hasMessageContainingAll(key, "is corrupt");
+            object[i] ^= 1;
+        }
+    }
+
+    @Test
+    void shouldDeleteNothingWhileAPageIsMissingAndRecoverWithTheSuggestedTrim() {
+        tier.fill(10);
+        tier.bucket.delete(tier.keyAt(40));
+
+        assertThatThrownBy(() -> tier.sweep(tier.root)).hasMessageContainingAll("is missing", "to offset 48");
+        assertThat(tier.bucket.objects()).hasSize(9);
+
+        tier.root = new TierExpiry(tier.root, 48, RetentionLimits.bySize(Long.MAX_VALUE), 0).expire(tier.reader);
+        tier.sweep(tier.root);
+        tier.verify();
+        assertThat(tier.bucket.objects()).hasSize(6);
+    }
+
+    @Test
+    void shouldDeleteDraftsButNoForeignObjects() {
+        tier.fill(1);
+        String live = tier.keyAt(0);
+        List<String> foreign =
+                List.of("tier/1/notes.txt", live + ".bak", "other" + live, live.replace("/0000", "/9999"));
+        foreign.forEach(key -> tier.bucket.put(key, new byte[1]));
+        tier.bucket.put(live + ".draft-12.tmp", new byte[1]);
+
+        tier.sweep(tier.root);
+
+        assertThat(tier.bucket.objects().keySet()).hasSize(5).contains(live).containsAll(foreign);
+    }
+
+    @Test
+    void shouldRefuseAGapAnOverlapAndBatchesThatHaveGone() {
+        tier.fill(1);
+        tier.append(6, () -> 1);
+        for (long from : new long[] {10, 14}) {
+            assertThatThrownBy(() -> tier.writer(0).add(tier.source, TieredLog.ABORTED, from, 24))
+                    .isInstanceOf(SourceChangedException.class);
+        }
+        SegmentUpload upload = tier.writer(0).add(tier.source, TieredLog.ABORTED, 12, 24);
+        tier.local.state(14, 24, 24);
+
+        assertThatThrownBy(() -> tier.send(upload)).isInstanceOf(SourceChangedException.class);
+        assertThat(tier.bucket.objects()).hasSize(1);
+    }
+
+    @Test
+    void shouldNoticeAStoreThatKeepsOtherBytes() {
+        tier.append(6, () -> 1);
+        SegmentUpload upload = tier.writer(0).add(tier.source, TieredLog.ABORTED, 0, 12);
+        TierStore zeroing = new MemoryTierStore() {
+            @Override
+            public void put(String key, Body body) {
+                objects().put(key, new byte[(int) body.length()]);
+            }
+        };
+
+        assertThatThrownBy(() -> upload.send(zeroing, TieredLog.KEYS, TieredLog.UID))
+                .hasMessageContaining("differs");
+    }
+
+    /** Segments outlive releases, so a change of these bytes needs a new format version. */
+    @Test
+    void shouldKeepTheStoredFormat() {
+        tier.fill(7);
+
+        String key = tier.keyAt(83);
+        assertThat(key + " " + SegmentCodec.crc(ByteBuffer.wrap(tier.bucket.get(key))))
+                .isEqualTo("tier/1/00000000000000000072-1-f6b55bba28da1b7e 2043783789");
+    }
+}
