@@ -1,0 +1,186 @@
+package io.thalweg.broker.app;
+
+import org.apache.kafka.clients.consumer.CloseOptions;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.ByteBuffer;
+import io.thalweg.proto.v1.Record;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import java.util.ArrayList;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import java.time.Duration;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.TestInstance;
+import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.TestInfo;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.thalweg.proto.v1.FetchServiceGrpc;
+import org.junit.jupiter.api.BeforeEach;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.junit.jupiter.api.Timeout;
+import io.thalweg.broker.record.RecordBatches;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import java.util.Map;
+import java.nio.file.Path;
+import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.Test;
+import java.nio.file.Files;
+import io.thalweg.proto.v1.EnableTieringRequest;
+import io.thalweg.proto.v1.FetchCommand;
+import io.thalweg.proto.v1.FetchEvent;
+import io.thalweg.proto.v1.ListOffsetsRequest;
+import io.thalweg.broker.app.kafka.KafkaCluster;
+
+/**
+ * Reads of both protocols from a directory that stands for the bucket. Each test has its own topic, so its cache is
+ * cold. Record n has the value and the time of its number; the second of three transactions is aborted.
+ */
+@Timeout(120)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class TieredReadsIT {
+    private static final Map<String, String> PROPERTIES = Map.of("thalweg.tier.segment.bytes", "16384", "thalweg.tier.pass.millis", "50");
+    private static final int RECORDS = 90;
+    private static final long TIME = 1_700_000_000_000L;
+    private static final List<Integer> COMMITTED = IntStream.range(0, RECORDS).filter(n -> n / 30 != 1).boxed().toList();
+
+    private final KafkaCluster cluster;
+    private final Path bucket;
+    private final RawClient client;
+    private final Admin admin;
+    private String topic;
+    private TopicPartition partition;
+
+    TieredReadsIT(@TempDir Path directory) {
+        PROPERTIES.forEach(System::setProperty);
+        try {
+            cluster = KafkaCluster.start(directory, 1);
+        } finally {
+            PROPERTIES.keySet().forEach(System::clearProperty);
+        }
+        bucket = directory.resolve("bucket");
+        client = new RawClient(cluster.brokers().channel(1));
+        admin = cluster.admin();
+        client.admin().enableTiering(EnableTieringRequest.newBuilder().setLocation(bucket.toString()).build());
+    }
+
+    @BeforeEach
+    void writeAndAwaitTheRelease(TestInfo test) throws Exception {
+        topic = test.getTestMethod().orElseThrow().getName();
+        partition = new TopicPartition(topic, 0);
+        cluster.createTopic(topic, 2, Map.of("local.retention.ms", "0"));
+        try (var producer = cluster.producer("transactional.id", topic, "batch.size", "4096")) {
+            producer.initTransactions();
+            for (int first = 0; first < RECORDS; first += 30) {
+                producer.beginTransaction();
+                for (int n = first; n < first + 30; n++) {
+                    producer.send(new ProducerRecord<>(topic, 0, TIME + n, "k" + n, n + " ".repeat(1_000)));
+                }
+                producer.flush();
+                if (COMMITTED.contains(first)) {
+                    producer.commitTransaction();
+                } else {
+                    producer.abortTransaction();
+                }
+            }
+        }
+        TestCluster.soon(() -> assertThat(offset(OffsetSpec.earliestLocal())).isGreaterThan(RECORDS));
+    }
+
+    @AfterAll
+    void stop() {
+        admin.close();
+        cluster.close();
+    }
+
+    @Test
+    void shouldWakeKafkaConsumersOfBothIsolationLevels() {
+        try (var committed = cluster.consumer("isolation.level", "read_committed", "fetch.max.wait.ms", "25000");
+                var all = cluster.consumer("fetch.min.bytes", "100")) {
+            committed.assign(List.of(partition));
+            all.assign(List.of(partition));
+            assertThat(poll(committed, COMMITTED.size())).isEqualTo(COMMITTED);
+            assertThat(poll(all, RECORDS)).isEqualTo(IntStream.range(0, RECORDS).boxed().toList());
+            committed.close(CloseOptions.timeout(Duration.ZERO));
+        }
+    }
+
+    @Test
+    void shouldPushTieredRecordsOnAStream() throws Exception {
+        try (RawStream<FetchCommand, FetchEvent> stream = new RawStream<>(client, FetchServiceGrpc.getFetchStreamMethod())) {
+            FetchCommand.Builder open = FetchCommand.newBuilder();
+            open.getOpenBuilder().setSubscription(1).setTopicId(client.metadata(topic).getTopics(0).getTopicId());
+            FetchCommand.Builder credit = FetchCommand.newBuilder();
+            credit.getCreditBuilder().setBytes(1 << 20);
+            stream.send(open.build());
+            stream.send(credit.build());
+            int records = 0;
+            while (records < COMMITTED.size()) {
+                FetchEvent event = stream.next(any -> true);
+                assertThat(event.hasData()).as("%s", event).isTrue();
+                records += RecordBatches.countRecords(ByteBuffer.wrap(event.getData().getBatches().toByteArray()));
+            }
+            assertThat(records).isEqualTo(COMMITTED.size());
+        }
+    }
+
+    @Test
+    void shouldFindOffsetsAndFollowATrim() throws Exception {
+        var found = client.fetches().listOffsets(ListOffsetsRequest.newBuilder().setTopic(topic).setTimeMillis(TIME + 31).setCountFrom(0).build());
+        assertThat(found.getOffset()).as("after the aborted records").isEqualTo(62);
+        assertThat(found.getRecords()).isEqualTo(COMMITTED.size());
+        assertThat(offset(OffsetSpec.forTimestamp(TIME + 7))).isEqualTo(7);
+        assertThat(offset(OffsetSpec.maxTimestamp())).isEqualTo(RECORDS + 1);
+        assertThat(offset(OffsetSpec.latestTiered())).isEqualTo(offset(OffsetSpec.earliestLocal()) - 1);
+        assertThat(offset(OffsetSpec.earliest())).isZero();
+
+        admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(10))).all().get();
+
+        assertThat(offset(OffsetSpec.forTimestamp(TIME + 7))).isEqualTo(10);
+        assertThat(RawWorker.refusal(() -> client.fetch(topic, 0, 9))).contains("OFFSET_OUT_OF_RANGE");
+    }
+
+    @Test
+    void shouldDeliverTieredJobs() {
+        RawWorker worker = new RawWorker(client, topic);
+        assertThat(Stream.generate(() -> worker.take(topic)).limit(COMMITTED.size()))
+                .map(job -> (int) (job.getTimestampMillis() - TIME))
+                .isEqualTo(COMMITTED);
+    }
+
+    @Test
+    void shouldKeepPositionsAndServeOtherPartitionsWhileObjectsAreMissing() throws Exception {
+        List<Path> segments;
+        try (Stream<Path> tiers = Files.list(bucket)) {
+            segments = tiers.filter(path -> path.getFileName().toString().contains("-")).toList();
+        }
+        Path hidden = Files.move(segments.get(0), bucket.resolveSibling("hidden"));
+        try (var consumer = cluster.consumer("isolation.level", "read_committed", "auto.offset.reset", "none")) {
+            assertThatThrownBy(() -> client.fetch(topic, 0, 0)).hasMessageContainingAll("UNAVAILABLE", topic, "is missing");
+            consumer.assign(List.of(partition, new TopicPartition(topic, 1)));
+            consumer.assignment().forEach(each -> consumer.seek(each, 0));
+            client.produce(topic, 1, "-1");
+            assertThat(poll(consumer, 1)).containsExactly(-1);
+            assertThat(consumer.poll(Duration.ofMillis(300))).isEmpty();
+
+            Files.move(hidden, segments.get(0));
+
+            assertThat(poll(consumer, COMMITTED.size())).isEqualTo(COMMITTED);
+        }
+        assertThat(client.values(topic, 0, 0)).map(value -> Integer.valueOf(value.strip())).isEqualTo(COMMITTED);
+    }
+
+    private long offset(OffsetSpec spec) throws Exception {
+        return admin.listOffsets(Map.of(partition, spec)).partitionResult(partition).get().offset();
+    }
+
+    private static List<Integer> poll(KafkaConsumer<String, String> consumer, int count) {
+        List<Integer> values = new ArrayList<>();
+        for (int polls = 0; polls < 200 && values.size() < count; polls++) {
+            consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(Integer.valueOf(record.value().strip())));
+        }
+        return values;
+    }
+}
