@@ -1,38 +1,38 @@
 package io.thalweg.broker.app;
 
-import org.apache.kafka.clients.consumer.CloseOptions;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.ByteBuffer;
-import io.thalweg.proto.v1.Record;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import java.util.ArrayList;
-import java.util.stream.IntStream;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import java.time.Duration;
-import org.apache.kafka.common.TopicPartition;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.TestInstance;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.TestInfo;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.thalweg.proto.v1.FetchServiceGrpc;
-import org.junit.jupiter.api.BeforeEach;
-import org.apache.kafka.clients.admin.OffsetSpec;
-import org.junit.jupiter.api.Timeout;
+
+import io.thalweg.broker.app.kafka.KafkaCluster;
 import io.thalweg.broker.record.RecordBatches;
-import org.apache.kafka.clients.admin.RecordsToDelete;
-import java.util.Map;
-import java.nio.file.Path;
-import org.apache.kafka.clients.admin.Admin;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Files;
 import io.thalweg.proto.v1.EnableTieringRequest;
 import io.thalweg.proto.v1.FetchCommand;
 import io.thalweg.proto.v1.FetchEvent;
+import io.thalweg.proto.v1.FetchServiceGrpc;
 import io.thalweg.proto.v1.ListOffsetsRequest;
-import io.thalweg.broker.app.kafka.KafkaCluster;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Reads of both protocols from a directory that stands for the bucket. Each test has its own topic, so its cache is
@@ -41,10 +41,12 @@ import io.thalweg.broker.app.kafka.KafkaCluster;
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class TieredReadsIT {
-    private static final Map<String, String> PROPERTIES = Map.of("thalweg.tier.segment.bytes", "16384", "thalweg.tier.pass.millis", "50");
+    private static final Map<String, String> PROPERTIES =
+            Map.of("thalweg.tier.segment.bytes", "16384", "thalweg.tier.pass.millis", "50");
     private static final int RECORDS = 90;
     private static final long TIME = 1_700_000_000_000L;
-    private static final List<Integer> COMMITTED = IntStream.range(0, RECORDS).filter(n -> n / 30 != 1).boxed().toList();
+    private static final List<Integer> COMMITTED =
+            IntStream.range(0, RECORDS).filter(n -> n / 30 != 1).boxed().toList();
 
     private final KafkaCluster cluster;
     private final Path bucket;
@@ -63,7 +65,10 @@ final class TieredReadsIT {
         bucket = directory.resolve("bucket");
         client = new RawClient(cluster.brokers().channel(1));
         admin = cluster.admin();
-        client.admin().enableTiering(EnableTieringRequest.newBuilder().setLocation(bucket.toString()).build());
+        client.admin()
+                .enableTiering(EnableTieringRequest.newBuilder()
+                        .setLocation(bucket.toString())
+                        .build());
     }
 
     @BeforeEach
@@ -102,16 +107,20 @@ final class TieredReadsIT {
             committed.assign(List.of(partition));
             all.assign(List.of(partition));
             assertThat(poll(committed, COMMITTED.size())).isEqualTo(COMMITTED);
-            assertThat(poll(all, RECORDS)).isEqualTo(IntStream.range(0, RECORDS).boxed().toList());
+            assertThat(poll(all, RECORDS))
+                    .isEqualTo(IntStream.range(0, RECORDS).boxed().toList());
             committed.close(CloseOptions.timeout(Duration.ZERO));
         }
     }
 
     @Test
     void shouldPushTieredRecordsOnAStream() throws Exception {
-        try (RawStream<FetchCommand, FetchEvent> stream = new RawStream<>(client, FetchServiceGrpc.getFetchStreamMethod())) {
+        try (RawStream<FetchCommand, FetchEvent> stream =
+                new RawStream<>(client, FetchServiceGrpc.getFetchStreamMethod())) {
             FetchCommand.Builder open = FetchCommand.newBuilder();
-            open.getOpenBuilder().setSubscription(1).setTopicId(client.metadata(topic).getTopics(0).getTopicId());
+            open.getOpenBuilder()
+                    .setSubscription(1)
+                    .setTopicId(client.metadata(topic).getTopics(0).getTopicId());
             FetchCommand.Builder credit = FetchCommand.newBuilder();
             credit.getCreditBuilder().setBytes(1 << 20);
             stream.send(open.build());
@@ -120,7 +129,8 @@ final class TieredReadsIT {
             while (records < COMMITTED.size()) {
                 FetchEvent event = stream.next(any -> true);
                 assertThat(event.hasData()).as("%s", event).isTrue();
-                records += RecordBatches.countRecords(ByteBuffer.wrap(event.getData().getBatches().toByteArray()));
+                records += RecordBatches.countRecords(
+                        ByteBuffer.wrap(event.getData().getBatches().toByteArray()));
             }
             assertThat(records).isEqualTo(COMMITTED.size());
         }
@@ -128,7 +138,12 @@ final class TieredReadsIT {
 
     @Test
     void shouldFindOffsetsAndFollowATrim() throws Exception {
-        var found = client.fetches().listOffsets(ListOffsetsRequest.newBuilder().setTopic(topic).setTimeMillis(TIME + 31).setCountFrom(0).build());
+        var found = client.fetches()
+                .listOffsets(ListOffsetsRequest.newBuilder()
+                        .setTopic(topic)
+                        .setTimeMillis(TIME + 31)
+                        .setCountFrom(0)
+                        .build());
         assertThat(found.getOffset()).as("after the aborted records").isEqualTo(62);
         assertThat(found.getRecords()).isEqualTo(COMMITTED.size());
         assertThat(offset(OffsetSpec.forTimestamp(TIME + 7))).isEqualTo(7);
@@ -136,7 +151,9 @@ final class TieredReadsIT {
         assertThat(offset(OffsetSpec.latestTiered())).isEqualTo(offset(OffsetSpec.earliestLocal()) - 1);
         assertThat(offset(OffsetSpec.earliest())).isZero();
 
-        admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(10))).all().get();
+        admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(10)))
+                .all()
+                .get();
 
         assertThat(offset(OffsetSpec.forTimestamp(TIME + 7))).isEqualTo(10);
         assertThat(RawWorker.refusal(() -> client.fetch(topic, 0, 9))).contains("OFFSET_OUT_OF_RANGE");
@@ -154,11 +171,13 @@ final class TieredReadsIT {
     void shouldKeepPositionsAndServeOtherPartitionsWhileObjectsAreMissing() throws Exception {
         List<Path> segments;
         try (Stream<Path> tiers = Files.list(bucket)) {
-            segments = tiers.filter(path -> path.getFileName().toString().contains("-")).toList();
+            segments = tiers.filter(path -> path.getFileName().toString().contains("-"))
+                    .toList();
         }
         Path hidden = Files.move(segments.get(0), bucket.resolveSibling("hidden"));
         try (var consumer = cluster.consumer("isolation.level", "read_committed", "auto.offset.reset", "none")) {
-            assertThatThrownBy(() -> client.fetch(topic, 0, 0)).hasMessageContainingAll("UNAVAILABLE", topic, "is missing");
+            assertThatThrownBy(() -> client.fetch(topic, 0, 0))
+                    .hasMessageContainingAll("UNAVAILABLE", topic, "is missing");
             consumer.assign(List.of(partition, new TopicPartition(topic, 1)));
             consumer.assignment().forEach(each -> consumer.seek(each, 0));
             client.produce(topic, 1, "-1");
@@ -169,17 +188,23 @@ final class TieredReadsIT {
 
             assertThat(poll(consumer, COMMITTED.size())).isEqualTo(COMMITTED);
         }
-        assertThat(client.values(topic, 0, 0)).map(value -> Integer.valueOf(value.strip())).isEqualTo(COMMITTED);
+        assertThat(client.values(topic, 0, 0))
+                .map(value -> Integer.valueOf(value.strip()))
+                .isEqualTo(COMMITTED);
     }
 
     private long offset(OffsetSpec spec) throws Exception {
-        return admin.listOffsets(Map.of(partition, spec)).partitionResult(partition).get().offset();
+        return admin.listOffsets(Map.of(partition, spec))
+                .partitionResult(partition)
+                .get()
+                .offset();
     }
 
     private static List<Integer> poll(KafkaConsumer<String, String> consumer, int count) {
         List<Integer> values = new ArrayList<>();
         for (int polls = 0; polls < 200 && values.size() < count; polls++) {
-            consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(Integer.valueOf(record.value().strip())));
+            consumer.poll(Duration.ofMillis(100))
+                    .forEach(record -> values.add(Integer.valueOf(record.value().strip())));
         }
         return values;
     }

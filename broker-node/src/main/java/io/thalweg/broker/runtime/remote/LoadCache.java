@@ -33,9 +33,9 @@ final class LoadCache {
 
     /**
      * @param bytes the estimated heap size of the result
-     * @param onDone runs after success or failure, and must not block
+     * @param wake makes the readers ask again; must not block
      */
-    record Load(Object key, long bytes, Supplier<Object> loader, Runnable onDone) {}
+    record Load(Object key, long bytes, Supplier<Object> loader, Runnable wake) {}
 
     /** The value is not loaded yet. */
     static final class Miss extends RuntimeException {
@@ -52,10 +52,15 @@ final class LoadCache {
         final long sinceMillis;
         final CompletableFuture<Void> progress = new CompletableFuture<>();
         boolean slow;
+        /** Whether a reader has asked for it since {@code reviewedMillis}. */
+        boolean wanted = true;
+
+        long reviewedMillis;
 
         Pending(Load load, long sinceMillis) {
             this.load = load;
             this.sinceMillis = sinceMillis;
+            this.reviewedMillis = sinceMillis;
         }
     }
 
@@ -110,6 +115,7 @@ final class LoadCache {
             }
             Pending known = pending.get(load.key());
             Pending awaited = known == null ? enqueue(load) : known;
+            awaited.wanted = true;
             miss = new Miss(new Refusal.Loading(awaited.progress, awaited.slow));
         }
         startLoads();
@@ -228,13 +234,14 @@ final class LoadCache {
             loaded.put(load.key(), new Loaded(result, bytes, now()));
         }
         running.progress.complete(null);
-        load.onDone().run();
+        load.wake().run();
         startLoads();
     }
 
     /** Marks slow loads, and uses the room of expired pins. */
     private void tick() {
         List<Pending> late = new ArrayList<>();
+        List<Pending> reviewed;
         synchronized (this) {
             ticking = false;
             long now = now();
@@ -244,9 +251,32 @@ final class LoadCache {
                     late.add(next);
                 }
             }
+            reviewed = reviewQueue(now);
         }
         late.forEach(next -> next.progress.complete(null));
+        reviewed.forEach(next -> next.load.wake().run());
         startLoads();
+    }
+
+    /**
+     * Drops the queued loads whose readers did not ask again when they were woken. Otherwise a consumer that opens many
+     * partitions and leaves would occupy the cache for minutes.
+     *
+     * @return the loads whose readers must be woken
+     */
+    private List<Pending> reviewQueue(long now) {
+        List<Pending> due = queued.stream()
+                .filter(next -> now - next.reviewedMillis >= SLOW_MILLIS)
+                .toList();
+        for (Pending next : due) {
+            if (!next.wanted) {
+                pending.remove(next.load.key());
+            }
+            next.wanted = false;
+            next.reviewedMillis = now;
+        }
+        queued.removeIf(next -> !pending.containsKey(next.load.key()));
+        return due;
     }
 
     private static long sizeOf(Load load) {

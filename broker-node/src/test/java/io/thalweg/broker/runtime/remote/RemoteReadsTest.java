@@ -113,10 +113,15 @@ final class RemoteReadsTest {
         }
         assertThat(refusal(settle(() -> read(0)))).isInstanceOf(Refusal.Loading.class);
 
-        advance(LoadCache.PIN_MILLIS);
-        runLoads();
+        int before = requests();
+        for (int second = 0; second < LoadCache.PIN_MILLIS / 1_000; second++) {
+            assertThat(read(0)).isInstanceOf(Outcome.Refused.class);
+            advance(1_000);
+            runLoads();
+        }
 
         assertThat(read(0)).isInstanceOf(Outcome.Found.class);
+        assertThat(requests() - before).as("the abandoned loads are dropped").isOne();
         advance(RemotePorts.TICK_MILLIS);
         assertThat(timers).as("an idle cache has no timer").isEmpty();
     }
