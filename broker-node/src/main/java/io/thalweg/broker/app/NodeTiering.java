@@ -1,5 +1,6 @@
 package io.thalweg.broker.app;
 
+import io.thalweg.broker.runtime.tier.CatalogPass;
 import io.thalweg.broker.bucket.Buckets;
 import io.thalweg.broker.config.NodeSettings;
 import io.thalweg.broker.rpc.ImageView;
@@ -27,6 +28,7 @@ final class NodeTiering {
     private final TierSettings settings;
     private final TierStore store;
     private final TierPass uploads;
+private final CatalogPass catalogs;
     private final TierSweeper sweeper;
 
     /** Create it before the runtime, so that its threads end after the last pass. */
@@ -44,6 +46,8 @@ final class NodeTiering {
         var ports = new TierPorts(
                 store, executor, metadata, () -> UUID.randomUUID().getLeastSignificantBits(), sweeper::request);
         uploads = new TierPass(node.broker(), settings, ports, Set.of());
+catalogs = new CatalogPass(node.broker(), settings, store, metadata, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+threads.timer("tier-catalog").scheduleWithFixedDelay(() -> catalogs.run(view.image(), System.currentTimeMillis()), 0, settings.passMillis(), TimeUnit.MILLISECONDS);
         ScheduledExecutorService timer = threads.timer("tier-timer");
         timer.scheduleWithFixedDelay(
                 () -> sweep(view.image()), settings.passMillis(), settings.passMillis(), TimeUnit.MILLISECONDS);
@@ -61,6 +65,10 @@ final class NodeTiering {
     void start(BrokerRuntime runtime) {
         runtime.readTierFrom(store);
         runtime.startUploads(uploads, settings.passMillis());
+    }
+
+    long catalogOverdueMillis() {
+        return catalogs.overdueMillis();
     }
 
     Buckets buckets() {

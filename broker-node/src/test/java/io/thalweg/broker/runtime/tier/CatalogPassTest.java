@@ -1,0 +1,121 @@
+package io.thalweg.broker.runtime.tier;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.thalweg.broker.rpc.admin.LaggingMetadata;
+import io.thalweg.broker.tier.Catalog;
+import io.thalweg.broker.tier.MemoryTierStore;
+import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.command.TierChange;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.TierLocation;
+import io.thalweg.metadata.model.TopicId;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class CatalogPassTest {
+
+    private static final UUID TIER = new UUID(5, 5);
+    private static final long INTERVAL_MILLIS = 30_000;
+
+    private final LaggingMetadata metadata = new LaggingMetadata(2, FeatureLevel.TIERING);
+    private final MemoryTierStore store = new MemoryTierStore();
+    private long now;
+    private final CatalogPass first = pass(1);
+
+    @BeforeEach
+    void enable() {
+        metadata.elsewhere(new Command.FinaliseFeatures(FeatureLevel.TIERING));
+        metadata.elsewhere(new TierChange.Enable(new TierLocation("/tier", "", ""), TIER).command());
+        run(first);
+    }
+
+    @Test
+    void shouldCommitAnUnchangedClusterWithoutARequest() {
+        int requests = store.requests();
+        long index = metadata.image().index();
+
+        run(first);
+
+        assertThat(committed()).isEqualTo(index);
+        assertThat(store.requests()).isEqualTo(requests);
+    }
+
+    @Test
+    void shouldCommitOnlyWhatIsStored() {
+        long before = committed();
+        createTopic("orders");
+        store.setDown(true);
+        run(first);
+        run(first);
+        assertThat(committed()).isEqualTo(before);
+        assertThat(first.overdueMillis()).isEqualTo(INTERVAL_MILLIS);
+
+        store.setDown(false);
+        ClusterImage image = metadata.image();
+        run(first);
+
+        assertThat(newest()).isEqualTo(image);
+        assertThat(committed()).isEqualTo(image.index());
+        assertThat(first.overdueMillis()).isZero();
+    }
+
+    @Test
+    void shouldTakeOverFromAFencedBrokerThatKeepsWriting() {
+        CatalogPass second = pass(2);
+        createTopic("stale");
+        ClusterImage stale = metadata.image();
+        run(second);
+        assertThat(newest().topics()).isEmpty();
+        metadata.elsewhere(new Command.FenceBrokers(List.of(requireNonNull(stale.broker(new BrokerId(1))).identity())));
+        for (String topic : List.of("a", "b", "c")) {
+            createTopic(topic);
+            run(second);
+        }
+        assertThat(store.objects()).hasSize(2);
+
+        first.run(stale, now);
+
+        assertThat(newest().topics()).hasSize(4);
+        assertThat(newest().index()).isEqualTo(committed());
+    }
+
+    @Test
+    void shouldIgnoreADraftAndRejectACorruptCatalog() {
+        var stored = store.objects().lastEntry();
+        store.put(stored.getKey() + ".draft-1.tmp", new byte[1]);
+        assertThat(newest().index()).isEqualTo(committed());
+
+        stored.getValue()[10] ^= 1;
+
+        assertThatThrownBy(this::newest).hasMessage(stored.getKey() + " fails its checksum");
+    }
+
+    private CatalogPass pass(int broker) {
+        return new CatalogPass(new BrokerId(broker), TierSettings.defaults(null), store, metadata, () -> now);
+    }
+
+    private void run(CatalogPass pass) {
+        now += INTERVAL_MILLIS;
+        pass.run(metadata.image(), now);
+    }
+
+    private void createTopic(String name) {
+        metadata.elsewhere(new Command.CreateTopic(new TopicId(new UUID(1, name.hashCode())), name, false, Map.of("min.insync.replicas", "1"), List.of(List.of(new BrokerId(2)))));
+    }
+
+    private long committed() {
+        return requireNonNull(metadata.image().tiering()).catalogIndex();
+    }
+
+    private ClusterImage newest() {
+        return requireNonNull(Catalog.newest(store, TIER.toString())).image();
+    }
+}
