@@ -1,11 +1,11 @@
 package io.thalweg.broker.app;
 
-import io.thalweg.broker.runtime.tier.CatalogPass;
 import io.thalweg.broker.bucket.Buckets;
 import io.thalweg.broker.config.NodeSettings;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.runtime.BrokerRuntime;
 import io.thalweg.broker.runtime.link.MetadataLink;
+import io.thalweg.broker.runtime.tier.CatalogPass;
 import io.thalweg.broker.runtime.tier.EnabledTierStore;
 import io.thalweg.broker.runtime.tier.TierPass;
 import io.thalweg.broker.runtime.tier.TierPorts;
@@ -28,7 +28,7 @@ final class NodeTiering {
     private final TierSettings settings;
     private final TierStore store;
     private final TierPass uploads;
-private final CatalogPass catalogs;
+    private final CatalogPass catalogs;
     private final TierSweeper sweeper;
 
     /** Create it before the runtime, so that its threads end after the last pass. */
@@ -46,8 +46,14 @@ private final CatalogPass catalogs;
         var ports = new TierPorts(
                 store, executor, metadata, () -> UUID.randomUUID().getLeastSignificantBits(), sweeper::request);
         uploads = new TierPass(node.broker(), settings, ports, Set.of());
-catalogs = new CatalogPass(node.broker(), settings, store, metadata, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
-threads.timer("tier-catalog").scheduleWithFixedDelay(() -> catalogs.run(view.image(), System.currentTimeMillis()), 0, settings.passMillis(), TimeUnit.MILLISECONDS);
+        catalogs = new CatalogPass(
+                node.broker(), settings, store, metadata, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        threads.timer("tier-catalog")
+                .scheduleWithFixedDelay(
+                        () -> catalogs.run(view.image(), System.currentTimeMillis()),
+                        0,
+                        settings.passMillis(),
+                        TimeUnit.MILLISECONDS);
         ScheduledExecutorService timer = threads.timer("tier-timer");
         timer.scheduleWithFixedDelay(
                 () -> sweep(view.image()), settings.passMillis(), settings.passMillis(), TimeUnit.MILLISECONDS);

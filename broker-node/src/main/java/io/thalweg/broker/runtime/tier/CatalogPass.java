@@ -31,14 +31,21 @@ public final class CatalogPass {
     private long nextMillis = Long.MIN_VALUE;
     private volatile long dueSinceMillis = NOT_DUE;
 
-    public CatalogPass(BrokerId self, TierSettings settings, TierStore store, MetadataLink metadata, LongSupplier monotonicMillis) {
+    public CatalogPass(
+            BrokerId self,
+            TierSettings settings,
+            TierStore store,
+            MetadataLink metadata,
+            LongSupplier monotonicMillis) {
         this.self = self;
         this.writer = new CatalogWriter(store);
         this.metadata = metadata;
         this.monotonicMillis = monotonicMillis;
         Duration eraseAfter = settings.eraseAfter();
         // An erasure waits for the catalog, which may therefore take only a part of its time.
-        this.intervalMillis = Math.min(INTERVAL_PASSES * settings.passMillis(), eraseAfter == null ? Long.MAX_VALUE : eraseAfter.toMillis() / 8);
+        this.intervalMillis = Math.min(
+                INTERVAL_PASSES * settings.passMillis(),
+                eraseAfter == null ? Long.MAX_VALUE : eraseAfter.toMillis() / 8);
     }
 
     public void run(ClusterImage image, long wallMillis) {
@@ -55,7 +62,9 @@ public final class CatalogPass {
         try {
             writer.write(image, wallMillis);
         } catch (TierFailure e) {
-            LOG.warn("Cannot write the tier's catalog, so deletions wait and a restore would lack recent uploads: {}", e.getMessage());
+            LOG.warn(
+                    "Cannot write the tier's catalog, so deletions wait and a restore would lack recent uploads: {}",
+                    e.getMessage());
             return;
         } catch (RuntimeException e) {
             // An unexpected response of the bucket must not stop the broker.
@@ -74,6 +83,9 @@ public final class CatalogPass {
     }
 
     private boolean isWriter(ClusterImage image) {
-        return image.brokers().stream().filter(Broker::active).limit(1).anyMatch(broker -> broker.id().equals(self));
+        return image.brokers().stream()
+                .filter(Broker::active)
+                .limit(1)
+                .anyMatch(broker -> broker.id().equals(self));
     }
 }

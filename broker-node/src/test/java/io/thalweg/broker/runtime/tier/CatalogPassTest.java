@@ -74,7 +74,8 @@ final class CatalogPassTest {
         ClusterImage stale = metadata.image();
         run(second);
         assertThat(newest().topics()).isEmpty();
-        metadata.elsewhere(new Command.FenceBrokers(List.of(requireNonNull(stale.broker(new BrokerId(1))).identity())));
+        metadata.elsewhere(new Command.FenceBrokers(
+                List.of(requireNonNull(stale.broker(new BrokerId(1))).identity())));
         for (String topic : List.of("a", "b", "c")) {
             createTopic(topic);
             run(second);
@@ -108,7 +109,12 @@ final class CatalogPassTest {
     }
 
     private void createTopic(String name) {
-        metadata.elsewhere(new Command.CreateTopic(new TopicId(new UUID(1, name.hashCode())), name, false, Map.of("min.insync.replicas", "1"), List.of(List.of(new BrokerId(2)))));
+        metadata.elsewhere(new Command.CreateTopic(
+                new TopicId(new UUID(1, name.hashCode())),
+                name,
+                false,
+                Map.of("min.insync.replicas", "1"),
+                List.of(List.of(new BrokerId(2)))));
     }
 
     private long committed() {

@@ -61,6 +61,17 @@ final class Level2Settings {
         return new TopicShape(topic.name(), topic.id(), topic.partitions(), topic.replicas(), kept);
     }
 
+    /** For a target at feature level 3, which rejects the request for tiering. */
+    TopicShape withoutTiering(TopicShape topic) {
+        Map<String, String> kept = new HashMap<>(topic.config());
+        String note = "topic " + topic.name()
+                + ": the setting remote.storage.enable=true is not copied, because the target is below feature level 4";
+        if (kept.remove("remote.storage.enable", "true") && reported.add(note)) {
+            notes.accept(note);
+        }
+        return new TopicShape(topic.name(), topic.id(), topic.partitions(), topic.replicas(), kept);
+    }
+
     private void report(TopicShape topic, String change) {
         String note =
                 "topic " + topic.name() + ": the setting " + change + ", because the target is below feature level 3";

@@ -36,6 +36,8 @@ public final class TargetCluster {
     /** From this level on, the target has all topic settings, and gaps with an append time. */
     private static final int FULL_FEATURE_LEVEL = 3;
 
+    private static final int TIERING_FEATURE_LEVEL = 4;
+
     /**
      * What tells one copy from another.
      *
@@ -89,8 +91,11 @@ public final class TargetCluster {
     /** Returns the topics with those of their settings that the target supports. */
     private List<TopicShape> supported(List<TopicShape> sources) {
         requireFeatureLevel(FEATURE_LEVEL, "to accept copies");
+        if (featureLevel >= TIERING_FEATURE_LEVEL) {
+            return sources;
+        }
         return featureLevel >= FULL_FEATURE_LEVEL
-                ? sources
+                ? sources.stream().map(level2Settings::withoutTiering).toList()
                 : sources.stream().map(level2Settings::reduce).toList();
     }
 

@@ -58,6 +58,16 @@ final class Level2SettingsTest {
                         CommandFailure.class, e -> assertThat(e.reason()).isEqualTo("FEATURE_LEVEL_UNSUPPORTED"));
     }
 
+    @Test
+    void shouldLeaveOutOnlyTheRequestForTieringAtLevel3() {
+        TopicShape local = topic(Map.of("remote.storage.enable", "false"));
+        TopicShape tiered = topic(Map.of("remote.storage.enable", "true", "local.retention.ms", "5"));
+
+        assertThat(settings.withoutTiering(local)).isEqualTo(local);
+        assertThat(settings.withoutTiering(tiered)).isEqualTo(topic(Map.of("local.retention.ms", "5")));
+        assertThat(notes).singleElement().asString().contains("remote.storage.enable=true is not copied");
+    }
+
     private static TopicShape topic(Map<String, String> config) {
         return new TopicShape("orders", new UUID(1, 2), 3, 2, config);
     }
