@@ -1,0 +1,210 @@
+package io.thalweg.cli;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.thalweg.broker.bucket.Buckets;
+import io.thalweg.broker.runtime.tier.TierSettings;
+import io.thalweg.broker.tier.Catalog;
+import io.thalweg.broker.tier.SegmentReader;
+import io.thalweg.broker.tier.TierKeys;
+import io.thalweg.broker.tier.TierLog;
+import io.thalweg.broker.tier.TierStore;
+import io.thalweg.client.api.Position;
+import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.listener.FinishedOffsets;
+import io.thalweg.client.api.producer.Compression;
+import io.thalweg.client.api.producer.ProducerRecord;
+import io.thalweg.client.api.serde.Serdes;
+import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.TierSegment;
+import io.thalweg.objectstore.FolderStore;
+import io.thalweg.harness.Slow;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A secured cluster with tiering is copied in every way, and then lost. The new cluster tiers to the same location. */
+@Slow
+@Timeout(300)
+final class TierRestoreIT {
+
+    private static final long LOG_START = 17;
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    @TempDir
+    private static Path folder;
+
+    private static Path bucket;
+    private static TierStore store;
+    private static String tierId = "";
+    private static CopiedCluster fresh;
+    private static NavigableMap<Long, String> orders;
+    private static NavigableMap<Long, String> table;
+    private static NavigableMap<Long, String> mirrored;
+    private static CommandRun drill;
+    private static CommandRun tails;
+    private static CommandRun complete;
+    private static String declaration = "";
+
+    @BeforeAll
+    static void copyAndLoseACluster() {
+        bucket = folder.resolve("bucket");
+        store = Buckets.adapt(new FolderStore(bucket));
+        try (var old = start("old")) {
+            await().atMost(PATIENCE).until(() -> !Catalog.tierIds(store).isEmpty());
+            tierId = Catalog.tierIds(store).get(0);
+            fresh = start("new");
+            fill(old);
+            orders = old.records("orders", 0);
+            table = old.records("table", 0);
+            declaration = old.run("export").ended(0).out();
+
+            drill = fresh.run("backup restore --topic orders --prefix drill-", bucket);
+            old.run("backup create --without-tiered", folder.resolve("elsewhere")).ended(3, "needs a catalog");
+            complete = old.run("backup create", folder.resolve("elsewhere")).ended(0);
+            tails = old.run("backup create --without-tiered --without-access", bucket).ended(0);
+            CommandRun.of(CopiedCluster.arguments("mirror --until-end --without-groups --timeout 5m --topic orders --from", old.name(), "--to", fresh.name())).ended(0);
+            mirrored = fresh.records("orders", 0);
+            fresh.run("topic delete orders").ended(0);
+        }
+    }
+
+    private static CopiedCluster start(String name) {
+        System.setProperty(TierSettings.SEGMENT_BYTES_PROPERTY, "16384");
+        System.setProperty(TierSettings.PASS_MILLIS_PROPERTY, "20");
+        var cluster = new CopiedCluster(folder.resolve(name));
+        cluster.run("cluster tiering enable", bucket).ended(0);
+        return cluster;
+    }
+
+    private static void fill(CopiedCluster old) {
+        old.run("user create ann").ended(0);
+        old.run("acl allow ann --topic orders --operation read").ended(0);
+        old.run("topic create table --partitions 2 --config cleanup.policy=compact").ended(0);
+        old.run("topic create orders --partitions 2 --config local.retention.ms=0 --config remote.storage.enable=true").ended(0);
+        old.produce("orders", 0, 1_000, Compression.ZSTD);
+        try (var producer = old.client().producer(Serdes.string(), Serdes.string()).transactional("shop")) {
+            producer.inTransaction(tx -> {
+                tx.send(ProducerRecord.of("orders", "key", "committed").toPartition(0));
+                tx.send(ProducerRecord.of("table", "key", "committed").toPartition(0));
+            });
+            assertThatThrownBy(() -> producer.inTransaction(tx -> {
+                tx.send(ProducerRecord.of("orders", "key", "aborted").toPartition(0)).join();
+                throw new IllegalStateException("abort");
+            })).hasMessageContaining("abort");
+        }
+        old.produce("orders", 1_000, 5_000, Compression.NONE);
+        old.run("topic trim orders --partition 0 --yes --before " + LOG_START).ended(0);
+        await().atMost(PATIENCE).until(() -> uploaded(tierId, "orders") > 2_900 && cataloged(tierId, "orders").trimmedTo() == LOG_START);
+        old.run("topic alter orders --config local.retention.ms=1h").ended(0);
+        old.produce("orders", 6_000, 20, Compression.LZ4);
+        FinishedOffsets finished = FinishedOffsets.none();
+        finished.add(80, 90, old.client().copying().read(old.log("orders", 0), 89, -1).get(0).leaderEpoch());
+        old.commit("billing", "orders", finished.commitAt(77, -1));
+    }
+
+    @AfterAll
+    static void stop() {
+        System.clearProperty(TierSettings.SEGMENT_BYTES_PROPERTY);
+        System.clearProperty(TierSettings.PASS_MILLIS_PROPERTY);
+        fresh.close();
+    }
+
+    @Test
+    void shouldRestoreTheUploadedRecordsWithoutAnyBackup() {
+        drill.ended(0, "no backup covers topic orders");
+
+        NavigableMap<Long, String> restored = fresh.records("drill-orders", 0);
+        assertThat(restored).hasSizeGreaterThan(2_800).isEqualTo(orders.headMap(restored.lastKey(), true));
+    }
+
+    @Test
+    void shouldRestoreEverythingFromTheTierAndTheTails() {
+        assertThat(tails.json().get("bytes").asLong()).isBetween(1L, complete.json().get("bytes").asLong() / 5);
+
+        fresh.run("backup restore", bucket).ended(0, "\"notCopied\":[]");
+
+        String newTier = Catalog.tierIds(store).stream().filter(id -> !id.equals(tierId)).findFirst().orElseThrow();
+        await().atMost(PATIENCE).until(() -> uploaded(newTier, "orders") > 2_000);
+        assertThat(fresh.records("orders", 0)).hasSize(3_011 - (int) LOG_START).isEqualTo(orders);
+        assertThat(fresh.locate(new TopicPartition("orders", 0), Position.earliest())).isEqualTo(LOG_START);
+        assertThat(fresh.records("table", 0)).hasSize(1).isEqualTo(table);
+        assertThat(fresh.committed("billing", "orders").offset()).isEqualTo(77);
+        assertThat(FinishedOffsets.of(fresh.committed("billing", "orders")).ranges()).containsEntry(80L, 90L);
+        assertThat(declaration).contains("local.retention.ms", "remote.storage.enable", "ann");
+        String before = fresh.run("export").out();
+        CommandRun.withInput(declaration, fresh.command("apply --yes -f -")).ended(0);
+        assertThat(fresh.run("export").out()).isEqualTo(before);
+    }
+
+    @Test
+    void shouldKeepOrdinaryBackupsAndMirrorsComplete() {
+        fresh.run("backup restore --without-groups --prefix copy-", folder.resolve("elsewhere")).ended(0);
+
+        assertThat(fresh.records("copy-orders", 0)).isEqualTo(orders);
+        assertThat(mirrored).isEqualTo(orders);
+    }
+
+    @Test
+    void shouldNotGuessBetweenTwoClusters() {
+        CommandRun.of("backup", "list", bucket.toString()).ended(0, tierId, "needs the tier");
+        CommandRun.of("backup", "verify", bucket.toString()).ended(4, tierId, "--tier");
+        CommandRun.of("backup", "prune", bucket.toString(), "--keep", "1").ended(0);
+        verify("unknown").ended(3, "no catalog of tier unknown");
+        verify(tierId).ended(0);
+    }
+
+    @Test
+    void shouldStopAtADamagedSegmentAndThenResumeOrSkipIt() throws IOException {
+        Partition partition = cataloged(tierId, "orders");
+        var keys = new TierKeys(tierId);
+        TierSegment segment = new TierLog(partition.tier(), new SegmentReader(store, keys, partition.uid())).segmentAt(1_500);
+        Path file = bucket.resolve(keys.segment(partition.uid(), segment));
+        byte[] intact = Files.readAllBytes(file);
+        byte[] corrupt = intact.clone();
+        corrupt[20] ^= 1;
+        String restore = "backup restore --without-groups --topic orders --prefix ";
+        String loss = "offsets " + segment.baseOffset() + " to " + (segment.nextOffset() - 1) + " of orders-0";
+        try {
+            Files.write(file, corrupt);
+            verify(tierId).ended(1, loss, "checksum");
+            fresh.run(restore + "resumed-", bucket).ended(1, loss, "BACKUP_DAMAGED");
+            Files.delete(file);
+            fresh.run(restore + "skipped- --skip-damaged", bucket).ended(0, loss, "is missing");
+        } finally {
+            Files.write(file, intact);
+        }
+        fresh.run(restore + "resumed-", bucket).ended(0);
+
+        assertThat(fresh.records("resumed-orders", 0)).isEqualTo(orders);
+        NavigableMap<Long, String> readable = new TreeMap<>(orders);
+        readable.subMap(segment.baseOffset(), segment.nextOffset()).clear();
+        assertThat(fresh.records("skipped-orders", 0)).isEqualTo(readable);
+    }
+
+    private static CommandRun verify(String tier) {
+        return CommandRun.of("backup", "verify", bucket.toString(), "--tier", tier);
+    }
+
+    private static long uploaded(String tier, String name) {
+        var image = requireNonNull(Catalog.newest(store, tier)).image();
+        var topic = image.topic(name);
+        return topic == null ? 0 : topic.partitions().stream().mapToLong(uid -> requireNonNull(image.partition(uid)).tier().endOffset()).min().orElse(0);
+    }
+
+    private static Partition cataloged(String tier, String topic) {
+        var image = requireNonNull(Catalog.newest(store, tier)).image();
+        return requireNonNull(image.partition(requireNonNull(image.topic(topic)).partitions().get(0)));
+    }
+}
