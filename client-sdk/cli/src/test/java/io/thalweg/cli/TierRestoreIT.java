@@ -18,10 +18,10 @@ import io.thalweg.client.api.listener.FinishedOffsets;
 import io.thalweg.client.api.producer.Compression;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.serde.Serdes;
+import io.thalweg.harness.Slow;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.TierSegment;
 import io.thalweg.objectstore.FolderStore;
-import io.thalweg.harness.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,10 +71,17 @@ final class TierRestoreIT {
             declaration = old.run("export").ended(0).out();
 
             drill = fresh.run("backup restore --topic orders --prefix drill-", bucket);
-            old.run("backup create --without-tiered", folder.resolve("elsewhere")).ended(3, "needs a catalog");
+            old.run("backup create --without-tiered", folder.resolve("elsewhere"))
+                    .ended(3, "needs a catalog");
             complete = old.run("backup create", folder.resolve("elsewhere")).ended(0);
-            tails = old.run("backup create --without-tiered --without-access", bucket).ended(0);
-            CommandRun.of(CopiedCluster.arguments("mirror --until-end --without-groups --timeout 5m --topic orders --from", old.name(), "--to", fresh.name())).ended(0);
+            tails = old.run("backup create --without-tiered --without-access", bucket)
+                    .ended(0);
+            CommandRun.of(CopiedCluster.arguments(
+                            "mirror --until-end --without-groups --timeout 5m --topic orders --from",
+                            old.name(),
+                            "--to",
+                            fresh.name()))
+                    .ended(0);
             mirrored = fresh.records("orders", 0);
             fresh.run("topic delete orders").ended(0);
         }
@@ -91,26 +98,36 @@ final class TierRestoreIT {
     private static void fill(CopiedCluster old) {
         old.run("user create ann").ended(0);
         old.run("acl allow ann --topic orders --operation read").ended(0);
-        old.run("topic create table --partitions 2 --config cleanup.policy=compact").ended(0);
-        old.run("topic create orders --partitions 2 --config local.retention.ms=0 --config remote.storage.enable=true").ended(0);
+        old.run("topic create table --partitions 2 --config cleanup.policy=compact")
+                .ended(0);
+        old.run("topic create orders --partitions 2 --config local.retention.ms=0 --config remote.storage.enable=true")
+                .ended(0);
         old.produce("orders", 0, 1_000, Compression.ZSTD);
-        try (var producer = old.client().producer(Serdes.string(), Serdes.string()).transactional("shop")) {
+        try (var producer =
+                old.client().producer(Serdes.string(), Serdes.string()).transactional("shop")) {
             producer.inTransaction(tx -> {
                 tx.send(ProducerRecord.of("orders", "key", "committed").toPartition(0));
                 tx.send(ProducerRecord.of("table", "key", "committed").toPartition(0));
             });
             assertThatThrownBy(() -> producer.inTransaction(tx -> {
-                tx.send(ProducerRecord.of("orders", "key", "aborted").toPartition(0)).join();
-                throw new IllegalStateException("abort");
-            })).hasMessageContaining("abort");
+                        tx.send(ProducerRecord.of("orders", "key", "aborted").toPartition(0))
+                                .join();
+                        throw new IllegalStateException("abort");
+                    }))
+                    .hasMessageContaining("abort");
         }
         old.produce("orders", 1_000, 5_000, Compression.NONE);
         old.run("topic trim orders --partition 0 --yes --before " + LOG_START).ended(0);
-        await().atMost(PATIENCE).until(() -> uploaded(tierId, "orders") > 2_900 && cataloged(tierId, "orders").trimmedTo() == LOG_START);
+        await().atMost(PATIENCE)
+                .until(() -> uploaded(tierId, "orders") > 2_900
+                        && cataloged(tierId, "orders").trimmedTo() == LOG_START);
         old.run("topic alter orders --config local.retention.ms=1h").ended(0);
         old.produce("orders", 6_000, 20, Compression.LZ4);
         FinishedOffsets finished = FinishedOffsets.none();
-        finished.add(80, 90, old.client().copying().read(old.log("orders", 0), 89, -1).get(0).leaderEpoch());
+        finished.add(
+                80,
+                90,
+                old.client().copying().read(old.log("orders", 0), 89, -1).get(0).leaderEpoch());
         old.commit("billing", "orders", finished.commitAt(77, -1));
     }
 
@@ -131,17 +148,23 @@ final class TierRestoreIT {
 
     @Test
     void shouldRestoreEverythingFromTheTierAndTheTails() {
-        assertThat(tails.json().get("bytes").asLong()).isBetween(1L, complete.json().get("bytes").asLong() / 5);
+        assertThat(tails.json().get("bytes").asLong())
+                .isBetween(1L, complete.json().get("bytes").asLong() / 5);
 
         fresh.run("backup restore", bucket).ended(0, "\"notCopied\":[]");
 
-        String newTier = Catalog.tierIds(store).stream().filter(id -> !id.equals(tierId)).findFirst().orElseThrow();
+        String newTier = Catalog.tierIds(store).stream()
+                .filter(id -> !id.equals(tierId))
+                .findFirst()
+                .orElseThrow();
         await().atMost(PATIENCE).until(() -> uploaded(newTier, "orders") > 2_000);
         assertThat(fresh.records("orders", 0)).hasSize(3_011 - (int) LOG_START).isEqualTo(orders);
-        assertThat(fresh.locate(new TopicPartition("orders", 0), Position.earliest())).isEqualTo(LOG_START);
+        assertThat(fresh.locate(new TopicPartition("orders", 0), Position.earliest()))
+                .isEqualTo(LOG_START);
         assertThat(fresh.records("table", 0)).hasSize(1).isEqualTo(table);
         assertThat(fresh.committed("billing", "orders").offset()).isEqualTo(77);
-        assertThat(FinishedOffsets.of(fresh.committed("billing", "orders")).ranges()).containsEntry(80L, 90L);
+        assertThat(FinishedOffsets.of(fresh.committed("billing", "orders")).ranges())
+                .containsEntry(80L, 90L);
         assertThat(declaration).contains("local.retention.ms", "remote.storage.enable", "ann");
         String before = fresh.run("export").out();
         CommandRun.withInput(declaration, fresh.command("apply --yes -f -")).ended(0);
@@ -150,7 +173,8 @@ final class TierRestoreIT {
 
     @Test
     void shouldKeepOrdinaryBackupsAndMirrorsComplete() {
-        fresh.run("backup restore --without-groups --prefix copy-", folder.resolve("elsewhere")).ended(0);
+        fresh.run("backup restore --without-groups --prefix copy-", folder.resolve("elsewhere"))
+                .ended(0);
 
         assertThat(fresh.records("copy-orders", 0)).isEqualTo(orders);
         assertThat(mirrored).isEqualTo(orders);
@@ -169,7 +193,8 @@ final class TierRestoreIT {
     void shouldStopAtADamagedSegmentAndThenResumeOrSkipIt() throws IOException {
         Partition partition = cataloged(tierId, "orders");
         var keys = new TierKeys(tierId);
-        TierSegment segment = new TierLog(partition.tier(), new SegmentReader(store, keys, partition.uid())).segmentAt(1_500);
+        TierSegment segment =
+                new TierLog(partition.tier(), new SegmentReader(store, keys, partition.uid())).segmentAt(1_500);
         Path file = bucket.resolve(keys.segment(partition.uid(), segment));
         byte[] intact = Files.readAllBytes(file);
         byte[] corrupt = intact.clone();
@@ -200,11 +225,18 @@ final class TierRestoreIT {
     private static long uploaded(String tier, String name) {
         var image = requireNonNull(Catalog.newest(store, tier)).image();
         var topic = image.topic(name);
-        return topic == null ? 0 : topic.partitions().stream().mapToLong(uid -> requireNonNull(image.partition(uid)).tier().endOffset()).min().orElse(0);
+        return topic == null
+                ? 0
+                : topic.partitions().stream()
+                        .mapToLong(uid ->
+                                requireNonNull(image.partition(uid)).tier().endOffset())
+                        .min()
+                        .orElse(0);
     }
 
     private static Partition cataloged(String tier, String topic) {
         var image = requireNonNull(Catalog.newest(store, tier)).image();
-        return requireNonNull(image.partition(requireNonNull(image.topic(topic)).partitions().get(0)));
+        return requireNonNull(
+                image.partition(requireNonNull(image.topic(topic)).partitions().get(0)));
     }
 }

@@ -144,7 +144,7 @@ final class LogBackup {
     /** Null if the log has no such position. */
     private @Nullable List<StoredBatch> read(long offset, long epochBefore) {
         try {
-            return source.read(name, offset, epochBefore);
+            return SourceCluster.readSameHistory(source, name, offset, epochBefore);
         } catch (ThalwegException e) {
             if (e.reason() != ErrorReason.OFFSET_OUT_OF_RANGE) {
                 throw e;

@@ -14,6 +14,7 @@ import io.thalweg.client.api.copy.Copying;
 import io.thalweg.client.api.copy.ExportedAccess;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.QueueState;
+import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
 import java.time.Duration;
 import java.util.Collection;
@@ -178,6 +179,30 @@ public final class SourceCluster {
             ends = logs.ends(log);
         }
         return ends;
+    }
+
+    /**
+     * As {@link StoredLogs#read}, and also detects a recovery among tiered records, whose epochs brokers do not
+     * validate. That takes a second read wherever the leader epoch changes.
+     */
+    public static List<StoredBatch> readSameHistory(StoredLogs logs, LogName log, long offset, long epochBefore) {
+        List<StoredBatch> batches = logs.read(log, offset, epochBefore);
+        if (epochBefore < 0
+                || batches.isEmpty()
+                || batches.get(0).leaderEpoch() == epochBefore
+                || offset <= logs.ends(log).logStart()) {
+            return batches;
+        }
+        // A gap that continues beyond the offset can span several epochs.
+        boolean replaced = logs.read(log, offset - 1, -1).stream()
+                .filter(batch -> batch.offset() < offset && (!batch.control() || batch.nextOffset() == offset))
+                .anyMatch(batch -> batch.leaderEpoch() > epochBefore);
+        if (replaced) {
+            throw ThalwegException.of(
+                    ErrorReason.OFFSET_OUT_OF_RANGE,
+                    "a recovery has replaced the records of " + log + " below offset " + offset);
+        }
+        return batches;
     }
 
     /** Ends with a high watermark above all that was acknowledged so far, also by the leader alone. */

@@ -120,7 +120,7 @@ final class MirroredLog {
     private List<StoredBatch> read() {
         TopicShape settings = topic;
         if (!settings.isCompacted()) {
-            return source.read(name, next, epochBefore);
+            return SourceCluster.readSameHistory(source, name, next, epochBefore);
         }
         tombstones.beforeRead(settings.deleteRetentionMillis());
         List<StoredBatch> batches = source.read(name, next, epochBefore);

@@ -129,6 +129,16 @@ final class BackupsTest {
     }
 
     @Test
+    void shouldNoticeARecoveryInRecordsThatAreTieredByNow() {
+        growAndBackUp();
+        source.recover();
+        source.produce(1);
+        source.tier();
+
+        assertThat(text(growAndBackUp())).isEqualTo(source.text());
+    }
+
+    @Test
     void shouldBeginAgainWhenRetentionPassesIt() {
         IntStream.range(0, 9).forEach(i -> source.produce(1));
         var calls = new AtomicInteger();

@@ -25,6 +25,7 @@ public final class MemoryLog implements StoredLogs {
     private final List<StoredBatch> batches = new ArrayList<>();
     private Runnable trouble = () -> {};
     private long start;
+    private long localStart;
     private long end;
     private long uncommitted;
     private long openFrom = Long.MAX_VALUE;
@@ -116,6 +117,11 @@ public final class MemoryLog implements StoredLogs {
         elect();
     }
 
+    /** Moves all batches to the tier, where brokers do not validate epochs. */
+    public void tier() {
+        localStart = end;
+    }
+
     /** By offset. */
     public NavigableMap<Long, String> records() {
         var records = new TreeMap<Long, String>();
@@ -148,6 +154,7 @@ public final class MemoryLog implements StoredLogs {
     public List<StoredBatch> read(LogName log, long offset, long epochBefore) {
         trouble.run();
         boolean otherHistory = epochBefore >= 0
+                && offset > localStart
                 && batches.stream()
                         .anyMatch(batch -> batch.offset() < offset
                                 && offset <= batch.nextOffset()
