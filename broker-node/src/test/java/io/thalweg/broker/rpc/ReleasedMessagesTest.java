@@ -19,6 +19,7 @@ import io.thalweg.proto.v1.Metadata;
 import io.thalweg.proto.v1.PeerQueue;
 import io.thalweg.proto.v1.PeerShare;
 import io.thalweg.proto.v1.PeerStatistics;
+import io.thalweg.proto.v1.PeerTier;
 import io.thalweg.proto.v1.PeerTransaction;
 import io.thalweg.proto.v1.Produce;
 import io.thalweg.proto.v1.Queue;
@@ -50,6 +51,7 @@ final class ReleasedMessagesTest {
             PeerQueue.getDescriptor(),
             PeerShare.getDescriptor(),
             PeerStatistics.getDescriptor(),
+            PeerTier.getDescriptor(),
             PeerTransaction.getDescriptor(),
             Produce.getDescriptor(),
             Queue.getDescriptor(),
