@@ -215,7 +215,8 @@ final class ClientServices {
                 sources.membership().voters(),
                 new TopicRules(planning(), this::topicGuard),
                 new AdminEndpoint.PeerWork(sources.membership().channels(), sources.tierEnabler()),
-                new LocalSignals(sources.membership()::diskDelayMillis, authorization.activity()),
+                new LocalSignals(
+                        sources.membership()::diskDelayMillis, authorization.activity(), statistics.tier()::warnings),
                 sources.metadataLeader(),
                 new AdminEndpoint.Settings(listenerName, sources.consumerSessionMillis()));
     }

@@ -152,7 +152,7 @@ final class NodeBuilder {
         // The services and their ports.
         var sources = serviceSources(runtime, appends, membership, producerIds, groups, events, listeners);
         SecurityCensus census = createSecurityCensus(membership);
-        NodeStatistics statistics = startStatistics(groups, runtime, listeners, security);
+        NodeStatistics statistics = startStatistics(groups, runtime, tiering, listeners, security, timer);
         NodeQueues queues = startQueues(sources, runtime, peerChannels, statistics, timer);
         var coordinators = transactions.coordinators();
         var authorization = security.authorization();
@@ -379,9 +379,16 @@ final class NodeBuilder {
     }
 
     private NodeStatistics startStatistics(
-            NodeGroups groups, BrokerRuntime runtime, Listeners listeners, NodeSecurity security) {
+            NodeGroups groups,
+            BrokerRuntime runtime,
+            NodeTiering tiering,
+            Listeners listeners,
+            NodeSecurity security,
+            ScheduledExecutorService timer) {
+        var tier = new TierReports(self, view::image, tiering, runtime);
+        tier.start(metrics, timer);
         var sources = new NodeStatistics.Sources(
-                view, groups.access(), runtime.access(), listeners.dialler(), storage::usage);
+                view, groups.access(), runtime.access(), listeners.dialler(), storage::usage, tier);
         var statistics = new NodeStatistics(settings, sources, metrics, clock, threads, assembly);
         metrics.add(new ClientMeters(security.authorization().activity(), statistics.seriesLimit()));
         return statistics;

@@ -61,7 +61,8 @@ final class NodeStatistics {
             GroupAccess groups,
             PartitionAccess partitions,
             PeerDialler dialler,
-            Supplier<StorageUsage> store) {}
+            Supplier<StorageUsage> store,
+            TierReports tier) {}
 
     private final BrokerId self;
     private final List<ShownSetting> shownSettings;
@@ -71,6 +72,7 @@ final class NodeStatistics {
     private final DiskSpace disk;
     private final FreeSpace fileSystem;
     private final Supplier<StorageUsage> store;
+    private final TierReports tier;
     private final SeriesLimit limit;
     private final RequestMeterListener requests;
     private final Function<Broker, BrokerReports> reports;
@@ -92,6 +94,7 @@ final class NodeStatistics {
         this.disk = sources.partitions().disk();
         this.fileSystem = new FreeSpace(settings.node().dataDirectory());
         this.store = sources.store();
+        this.tier = sources.tier();
         ImageView view = sources.view();
         MonitoringSettings monitoring = settings.monitoring();
         this.limit = new SeriesLimit(
@@ -133,6 +136,10 @@ final class NodeStatistics {
         StoreMeters.register(metrics, store);
         RoomMeters.diskSize(metrics, fileSystem::totalBytes);
         view.subscribe(new ClusterMeters(metrics, view::image, clock.nanos())::onImage);
+    }
+
+    TierReports tier() {
+        return tier;
     }
 
     SeriesLimit seriesLimit() {
@@ -187,6 +194,7 @@ final class NodeStatistics {
                 .setLiveBytes(usage.liveBytes())
                 .setDeadBytes(usage.deadBytes())
                 .setReclaimedBytes(usage.reclaimedBytes());
+        tier.statistics().ifPresent(statistics::setTier);
         totals.batchesWithinMicros()
                 .forEach((bound, batches) -> statistics.addProduceLatency(
                         LatencyBucket.newBuilder().setUpperBoundMicros(bound).setCount(batches)));

@@ -129,7 +129,8 @@ final class ClusterCheck {
                     .add("broker " + id + " has a slow disk: a write takes at least " + answer.diskMillis()
                             + " ms; check the load and the I/O limits of its volume, and the kernel log");
         }
-        condition.getClientWarningsList().forEach(warning -> found.warnings().add("on broker " + id + ", " + warning));
+        Stream.concat(condition.getTierWarningsList().stream(), condition.getClientWarningsList().stream())
+                .forEach(warning -> found.warnings().add("on broker " + id + ", " + warning));
     }
 
     /** Attributes stalled partitions to their leader only if no sick broker explains them. */

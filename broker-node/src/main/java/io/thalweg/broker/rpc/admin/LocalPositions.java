@@ -13,6 +13,7 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.proto.v1.DescribePartitionsRequest;
 import io.thalweg.proto.v1.DescribePartitionsResponse;
@@ -55,6 +56,18 @@ final class LocalPositions {
         return response.build();
     }
 
+    private void addSizes(PartitionId partition, PartitionPositions.Builder position) {
+        partitions.totalBytes(partition).ifPresent(position::setSizeBytes);
+        TierRoot root = partitions.tier(partition);
+        if (!root.isEmpty()) {
+            position.getTiersBuilder()
+                    .setLocalStart(partitions.localStart(partition).orElse(root.endOffset()))
+                    .setLocalBytes(partitions.sizeBytes(partition).orElse(0))
+                    .setRemoteEnd(root.endOffset())
+                    .setRemoteBytes(root.bytes());
+        }
+    }
+
     private PartitionPositions position(PartitionId partition) {
         PartitionPositions.Builder position = PartitionPositions.newBuilder().setPartition(partition.index());
         partitions
@@ -65,7 +78,7 @@ final class LocalPositions {
                                 position.setLogStart(positions.logStart())
                                         .setHighWatermark(positions.highWatermark())
                                         .setLogEnd(positions.logEnd());
-                                partitions.sizeBytes(partition).ifPresent(position::setSizeBytes);
+                                addSizes(partition, position);
                                 OpenTransaction blocking = positions.blocking();
                                 if (blocking != null) {
                                     position.getBlockingTransactionBuilder()

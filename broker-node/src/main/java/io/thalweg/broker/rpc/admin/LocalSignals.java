@@ -1,7 +1,9 @@
 package io.thalweg.broker.rpc.admin;
 
 import io.thalweg.broker.security.quota.ClientActivity;
+import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** The measurements of this broker that the health check reports. */
-public record LocalSignals(LongSupplier diskDelayMillis, ClientActivity clients) {}
+public record LocalSignals(LongSupplier diskDelayMillis, ClientActivity clients, Supplier<List<String>> tierWarnings) {}

@@ -157,7 +157,7 @@ public final class ReplicaRebuilder {
         return leaders.ask(peer, request)
                 .thenApply(response -> response.getPositionsList().stream()
                         .filter(PartitionPositions::hasSizeBytes)
-                        .mapToLong(PartitionPositions::getSizeBytes)
+                        .mapToLong(log -> log.hasTiers() ? log.getTiers().getLocalBytes() : log.getSizeBytes())
                         .findFirst());
     }
 

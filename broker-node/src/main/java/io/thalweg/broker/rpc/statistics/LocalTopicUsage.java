@@ -43,7 +43,7 @@ public final class LocalTopicUsage {
             OptionalLong records = access.recordsFrom(partition, 0);
             return records.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(new Stored(1, access.sizeBytes(partition).orElse(0), records.getAsLong()));
+                    : Optional.of(new Stored(1, access.totalBytes(partition).orElse(0), records.getAsLong()));
         }
 
         Stored plus(Stored other) {

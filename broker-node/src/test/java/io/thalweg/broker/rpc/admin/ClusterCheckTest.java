@@ -33,7 +33,7 @@ final class ClusterCheckTest implements ReplicaAsker {
     private final BrokerId self = new BrokerId(1);
     private final ClientActivity clients = new ClientActivity(() -> 0);
     private LongSupplier diskMillis = () -> 0;
-    private final LocalSignals signals = new LocalSignals(() -> diskMillis.getAsLong(), clients);
+    private final LocalSignals signals = new LocalSignals(() -> diskMillis.getAsLong(), clients, List::of);
     private final ClusterCheck check =
             new ClusterCheck(self, new LocalCondition(self, metadata.view, own, signals, Runnable::run), this);
 

@@ -19,6 +19,7 @@ import io.thalweg.client.api.admin.recovery.RecoveryOutcome;
 import io.thalweg.client.api.admin.statistics.ClusterStatistics;
 import io.thalweg.client.api.admin.statistics.LagQuery;
 import io.thalweg.client.api.admin.statistics.LagReport;
+import io.thalweg.client.api.admin.statistics.PartitionTiers;
 import io.thalweg.client.api.admin.transaction.BlockingTransaction;
 import io.thalweg.client.api.admin.transaction.TransactionDescription;
 import io.thalweg.client.api.admin.transaction.TransactionQuery;
@@ -284,6 +285,14 @@ public interface Admin {
      */
     default CompletableFuture<LagReport> describeLag(LagQuery query) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("describeLag"));
+    }
+
+    /**
+     * Returns where the records of a topic are, by partition. Omits the partitions that have no records in object
+     * storage, or whose leader does not respond.
+     */
+    default CompletableFuture<Map<Integer, PartitionTiers>> describeTiers(String topic) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("describeTiers"));
     }
 
     /**

@@ -26,6 +26,7 @@ import io.thalweg.client.api.admin.recovery.RecoveryOutcome;
 import io.thalweg.client.api.admin.statistics.ClusterStatistics;
 import io.thalweg.client.api.admin.statistics.LagQuery;
 import io.thalweg.client.api.admin.statistics.LagReport;
+import io.thalweg.client.api.admin.statistics.PartitionTiers;
 import io.thalweg.client.api.admin.trim.PartitionTrim;
 import io.thalweg.client.internal.runtime.port.AdminCalls;
 import io.thalweg.client.internal.runtime.port.AdminCalls.Indexed;
@@ -292,6 +293,13 @@ final class GrpcAdminCalls implements AdminCalls {
     @Override
     public CompletableFuture<ClusterStatistics> describeStatistics(BrokerAddress broker) {
         return new StatisticsCalls(channels.to(broker), attemptMillis).statistics();
+    }
+
+    @Override
+    public CompletableFuture<Map<Integer, PartitionTiers>> describeTiers(BrokerAddress broker, String topic) {
+        var request = DescribeTopicRequest.newBuilder().setName(topic).build();
+        return UnaryCall.<DescribeTopicResponse, Map<Integer, PartitionTiers>>start(
+                response -> stub(broker).describeTopic(request, response), StatisticsCalls::toTiers);
     }
 
     @Override

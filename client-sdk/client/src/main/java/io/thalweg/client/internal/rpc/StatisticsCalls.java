@@ -8,18 +8,22 @@ import io.thalweg.client.api.admin.statistics.LagQuery;
 import io.thalweg.client.api.admin.statistics.LagReport;
 import io.thalweg.client.api.admin.statistics.LatencyBuckets;
 import io.thalweg.client.api.admin.statistics.PartitionLag;
+import io.thalweg.client.api.admin.statistics.PartitionTiers;
 import io.thalweg.client.api.admin.statistics.StoreStatistics;
+import io.thalweg.client.api.admin.statistics.TierStatistics;
 import io.thalweg.client.api.admin.statistics.TopicLag;
 import io.thalweg.proto.v1.DescribeLagRequest;
 import io.thalweg.proto.v1.DescribeLagResponse;
 import io.thalweg.proto.v1.DescribeStatisticsRequest;
 import io.thalweg.proto.v1.DescribeStatisticsResponse;
+import io.thalweg.proto.v1.DescribeTopicResponse;
 import io.thalweg.proto.v1.LatencyBucket;
 import io.thalweg.proto.v1.StatisticsServiceGrpc;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -105,11 +109,45 @@ final class StatisticsCalls {
                 broker.getRecordsOut(),
                 broker.getBytesOut(),
                 new LatencyBuckets(broker.getProduceCount(), buckets));
+        if (broker.hasTier()) {
+            statistics = statistics.withTier(toTier(broker.getTier()));
+        }
         var store = broker.getStore();
         return broker.hasStore()
                 ? statistics.withStore(
                         new StoreStatistics(store.getLiveBytes(), store.getDeadBytes(), store.getReclaimedBytes()))
                 : statistics;
+    }
+
+    static Map<Integer, PartitionTiers> toTiers(DescribeTopicResponse described) {
+        Map<Integer, PartitionTiers> found = new TreeMap<>();
+        for (var positions : described.getPositionsList()) {
+            if (positions.hasTiers()) {
+                var tiers = positions.getTiers();
+                found.put(
+                        positions.getPartition(),
+                        new PartitionTiers(
+                                tiers.getLocalStart(),
+                                tiers.getLocalBytes(),
+                                tiers.getRemoteEnd(),
+                                tiers.getRemoteBytes()));
+            }
+        }
+        return Collections.unmodifiableMap(found);
+    }
+
+    private static TierStatistics toTier(io.thalweg.proto.v1.TierStatistics tier) {
+        List<TierStatistics.Requests> requests = tier.getRequestsList().stream()
+                .map(one -> new TierStatistics.Requests(
+                        one.getOperation(), one.getCount(), one.getFailures(), one.getBytes()))
+                .toList();
+        return new TierStatistics(
+                tier.getLocation(),
+                tier.getTierId(),
+                tier.getRemoteBytes(),
+                tier.getBacklogBytes(),
+                requests,
+                tier.getWarningsList());
     }
 
     private static GroupLag toGroup(io.thalweg.proto.v1.GroupLag group) {

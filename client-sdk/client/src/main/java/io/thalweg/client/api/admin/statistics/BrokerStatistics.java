@@ -22,6 +22,7 @@ public final class BrokerStatistics {
     private final long bytesOut;
     private final LatencyBuckets produceLatency;
     private final @Nullable StoreStatistics store;
+    private final @Nullable TierStatistics tier;
 
     /** Creates the statistics. The accessors of the same names describe the parameters. */
     public BrokerStatistics(
@@ -46,9 +47,10 @@ public final class BrokerStatistics {
         this.bytesOut = bytesOut;
         this.produceLatency = produceLatency;
         this.store = null;
+        this.tier = null;
     }
 
-    private BrokerStatistics(BrokerStatistics other, StoreStatistics store) {
+    private BrokerStatistics(BrokerStatistics other, @Nullable StoreStatistics store, @Nullable TierStatistics tier) {
         this.brokerId = other.brokerId;
         this.startedAt = other.startedAt;
         this.uptime = other.uptime;
@@ -60,11 +62,22 @@ public final class BrokerStatistics {
         this.bytesOut = other.bytesOut;
         this.produceLatency = other.produceLatency;
         this.store = store;
+        this.tier = tier;
     }
 
     /** Returns a copy that also has the statistics of the store. */
     public BrokerStatistics withStore(StoreStatistics statistics) {
-        return new BrokerStatistics(this, statistics);
+        return new BrokerStatistics(this, statistics, tier);
+    }
+
+    /** Returns a copy that also has the statistics of tiered storage. */
+    public BrokerStatistics withTier(TierStatistics statistics) {
+        return new BrokerStatistics(this, store, statistics);
+    }
+
+    /** Returns the broker's share of tiered storage; empty unless tiering is enabled. */
+    public Optional<TierStatistics> tier() {
+        return Optional.ofNullable(tier);
     }
 
     /** Returns how the store uses the disk; empty for a broker before version 0.3.0. */

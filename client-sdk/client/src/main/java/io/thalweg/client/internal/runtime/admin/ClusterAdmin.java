@@ -35,6 +35,7 @@ import io.thalweg.client.api.admin.recovery.RecoveryOutcome;
 import io.thalweg.client.api.admin.statistics.ClusterStatistics;
 import io.thalweg.client.api.admin.statistics.LagQuery;
 import io.thalweg.client.api.admin.statistics.LagReport;
+import io.thalweg.client.api.admin.statistics.PartitionTiers;
 import io.thalweg.client.api.admin.transaction.BlockingTransaction;
 import io.thalweg.client.api.admin.transaction.TransactionDescription;
 import io.thalweg.client.api.admin.transaction.TransactionQuery;
@@ -202,6 +203,13 @@ public final class ClusterAdmin implements Admin {
     @Override
     public CompletableFuture<ClusterStatistics> describeStatistics() {
         return core.callbacks().handOver(core.onAny(core.network().admin()::describeStatistics));
+    }
+
+    @Override
+    public CompletableFuture<Map<Integer, PartitionTiers>> describeTiers(String topic) {
+        Objects.requireNonNull(topic, "the name of a topic must not be null");
+        return core.callbacks()
+                .handOver(core.onAny(broker -> core.network().admin().describeTiers(broker, topic)));
     }
 
     @Override

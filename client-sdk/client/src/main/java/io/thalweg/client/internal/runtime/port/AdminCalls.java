@@ -26,6 +26,7 @@ import io.thalweg.client.api.admin.recovery.RecoveryOutcome;
 import io.thalweg.client.api.admin.statistics.ClusterStatistics;
 import io.thalweg.client.api.admin.statistics.LagQuery;
 import io.thalweg.client.api.admin.statistics.LagReport;
+import io.thalweg.client.api.admin.statistics.PartitionTiers;
 import io.thalweg.client.api.admin.trim.PartitionTrim;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +77,8 @@ public interface AdminCalls {
 
     /** Asks for page after page. */
     CompletableFuture<LagReport> describeLag(BrokerAddress broker, LagQuery query);
+
+    CompletableFuture<Map<Integer, PartitionTiers>> describeTiers(BrokerAddress broker, String topic);
 
     CompletableFuture<FeatureLevels> describeFeatures(BrokerAddress broker);
 

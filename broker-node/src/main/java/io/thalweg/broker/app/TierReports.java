@@ -1,0 +1,114 @@
+package io.thalweg.broker.app;
+
+import io.thalweg.broker.bucket.Buckets;
+import io.thalweg.broker.metrics.MetricsRegistry;
+import io.thalweg.broker.metrics.TierMeters;
+import io.thalweg.broker.runtime.BrokerRuntime;
+import io.thalweg.broker.runtime.tier.TierHealth;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Tiering;
+import io.thalweg.proto.v1.TierStatistics;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** Collects the figures of tiering for metrics, statistics and health checks. Never uses the bucket. Thread-safe. */
+final class TierReports {
+
+    /** A blocked consumer keeps retrying, so the warning lasts until the damage is repaired or skipped. */
+    private static final long DAMAGE_WARNING_MILLIS = 5 * 60_000;
+
+    private final BrokerId self;
+    private final Supplier<ClusterImage> image;
+    private final NodeTiering tiering;
+    private final BrokerRuntime runtime;
+    private long sampledFreeBytes;
+    private volatile long fillBytesPerMinute;
+
+    TierReports(BrokerId self, Supplier<ClusterImage> image, NodeTiering tiering, BrokerRuntime runtime) {
+        this.self = self;
+        this.image = image;
+        this.tiering = tiering;
+        this.runtime = runtime;
+    }
+
+    void start(MetricsRegistry metrics, ScheduledExecutorService timer) {
+        var meters = new TierMeters(metrics);
+        meters.state(() -> image.get().tiering() != null, this::remoteBytes, this::health);
+        meters.reads(runtime.remoteReads());
+        meters.sweeps(tiering.sweeper()::failures);
+        Buckets buckets = tiering.buckets();
+        for (Buckets.Operation operation : Buckets.Operation.values()) {
+            meters.requests(
+                    name(operation),
+                    () -> buckets.requests(operation),
+                    () -> buckets.failures(operation),
+                    () -> buckets.bytes(operation));
+        }
+        timer.scheduleWithFixedDelay(this::sampleDisk, 0, 1, TimeUnit.MINUTES);
+    }
+
+    /** Empty while tiering is off. */
+    Optional<TierStatistics> statistics() {
+        Tiering enabled = image.get().tiering();
+        if (enabled == null) {
+            return Optional.empty();
+        }
+        var statistics = TierStatistics.newBuilder()
+                .setLocation(enabled.location().place())
+                .setTierId(enabled.id().toString())
+                .setRemoteBytes(remoteBytes())
+                .setBacklogBytes(tiering.uploadFigures().backlogBytes())
+                .addAllWarnings(warnings());
+        Buckets buckets = tiering.buckets();
+        for (Buckets.Operation operation : Buckets.Operation.values()) {
+            statistics
+                    .addRequestsBuilder()
+                    .setOperation(name(operation))
+                    .setFailures(buckets.failures(operation))
+                    .setCount(buckets.requests(operation))
+                    .setBytes(buckets.bytes(operation));
+        }
+        return Optional.of(statistics.build());
+    }
+
+    List<String> warnings() {
+        return health().warnings(freeBytes(), fillBytesPerMinute);
+    }
+
+    private TierHealth health() {
+        return new TierHealth(
+                tiering.uploadFigures(),
+                runtime.remoteReads().lastDamage(DAMAGE_WARNING_MILLIS),
+                tiering.sweeper().lastError(),
+                tiering.catalogOverdueMillis());
+    }
+
+    private long remoteBytes() {
+        ClusterImage current = image.get();
+        return current.tiering() == null
+                ? 0
+                : current.partitionsLedBy(self).stream()
+                        .mapToLong(partition -> partition.tier().bytes())
+                        .sum();
+    }
+
+    private void sampleDisk() {
+        long free = freeBytes();
+        fillBytesPerMinute = sampledFreeBytes - free;
+        sampledFreeBytes = free;
+    }
+
+    /** The space that appends may still use. */
+    private long freeBytes() {
+        return Math.max(0, runtime.access().disk().freeBytes() - DiskWatch.APPEND_BYTES);
+    }
+
+    private static String name(Buckets.Operation operation) {
+        return operation.name().toLowerCase(Locale.ROOT);
+    }
+}
