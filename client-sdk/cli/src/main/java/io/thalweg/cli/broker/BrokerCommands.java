@@ -28,7 +28,11 @@ public final class BrokerCommands {
     }
 
     private static CommandLine tiering(Terminal terminal) {
-        return CommandGroup.of("tiering", "Keep older records in object storage.", new TieringEnable(terminal));
+        return CommandGroup.of(
+                "tiering",
+                "Keep older records in object storage.",
+                new TieringEnable(terminal),
+                new TieringStatus(terminal));
     }
 
     public static CommandLine assembleCluster(Terminal terminal) {

@@ -160,6 +160,11 @@ public final class LocalCluster {
         return existing;
     }
 
+    /** The directory that serves as the bucket of {@code local up --tiering}. It is deleted with the cluster. */
+    public Path tierDirectory() {
+        return layout.tierFolder();
+    }
+
     /** Every broker with its process, in order of ids. */
     public List<LocalBroker> status() {
         return layout.readExisting().brokers(layout);

@@ -37,6 +37,7 @@ final class LocalDeletion {
             if (layout.read().secure()) {
                 deleteTree(layout.securityFolder());
             }
+            deleteTree(layout.tierFolder());
             layout.deleteOwnFile();
         } catch (IOException e) {
             throw LocalFailure.failed("could not delete " + layout.root() + ": " + e, "check its permissions");

@@ -36,6 +36,11 @@ final class LocalLayout {
         return root.resolve("security");
     }
 
+    /** The cluster id in the name ensures that deleting the cluster deletes no directory of the user. */
+    Path tierFolder() {
+        return root.resolve("tier-" + readExisting().clusterId());
+    }
+
     Path configFile(int id) {
         return folder(id).resolve("broker.properties");
     }

@@ -2,11 +2,13 @@ package io.thalweg.cli.topic;
 
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
+import io.thalweg.cli.terminal.Amount;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Table;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.admin.PartitionDescription;
 import io.thalweg.client.api.admin.TopicDescription;
+import io.thalweg.client.api.admin.statistics.PartitionTiers;
 import io.thalweg.client.api.admin.transaction.BlockingTransaction;
 import java.util.List;
 import java.util.Map;
@@ -42,14 +44,20 @@ final class TopicDescribe implements Callable<Integer> {
     public Integer call() {
         try (var client = cluster.connect("topic-describe")) {
             TopicDescription topic = cluster.await(client.admin().describeTopic(name));
+            var askedTiers = client.admin().describeTiers(name);
             Map<Integer, BlockingTransaction> blocking =
                     cluster.await(client.admin().blockingTransactions(name));
-            output.print(terminal, () -> json(topic, blocking), () -> text(topic) + text(blocking));
+            Map<Integer, PartitionTiers> tiers = cluster.await(askedTiers);
+            output.print(
+                    terminal,
+                    () -> json(topic, blocking, tiers),
+                    () -> text(topic) + text(blocking) + tierTable(tiers));
         }
         return 0;
     }
 
-    static Object json(TopicDescription topic, Map<Integer, BlockingTransaction> blocking) {
+    static Object json(
+            TopicDescription topic, Map<Integer, BlockingTransaction> blocking, Map<Integer, PartitionTiers> tiers) {
         return Json.object(
                 "name", topic.name(),
                 "topicId", topic.topicId().toString(),
@@ -57,12 +65,15 @@ final class TopicDescribe implements Callable<Integer> {
                 "config", new TreeMap<>(topic.config()),
                 "partitions",
                         topic.partitions().stream()
-                                .map(partition -> json(partition, blocking.get(partition.partition())))
+                                .map(partition -> json(
+                                        partition,
+                                        blocking.get(partition.partition()),
+                                        tiers.get(partition.partition())))
                                 .toList());
     }
 
     private static Map<String, @Nullable Object> json(
-            PartitionDescription partition, @Nullable BlockingTransaction blocking) {
+            PartitionDescription partition, @Nullable BlockingTransaction blocking, @Nullable PartitionTiers tiers) {
         Map<String, @Nullable Object> json = Json.object(
                 "partition", partition.partition(),
                 "leader", partition.leader(),
@@ -84,6 +95,15 @@ final class TopicDescribe implements Callable<Integer> {
                             "number", blocking.number(),
                             "lastStableOffset", blocking.lastStableOffset(),
                             "startTime", blocking.startTime()));
+        }
+        if (tiers != null) {
+            json.put(
+                    "tiers",
+                    Json.object(
+                            "localStart", tiers.localStart(),
+                            "localBytes", tiers.localBytes(),
+                            "remoteEnd", tiers.remoteEnd(),
+                            "remoteBytes", tiers.remoteBytes()));
         }
         return json;
     }
@@ -117,6 +137,17 @@ final class TopicDescribe implements Callable<Integer> {
                         .collect(Collectors.joining(" "));
         return topic.name() + "  " + topic.topicId() + "\n" + (config.isEmpty() ? "" : "config  " + config + "\n")
                 + table.text() + recovered(topic);
+    }
+
+    private static String tierTable(Map<Integer, PartitionTiers> tiers) {
+        Table table = Table.of("PARTITION", "LOCAL START", "LOCAL", "REMOTE END", "REMOTE");
+        tiers.forEach((partition, at) -> table.row(
+                partition,
+                at.localStart(),
+                Amount.bytes(at.localBytes()),
+                at.remoteEnd(),
+                Amount.bytes(at.remoteBytes())));
+        return tiers.isEmpty() ? "" : "\n" + table.text();
     }
 
     private static String recovered(TopicDescription topic) {

@@ -33,7 +33,7 @@ final class TopicViewTest {
 
     @Test
     void shouldDescribeATopicAsJson() {
-        assertThat(Json.text(TopicDescribe.json(TOPIC, Map.of())))
+        assertThat(Json.text(TopicDescribe.json(TOPIC, Map.of(), Map.of())))
                 .isEqualTo(
                         "{\"name\":\"orders\",\"topicId\":\"00000000-0000-0000-0000-000000000001\",\"internal\":false,"
                                 + "\"config\":{\"retention.ms\":\"7d\"},\"partitions\":["

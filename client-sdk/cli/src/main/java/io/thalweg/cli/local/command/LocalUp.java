@@ -4,8 +4,14 @@ import io.thalweg.cli.local.LocalBroker;
 import io.thalweg.cli.local.LocalCluster;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Terminal;
+import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.ThalwegClientBuilder;
+import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.admin.EnabledTiering;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,6 +46,9 @@ final class LocalUp implements Callable<Integer> {
     @Option(names = "--kafka", description = "open a Kafka port on each broker, at its client port + 92")
     private boolean kafka;
 
+    @Option(names = "--tiering", description = "enable tiered storage, with a directory of the cluster as the bucket")
+    private boolean tiering;
+
     LocalUp(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -53,6 +62,9 @@ final class LocalUp implements Callable<Integer> {
                 secure,
                 kafka,
                 broker -> terminal.err().println("broker " + broker.id() + " is ready"));
+        if (tiering) {
+            enableTiering(cluster);
+        }
         output.print(terminal, () -> LocalView.json(status), () -> LocalView.table(status));
         LocalView.tellProfile(terminal, cluster);
         if (!output.json() && cluster.profile() == null) {
@@ -66,5 +78,22 @@ final class LocalUp implements Callable<Integer> {
                     .println("the web console is at http://" + status.get(0).http() + "/");
         }
         return 0;
+    }
+
+    private void enableTiering(LocalCluster cluster) {
+        ThalwegClientBuilder builder = ThalwegClient.builder();
+        Path profile = cluster.profile();
+        if (profile != null) {
+            builder.profile(profile);
+        }
+        try (ThalwegClient client = builder.bootstrap(cluster.bootstrap()).connect()) {
+            EnabledTiering enabled = client.admin()
+                    .enableTiering(cluster.tierDirectory().toString(), "", "")
+                    .join();
+            enabled.warnings().forEach(terminal::note);
+            terminal.err().println("older records move to " + enabled.location());
+        } catch (CompletionException e) {
+            throw ThalwegException.from(e);
+        }
     }
 }
