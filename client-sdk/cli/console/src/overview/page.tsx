@@ -8,6 +8,7 @@ import { Chart, extended } from "../ui/chart";
 import { Heading, Icon, Loaded, Problem, Sentence, type Tone } from "../ui/parts";
 import { Brokers, Voters } from "./brokers";
 import { Moves } from "./moves";
+import { Tiering } from "./tiering";
 import { type Traffic, trafficBetween } from "./traffic";
 
 interface Readings {
@@ -76,6 +77,7 @@ export function OverviewPage() {
         {({ brokers }) => (
           <>
             <Brokers loads={brokers} statistics={readings.data?.brokers ?? []} />
+            <Tiering statistics={readings.data?.brokers ?? []} />
             <div class="columns halves">
               <Voters />
               <Moves />

@@ -84,6 +84,15 @@ const HELD_BACK: Column<Partition> = {
     ),
 };
 
+const TIERS: Column<Partition>[] = [
+  {
+    title: "Local",
+    kind: "number minor",
+    cell: ({ tiers, sizeBytes }) => (sizeBytes ? size(tiers?.localBytes ?? sizeBytes) : "–"),
+  },
+  { title: "Remote", kind: "number minor", cell: ({ tiers }) => (tiers ? size(tiers.remoteBytes) : "–") },
+];
+
 function Partitions({ topic }: { topic: Topic }) {
   const most = Math.max(...topic.partitions.map(bytes));
   const columns: Column<Partition>[] = [
@@ -101,6 +110,7 @@ function Partitions({ topic }: { topic: Topic }) {
     { title: "Log start", kind: "number minor", cell: ({ log }) => (log ? count(log.start) : "–") },
     { title: "High watermark", kind: "number minor", cell: ({ log }) => (log ? count(log.highWatermark) : "–") },
     ...(topic.partitions.some((row) => row.blocking) ? [HELD_BACK] : []),
+    ...(topic.partitions.some((row) => row.tiers) ? TIERS : []),
     {
       title: "Size",
       kind: "number measure minor",
@@ -147,6 +157,13 @@ const replicas = (row: Partition) => (
   </>
 );
 
+const TIER_SETTINGS = [
+  "remote.storage.enable",
+  "remote.log.copy.disable",
+  "local.retention.ms",
+  "local.retention.bytes",
+];
+
 function Settings({ topic }: { topic: Topic }) {
   const { topicDefaults } = useSession();
   const columns: Column<[string, string]>[] = [
@@ -156,6 +173,7 @@ function Settings({ topic }: { topic: Topic }) {
     {
       title: "Origin",
       cell: ([name]) => {
+        if (TIER_SETTINGS.includes(name)) return <b>this topic, if tiering is enabled</b>;
         if (!(name in topicDefaults)) return <span class="faint">stored for Kafka tools, no effect</span>;
         return name in topic.config ? <b>this topic</b> : <span class="faint">default</span>;
       },

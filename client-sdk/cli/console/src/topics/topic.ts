@@ -1,5 +1,5 @@
 import { call } from "../core/api";
-import type { BlockingTransaction, PartitionInfo, TopicInfo } from "../protos";
+import type { BlockingTransaction, PartitionInfo, PartitionTiers, TopicInfo } from "../protos";
 
 export interface Partition extends PartitionInfo {
   /** What can be read, which ends at the last stable offset; absent if no leader answers. */
@@ -8,6 +8,8 @@ export interface Partition extends PartitionInfo {
   blocking?: BlockingTransaction;
   /** Of one replica; absent if the leader does not tell. */
   sizeBytes?: string;
+  /** Absent unless the partition has records in the bucket. */
+  tiers?: PartitionTiers;
 }
 
 export interface Topic extends TopicInfo {
@@ -24,7 +26,7 @@ export async function describeTopic(name: string, signal: AbortSignal): Promise<
     const blocking = at.blockingTransaction;
     const highWatermark = Number(at.highWatermark);
     const log = { start: Number(at.logStart), end: Number(blocking?.firstOffset ?? highWatermark), highWatermark };
-    return { ...partition, sizeBytes: at.sizeBytes, log, blocking };
+    return { ...partition, sizeBytes: at.sizeBytes, tiers: at.tiers, log, blocking };
   });
   return { ...topic, partitions };
 }
