@@ -186,6 +186,7 @@ spec:
             thalweg_disk_free_bytes < 2e9
             or thalweg_disk_free_bytes < 0.4 * thalweg_disk_size_bytes
             and predict_linear(thalweg_disk_free_bytes[6h], 86400) < 0 and thalweg_disk_free_bytes offset 1h
+            unless (thalweg_disk_free_bytes > 0.25 * thalweg_disk_size_bytes and thalweg_tier_enabled == 1)
           for: 10m
           labels: {severity: critical}
           annotations:
@@ -232,6 +233,42 @@ spec:
           annotations:
             summary: "{{ $labels.instance }} quarantined records after a recovery."
             runbook: docs/operations/alerts.md#thalwegrecordsquarantined
+    - name: thalweg-tiering
+      rules:
+        - alert: ThalwegTierUploadsFailing
+          expr: thalweg_tier_upload_failing_seconds > 300
+          labels: {severity: critical}
+          annotations:
+            summary: "{{ $labels.instance }} cannot upload to the bucket."
+            runbook: docs/operations/alerts.md#thalwegtieruploadsfailing
+        - alert: ThalwegTierReadsFailing
+          expr: increase(thalweg_tier_request_failures_total{operation="get"}[2m]) > 0
+          for: 10m
+          labels: {severity: warning}
+          annotations:
+            summary: "Reads of {{ $labels.instance }} from the bucket keep failing."
+            runbook: docs/operations/alerts.md#thalwegtierreadsfailing
+        - alert: ThalwegTierObjectDamaged
+          expr: >-
+            increase(thalweg_tier_damaged_reads_total[15m]) > 0
+            or thalweg_tier_damaged_reads_total > 0 and process_uptime_seconds < 900
+          labels: {severity: critical}
+          annotations:
+            summary: "{{ $labels.instance }} found a missing or corrupt object in the bucket."
+            runbook: docs/operations/alerts.md#thalwegtierobjectdamaged
+        - alert: ThalwegTierCatalogStale
+          expr: thalweg_tier_catalog_overdue_seconds > 900
+          labels: {severity: warning}
+          annotations:
+            summary: "{{ $labels.instance }} cannot write the catalog of the tier."
+            runbook: docs/operations/alerts.md#thalwegtiercatalogstale
+        - alert: ThalwegTierDeletionsFailing
+          expr: increase(thalweg_tier_sweep_failures_total[10m]) > 0
+          for: 30m
+          labels: {severity: warning}
+          annotations:
+            summary: "{{ $labels.instance }} cannot delete objects from the bucket."
+            runbook: docs/operations/alerts.md#thalwegtierdeletionsfailing
     - name: thalweg-security
       rules:
         - alert: ThalwegNotSecured
