@@ -145,6 +145,16 @@ console:
     # The Secret with the certificate for `host`. If empty, the ingress controller uses its default certificate.
     tlsSecretName: ""
 
+# Moves older records to a bucket. See docs/operations/kubernetes-helm.md#tiered-storage.
+tiering:
+  # s3://BUCKET/PATH. Once tiering is enabled, the location cannot change, and removing the value does not disable it.
+  s3Url: ""
+  # The S3 server, as https://HOST[:PORT], and its region.
+  endpoint: ""
+  region: ""
+  # A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY for the brokers. For an IAM role, set serviceAccountAnnotations.
+  secretName: ""
+
 # A CronJob that creates, verifies and prunes backups. See docs/operations/kubernetes-helm.md#backups.
 backup:
   enabled: false
@@ -180,7 +190,7 @@ apply:
   extraVolumeMounts: []
   extraVolumes: []
 
-# The pods of backup, apply and `helm test`.
+# The pods of backup, apply, tiering and `helm test`.
 jobs:
   javaOptions: -Xmx512m -XX:MaxDirectMemorySize=256m
   resources:

@@ -56,6 +56,12 @@
 {{- end }}
 {{- end }}
 
+{{- with .Values.tiering }}
+{{- if and (or .endpoint .region) (not .s3Url) }}
+{{- fail "tiering.endpoint and tiering.region have no effect on their own: set tiering.s3Url." }}
+{{- end }}
+{{- end }}
+
 {{- if .Values.backup.enabled }}
 {{- if eq (empty .Values.backup.claimName) (empty .Values.backup.s3Url) }}
 {{- fail "backup requires exactly one store: set backup.claimName or backup.s3Url." }}

@@ -89,6 +89,10 @@ spec:
           {{- include "thalweg.containerFields" . | nindent 10 }}
           args: [server, --config, /etc/thalweg/thalweg.properties]
           env: {{- include "thalweg.environment" . | nindent 12 }}
+          {{- with (.Values.tiering | default dict).secretName }}
+          envFrom:
+            - secretRef: {name: {{ quote . }}}
+          {{- end }}
           ports:
             - {name: client, containerPort: 7400}
             - {name: peer, containerPort: 7401}

@@ -79,6 +79,28 @@ final class ChartOptionsTest {
     }
 
     @Test
+    void shouldEnableTieringAndGiveTheCredentialsOnlyToTheBrokers() throws Exception {
+        RenderedOverlay release = render(Overlays.onPage(PAGE, "tiering:"));
+        Container job = new StrictYaml()
+                .model(
+                        release.object("Job", "thalweg-tiering").at("/spec/template/spec/containers/0"),
+                        Container.class);
+
+        assertThat(job.getCommand()).anyMatch(script -> script.contains("thalweg cluster tiering enable \"$@\""));
+        assertThat(job.getArgs())
+                .containsExactly("s3://logs/production", "--s3-endpoint=https://s3.eu-west-1.amazonaws.com");
+        assertThat(job.getEnvFrom()).isEmpty();
+        assertThat(release.container().getEnvFrom())
+                .extracting("secretRef.name")
+                .containsExactly("tier-credentials");
+    }
+
+    @Test
+    void shouldRenderTheValuesOfAChartWithoutTiering() throws Exception {
+        assertThat(render("tiering: null").objects("Job")).isEmpty();
+    }
+
+    @Test
     void shouldSecureTheClusterWithAnExistingSecret() throws Exception {
         RenderedOverlay release = render(Overlays.onPage(PAGE, "secretName"));
         var security = release.settings(1).security();
