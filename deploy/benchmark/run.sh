@@ -8,6 +8,7 @@
 #   run.sh --systems thalweg,secured --scenarios produce-1kb-12p,large-1kb-12p      the cost of TLS and ACLs
 #   run.sh --systems secured,kafka-tls --scenarios large-1kb-12p       both systems with TLS
 #   run.sh --systems kafka-port,kafka --scenarios produce-1kb-12p      Kafka's client against both systems
+#   run.sh --systems tiered,tiered-small --tries 1     tiered storage: write rate, cold reads, requests, heap and restart
 #   run.sh --java /path/to/jdk-17,/path/to/jdk-25      compares JDKs
 #   run.sh compare ../old '. NAME=VALUE'               compares two builds or settings of Thalweg in alternating pairs
 #   run.sh regression                                  compares this build with the latest release; takes ten minutes

@@ -7,6 +7,7 @@ import io.thalweg.benchmark.cluster.SecuredKafkaSystem;
 import io.thalweg.benchmark.cluster.SecuredSystem;
 import io.thalweg.benchmark.cluster.SystemUnderTest;
 import io.thalweg.benchmark.cluster.ThalwegSystem;
+import io.thalweg.benchmark.cluster.TieredSystem;
 import io.thalweg.benchmark.plan.Catalogue;
 import io.thalweg.benchmark.plan.Plan;
 import io.thalweg.benchmark.plan.Scenario;
@@ -44,7 +45,8 @@ final class BenchmarkCommand implements Callable<Integer> {
             names = "--systems",
             paramLabel = "S",
             split = ",",
-            description = "any of thalweg, kafka, kafka-port, nats, secured, kafka-tls (default: thalweg,kafka)")
+            description = "any of thalweg, kafka, kafka-port, nats, secured, kafka-tls, tiered, tiered-small"
+                    + " (default: thalweg,kafka)")
     private @Nullable List<String> systems;
 
     @Option(
@@ -128,9 +130,12 @@ final class BenchmarkCommand implements Callable<Integer> {
                     case "nats" -> new NatsSystem();
                     case "secured" -> new SecuredSystem();
                     case "kafka-tls" -> new SecuredKafkaSystem(kafka);
+                    case "tiered" -> TieredSystem.withDefaults();
+                    case "tiered-small" -> TieredSystem.withSmallSegments();
                     default ->
                         throw new IllegalArgumentException("unknown system " + name
-                                + "; the systems are thalweg, kafka, kafka-port, nats, secured and kafka-tls");
+                                + "; the systems are thalweg, kafka, kafka-port, nats, secured, kafka-tls, tiered"
+                                + " and tiered-small");
                 })
                 .toList();
     }

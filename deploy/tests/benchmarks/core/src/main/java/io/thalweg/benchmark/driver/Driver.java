@@ -43,6 +43,11 @@ public interface Driver extends AutoCloseable {
         throw new UnsupportedOperationException("this system has no share groups");
     }
 
+    /** Returns the administration of tiered storage, in a system that has it. */
+    default Tiers tiers() {
+        throw new UnsupportedOperationException("this system has no tiered storage");
+    }
+
     @Override
     void close();
 }

@@ -63,6 +63,7 @@ record JobRun(Driver driver, Workload workload, ProcessSet processes, Faults fau
             case QUEUE_WITH_WORK -> new QueueRun(driver, workload, processes, 5).run();
             case STORED -> new StoredRun(driver, workload, processes).run();
             case SCALE -> new ScaleRun(driver, workload, processes, faults).run();
+            case TIER_TRANSFER, TIER_SEGMENTS -> new TierRun(driver, workload, processes, faults).run();
             case IDLE -> new IdleRun(workload, processes).run();
         };
     }

@@ -49,6 +49,15 @@ public enum Metric {
     REJOIN("restart s", false),
     HEAP_MEGABYTES("live heap MB", false),
     STORED_BYTES("stored bytes per record and replica", false),
+    SHARE_OF_UNTIERED("share of the untiered rate", true),
+    /** If it is low, the uploads have not kept up, and the write rate is not sustainable. */
+    UPLOADED_SHARE("share uploaded at the last ack", true),
+    FIRST_COLD_RECORD("first cold record ms", false),
+    REPLAY("replay of one partition MB/s", true),
+    PUTS_PER_GIB("PUTs per GiB", false),
+    GETS_PER_GIB("GETs per GiB", false),
+    IDLE_PUTS("PUTs of idle partitions", false),
+    SEGMENTS("segments", true),
     CREATE_TOPIC("create the topic ms", false),
     /** Resident, of the broker that has most. */
     BROKER_MEGABYTES("MB per broker", false),

@@ -63,6 +63,10 @@ public record Workload(Kind kind, TopicSpec topic, ProducerSpec producer, Record
         STORED,
         /** Create many partitions, leave them idle, kill a broker, and start it again. */
         SCALE,
+        /** Write with and without uploads to a bucket, and read from the bucket. */
+        TIER_TRANSFER,
+        /** Upload many segments, measure the heap of a broker, and restart it. */
+        TIER_SEGMENTS,
         /** Do nothing. */
         IDLE;
 
@@ -73,7 +77,16 @@ public record Workload(Kind kind, TopicSpec topic, ProducerSpec producer, Record
 
         /** Whether it leaves the cluster without a broker, or with a restarted one. */
         public boolean killsBroker() {
-            return this == KILL_LEADER || this == KILL_CONTROLLER || this == RESTART || this == SCALE;
+            return this == KILL_LEADER
+                    || this == KILL_CONTROLLER
+                    || this == RESTART
+                    || this == SCALE
+                    || this == TIER_SEGMENTS;
+        }
+
+        /** Whether it enables tiered storage, which cannot be undone. */
+        public boolean needsTiering() {
+            return this == TIER_TRANSFER || this == TIER_SEGMENTS;
         }
 
         /** Whether it runs consume-transform-produce loops or the workers of a queue. */

@@ -67,6 +67,7 @@ public final class Catalogue {
         day();
         others();
         newBrokers(quick);
+        tiering(quick);
         if (!quick) {
             sustained();
         }
@@ -271,6 +272,29 @@ public final class Catalogue {
         }
     }
 
+    private void tiering(boolean quick) {
+        scenarios.add(new Scenario(
+                "tier-transfer",
+                quick ? "1 KB, 1 partition" : "1 KB, 3 partitions",
+                Section.TIER_TRANSFER,
+                Kind.TIER_TRANSFER,
+                topic(quick ? 1 : 3, 3),
+                BIG,
+                new Records(KB, 0, 1, 0, 3 * consumedBytes / 2, 0),
+                null));
+        // Each record fills a segment.
+        int recordBytes = 16 * KB;
+        for (long segments : quick ? List.of(300L) : List.of(300L, 10_000L)) {
+            other(
+                    "tier-segments-" + segments,
+                    String.format(Locale.ROOT, "%,d segments", segments),
+                    Section.TIER_SEGMENTS,
+                    Kind.TIER_SEGMENTS,
+                    new Records(recordBytes, 0, 1, 0, segments * recordBytes, 0),
+                    1);
+        }
+    }
+
     private void day() {
         scenarios.add(new Scenario(
                 dayBytes < GB ? "day-short" : "day-20gb",
@@ -308,7 +332,7 @@ public final class Catalogue {
     public List<Scenario> warmUps(Step step) {
         Scenario measured = step.scenario();
         List<String> names = switch (measured.section()) {
-            case SUSTAINED, IDLE, RESTART, START, STORED, SCALE -> List.of();
+            case SUSTAINED, IDLE, RESTART, START, STORED, SCALE, TIER_TRANSFER, TIER_SEGMENTS -> List.of();
             case FAILOVER, IDLE_CONSUMER, LATENCY -> List.of(PACED);
             case SINGLE -> List.of(PACED, measured.name());
             case DAY, RETENTION -> List.of("large-1kb-12p");

@@ -1,6 +1,7 @@
 package io.thalweg.benchmark.plan;
 
 import io.thalweg.benchmark.cluster.SystemUnderTest;
+import io.thalweg.benchmark.cluster.TieredSystem;
 import io.thalweg.benchmark.driver.Durability;
 import io.thalweg.benchmark.driver.ProducerSpec;
 import io.thalweg.benchmark.driver.TopicSpec;
@@ -40,7 +41,8 @@ public record Scenario(
     }
 
     boolean runsOn(SystemUnderTest system) {
-        return system.can(workload(system, name, new Span(0, 0)));
+        return (!kind.needsTiering() || system instanceof TieredSystem)
+                && system.can(workload(system, name, new Span(0, 0)));
     }
 
     /** Returns the same scenario with one durability for all systems. */

@@ -21,6 +21,8 @@ public enum Section {
     START("The first minute of new brokers and a new client (16 KB, linger 5 ms)"),
     STORED("Disk space at rest"),
     SCALE("Many partitions with three replicas"),
+    TIER_TRANSFER("Tiered storage, with 50 ms per request to the bucket"),
+    TIER_SEGMENTS("Heap and restart of a broker, by the number of segments in the bucket"),
     IDLE("Brokers without clients"),
     RESTART("Restart after kill -9 of a broker whose partitions have no other replica");
 
@@ -56,6 +58,16 @@ public enum Section {
             Metric.LAST_MINUTE,
             Metric.FIRST_MINUTE_CPU,
             Metric.LAST_MINUTE_CPU);
+
+    private static final List<Metric> TIER_METRICS = List.of(
+            Metric.RECORDS_PER_SECOND,
+            Metric.SHARE_OF_UNTIERED,
+            Metric.UPLOADED_SHARE,
+            Metric.FIRST_COLD_RECORD,
+            Metric.REPLAY,
+            Metric.PUTS_PER_GIB,
+            Metric.GETS_PER_GIB,
+            Metric.IDLE_PUTS);
 
     private final String title;
 
@@ -114,6 +126,8 @@ public enum Section {
                         Metric.BROKER_MEGABYTES,
                         Metric.FAILOVER,
                         Metric.REJOIN);
+            case TIER_TRANSFER -> TIER_METRICS;
+            case TIER_SEGMENTS -> List.of(Metric.SEGMENTS, Metric.HEAP_MEGABYTES, Metric.RESTART);
             case IDLE -> List.of(Metric.BROKER_MEGABYTES, Metric.IDLE_CORES, Metric.CREATE_TOPIC);
             case FAILOVER -> List.of(Metric.WORST_GAP, Metric.MEDIAN_GAP);
             case RESTART -> List.of(Metric.RESTART);
@@ -123,13 +137,16 @@ public enum Section {
     /** Whether its scenarios write gigabytes during the measurement. */
     public boolean fillsPageCache() {
         return switch (this) {
-            case PRODUCE, PRODUCE_LARGE, PARTITIONS, RETENTION, DAY, SUSTAINED, START -> true;
+            case PRODUCE, PRODUCE_LARGE, PARTITIONS, RETENTION, DAY, SUSTAINED, START, TIER_TRANSFER -> true;
             default -> false;
         };
     }
 
     /** Whether its scenarios measure brokers that have just started. */
     public boolean needsNewBrokers() {
-        return this == SUSTAINED || this == IDLE || this == RESTART || this == START || this == STORED || this == SCALE;
+        return switch (this) {
+            case SUSTAINED, IDLE, RESTART, START, STORED, SCALE, TIER_TRANSFER, TIER_SEGMENTS -> true;
+            default -> false;
+        };
     }
 }

@@ -7,6 +7,7 @@ import io.thalweg.benchmark.driver.LoadLoop;
 import io.thalweg.benchmark.driver.LoadProducer;
 import io.thalweg.benchmark.driver.LoopSpec;
 import io.thalweg.benchmark.driver.ProducerSpec;
+import io.thalweg.benchmark.driver.Tiers;
 import io.thalweg.benchmark.driver.TopicSpec;
 import io.thalweg.benchmark.driver.WorkerSpec;
 import io.thalweg.client.ThalwegClient;
@@ -153,6 +154,11 @@ final class ThalwegDriver implements Driver {
     @Override
     public LoadLoop workers(WorkerSpec spec) {
         return new ThalwegWorkers(client, spec);
+    }
+
+    @Override
+    public Tiers tiers() {
+        return new ThalwegTiers(client.admin());
     }
 
     @Override
