@@ -41,7 +41,8 @@ final class ClusterSimulationTest {
         System.out.println(seeds + " seeds from " + first + ": " + rare.counts());
         if (seeds >= SEEDS) {
             Set<RareEvents.Kind> expected = EnumSet.allOf(RareEvents.Kind.class);
-            expected.removeIf(kind -> kind.needsOperator() || kind.needsRecovery() || kind.needsCompaction());
+            expected.removeIf(kind ->
+                    kind.needsOperator() || kind.needsRecovery() || kind.needsCompaction() || kind.needsTiering());
             assertThat(rare.counts().keySet()).isEqualTo(expected);
         }
     }

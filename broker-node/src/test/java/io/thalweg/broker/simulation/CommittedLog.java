@@ -85,6 +85,11 @@ final class CommittedLog {
         everLost = true;
     }
 
+    /** A leader restarts its log at the tier end, which loses the producer rows even if it loses no record. */
+    void producersLost() {
+        everLost = true;
+    }
+
     /** Whether a recovery lost something committed, before it or after. */
     boolean everLost() {
         return everLost;

@@ -81,7 +81,7 @@ final class ElectionFaults {
 
     private void after(long millis, Runnable fault) {
         clock.in(millis, () -> {
-            if (!simulation.chaos().isOver()) {
+            if (!simulation.chaos().isOver() && simulation.hasBrokerFaults()) {
                 fault.run();
             }
         });

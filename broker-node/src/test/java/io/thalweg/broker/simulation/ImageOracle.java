@@ -16,7 +16,9 @@ final class ImageOracle {
     void onImage(ClusterImage before, ClusterImage after) {
         for (Partition partition : after.partitions()) {
             Partition old = before.partition(partition.uid());
-            if (old == null || old.equals(partition)) {
+            if (old == null
+                    || old.equals(partition)
+                    || old.tiered(partition.tier(), partition.trimmedTo()).equals(partition)) {
                 continue;
             }
             Oracle.require(

@@ -100,6 +100,9 @@ final class Oracle {
 
     void onImage(ClusterImage before, ClusterImage after) {
         images.onImage(before, after);
+        if (simulation.tiering() != null) {
+            simulation.tiering().oracle().onImage(before, after);
+        }
         after.partitions().forEach(partition -> checkHolders(partition.uid()));
     }
 
@@ -166,6 +169,9 @@ final class Oracle {
         } else if (action instanceof ReplicaAction.ChangeRole role && role.role() == ReplicaRole.LEADER) {
             epochs.onEstablished(replica, role.leaderEpoch().value());
             elections.onEstablished();
+        }
+        if (simulation.tiering() != null) {
+            simulation.tiering().oracle().onAction(replica, action);
         }
     }
 
@@ -340,7 +346,7 @@ final class Oracle {
         }
         partition.holders().stream().filter(image::validated).forEach(holder -> {
             SimBroker broker = simulation.broker(holder.broker());
-            if (!losses.lost(holder.broker(), image, partition)) {
+            if (!losses.lost(holder.broker(), image, partition) && !recoveries.keepsOnlyTier(uid)) {
                 require(
                         hasCommitted(broker, uid, committed(uid).end()),
                         "S2",

@@ -86,7 +86,16 @@ final class RareEvents {
         PREVIOUS_LOG_RESTORED,
         PREVIOUS_LOG_QUARANTINED,
         RECOVERED_WITHOUT_CLEAN_SECTION,
-        KEY_ONLY_IN_QUARANTINE;
+        KEY_ONLY_IN_QUARANTINE,
+        READ_FROM_TIER,
+        TIME_FOUND_IN_TIER,
+        TIER_READ_FAILED,
+        SEVERAL_PAGES,
+        SEGMENT_REPLACED,
+        TIER_EMPTIED,
+        TIERED_TOPIC_DELETED,
+        LOG_RESTARTED_AT_TIER_END,
+        EMPTY_LOG_RESTARTED_AT_TIER_END;
 
         /** Whether only an operator who moves replicas brings it about. */
         boolean needsOperator() {
@@ -95,12 +104,16 @@ final class RareEvents {
 
         /** Whether it takes a recovery. */
         boolean needsRecovery() {
-            return compareTo(RECOVERED_BY_EVIDENCE) >= 0 && !needsCompaction();
+            return compareTo(RECOVERED_BY_EVIDENCE) >= 0 && compareTo(CLEANED) < 0;
         }
 
         /** Whether it takes a compacted topic. */
         boolean needsCompaction() {
-            return compareTo(CLEANED) >= 0;
+            return compareTo(CLEANED) >= 0 && !needsTiering();
+        }
+
+        boolean needsTiering() {
+            return compareTo(READ_FROM_TIER) >= 0;
         }
     }
 

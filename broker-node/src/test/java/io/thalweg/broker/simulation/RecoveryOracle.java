@@ -30,6 +30,9 @@ final class RecoveryOracle {
     /** Chain hashes of all batches that any leader ever committed. */
     private final Set<Long> everCommitted = new HashSet<>();
 
+    /** The tier end, if the leader of the last recovery has to restart its log there. */
+    private final Map<PartitionUid, Long> restarts = new HashMap<>();
+
     RecoveryOracle(Simulation simulation) {
         this.simulation = simulation;
     }
@@ -57,7 +60,7 @@ final class RecoveryOracle {
         CommittedLog committed = simulation.oracle().committed(partition.uid());
         History history = simulation.oracle().history(partition.uid());
         List<History.Node> kept = new ArrayList<>();
-        long tip = offeredChain(leader, recover);
+        long tip = alignWithTier(partition, recover, offeredChain(leader, recover));
         recoveredChains.put(partition.uid(), tip);
         History.Node node = history.at(tip);
         while (node != null && !committed.has(node)) {
@@ -68,6 +71,34 @@ final class RecoveryOracle {
             node = history.at(tip);
         }
         return committed.recovered(partition.recoveryEpoch(), tip, kept);
+    }
+
+    /** Uploaded records are final, so they take the place of a log that does not continue them. */
+    private long alignWithTier(Partition partition, Command.RecoverLeader recover, long offered) {
+        long end = partition.tier().endOffset();
+        boolean gap = partition.trimmedTo() < end
+                && recover.evidence().stream()
+                        .anyMatch(each -> partition.ledBy(each.broker().id()) && each.logStart() > end);
+        if (!gap && TierOracle.continuesTier(simulation.oracle().history(partition.uid()), partition, offered)) {
+            restarts.remove(partition.uid());
+            return offered;
+        }
+        restarts.put(partition.uid(), end);
+        simulation.oracle().committed(partition.uid()).producersLost();
+        simulation
+                .rare()
+                .seen(
+                        offered == 0
+                                ? RareEvents.Kind.EMPTY_LOG_RESTARTED_AT_TIER_END
+                                : RareEvents.Kind.LOG_RESTARTED_AT_TIER_END,
+                        true);
+        return partition.tier().endChain();
+    }
+
+    /** Whether the last recovery kept only the uploaded records, and nothing was committed since. */
+    boolean keepsOnlyTier(PartitionUid uid) {
+        return restarts.getOrDefault(uid, -1L)
+                == simulation.oracle().committed(uid).end();
     }
 
     /** Chain hash at the end of the log that the new leader named in its evidence. */

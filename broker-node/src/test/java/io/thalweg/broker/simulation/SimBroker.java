@@ -315,7 +315,7 @@ final class SimBroker {
 
     private void replayImage(ClusterImage old) {
         // Hosting relies on the order of images: one that overtook the removal of a replica would revive its log.
-        if (simulation.plan().moving() && old.index() > imageIndex()) {
+        if ((simulation.plan().moving() || simulation.tiering() != null) && old.index() > imageIndex()) {
             return;
         }
         for (Partition partition : old.partitionsOf(id)) {
@@ -419,7 +419,7 @@ final class SimBroker {
 
     void advanceLogStart(PartitionUid uid) {
         SimReplica replica = replicas.get(uid);
-        if (replica != null) {
+        if (replica != null && simulation.tiering() == null) {
             long highWatermark = replica.core.positions().highWatermark();
             long boundary =
                     simulation.isIdle() ? highWatermark : simulation.oracle().boundaryBelow(uid, highWatermark);

@@ -70,7 +70,7 @@ final class SimSession {
                         .map(log -> new PartitionUid(log.owner()))
                         .distinct()
                         .toList(),
-                supervised ? FeatureLevel.DEMOTION : 1);
+                simulation.tiering() != null ? FeatureLevel.TIERING : supervised ? FeatureLevel.DEMOTION : 1);
     }
 
     private void connect(long life) {

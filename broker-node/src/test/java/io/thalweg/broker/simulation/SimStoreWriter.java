@@ -24,12 +24,14 @@ final class SimStoreWriter implements ReplicaAction.Handler {
     public void append(ReplicaAction.Append action) {
         changes.append(logs.current(), action.batch(), action.chainAfter());
         logs.tracker().appended(action.batch());
+        logs.transactions().appended(action.batch());
     }
 
     @Override
     public void truncate(ReplicaAction.Truncate action) {
         changes.truncate(logs.current(), action.fromOffsetInclusive());
         logs.tracker().truncated(action.fromOffsetInclusive());
+        logs.transactions().truncated(action.fromOffsetInclusive());
     }
 
     @Override
@@ -38,11 +40,13 @@ final class SimStoreWriter implements ReplicaAction.Handler {
         changes.state(logs.current(), new LogState(action.logStart(), end, end, action.watermarkEpoch()))
                 .truncate(logs.current(), end);
         logs.tracker().rewound(action.logStart(), end, changes);
+        logs.transactions().rewound(end, changes);
     }
 
     @Override
     public void resetLog(ReplicaAction.ResetLog action) {
         logs.tracker().reset(action.logStart());
+        logs.transactions().reset();
         changes.reset(
                 logs.current(),
                 action.logStart(),
@@ -56,6 +60,7 @@ final class SimStoreWriter implements ReplicaAction.Handler {
     @Override
     public void storePositions(ReplicaAction.StorePositions action) {
         logs.tracker().store(action.highWatermark(), changes);
+        logs.transactions().store(action.highWatermark(), changes);
         changes.state(
                 logs.current(),
                 new LogState(
@@ -86,6 +91,7 @@ final class SimStoreWriter implements ReplicaAction.Handler {
     public void wipeLog(ReplicaAction.WipeLog action) {
         changes.delete(logs.current()).create(logs.current(), seed);
         logs.tracker().reset(0);
+        logs.transactions().reset();
     }
 
     @Override

@@ -100,6 +100,7 @@ final class SimTurn {
         }
         broker.disk().write(changes);
         long sequence = broker.store().writtenSequence();
+        touched.forEach(replica -> replica.logs.transactions().written());
         touched.forEach(replica -> call(replica, core -> core.onWritten(sequence)));
         startSync();
     }

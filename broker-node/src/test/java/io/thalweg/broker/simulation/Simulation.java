@@ -4,6 +4,7 @@ import io.thalweg.broker.replication.ReplicationRules;
 import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.action.ReplicaRole;
 import io.thalweg.broker.replication.view.ReplicaPositions;
+import io.thalweg.broker.tier.TierRule;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.controller.Supervision;
 import io.thalweg.metadata.image.ClusterImage;
@@ -16,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -45,6 +47,7 @@ final class Simulation {
     private final SimRescuer rescuer;
     private final SimCleaner cleaner;
     private @Nullable BrokerId unreachable;
+    private @Nullable SimTiering tiering;
     private boolean copying;
     private boolean compacting;
     private boolean idle;
@@ -114,6 +117,21 @@ final class Simulation {
         Simulation simulation = new Simulation(seed, rules, tracing, false, true);
         simulation.compacting = true;
         return run(simulation, seed);
+    }
+
+    /** Runs random faults with tiering. Even seeds have recoveries, and half of the others have reassignments. */
+    static Result runTiering(long seed, ReplicationRules rules, Set<TierRule> brokenRules, boolean tracing) {
+        Simulation simulation = new Simulation(
+                new SimClock(seed, tracing),
+                clock -> SimPlan.draw(clock, seed % 4 == 1, seed % 2 == 0),
+                new SimVariant(0, seed % 5 == 0, null),
+                rules);
+        SimTiering tiering = new SimTiering(simulation, brokenRules);
+        simulation.tiering = tiering;
+        return run(simulation, seed, () -> {
+            simulation.run();
+            tiering.rest();
+        });
     }
 
     /** Runs a script in place of random faults, on one partition whose producers write only when the script says so. */
@@ -199,8 +217,13 @@ final class Simulation {
             idle = clock.chance(0.7);
             toggleLoad();
         }
-        chaos.start();
-        if (plan.moving()) {
+        if (tiering != null) {
+            tiering.start();
+        }
+        if (hasBrokerFaults()) {
+            chaos.start();
+        }
+        if (plan.moving() && hasBrokerFaults()) {
             operator.start();
         }
         if (plan.recovering()) {
@@ -245,6 +268,14 @@ final class Simulation {
         });
     }
 
+    Map<String, String> topicConfig(String durability) {
+        Map<String, String> config =
+                new TreeMap<>(tiering == null ? Map.of() : tiering.plan().topicConfig());
+        config.put("durability", durability);
+        config.put("min.insync.replicas", Integer.toString(minIsrOfMetadata()));
+        return config;
+    }
+
     private void createTopic(int number, String name, String durability, int partitions) {
         List<List<BrokerId>> replicas = new ArrayList<>();
         for (int i = 0; i < partitions; i++) {
@@ -253,11 +284,7 @@ final class Simulation {
             replicas.add(order.subList(0, 3));
         }
         metadata.apply(new Command.CreateTopic(
-                new TopicId(new UUID(99, number)),
-                name,
-                false,
-                Map.of("durability", durability, "min.insync.replicas", Integer.toString(minIsrOfMetadata())),
-                replicas));
+                new TopicId(new UUID(99, number)), name, false, topicConfig(durability), replicas));
         for (Partition partition : metadata.image().partitions()) {
             if (partition.id().topic().value().getLeastSignificantBits() == number) {
                 producers.add(new SimProducer(this, partition.uid(), Acks.ALL));
@@ -341,13 +368,22 @@ final class Simulation {
         return unreachable != null;
     }
 
+    @Nullable
+    SimTiering tiering() {
+        return tiering;
+    }
+
+    boolean hasBrokerFaults() {
+        return tiering == null || !tiering.plan().stableBrokers();
+    }
+
     boolean compacts() {
         return compacting;
     }
 
     /** Whether no batch other than a producer's may be appended. */
     boolean hasOnlyRecords() {
-        return variant.denseFromIndex() == 0 && !copying && !compacting;
+        return variant.denseFromIndex() == 0 && !copying && !compacting && tiering == null;
     }
 
     /** Whether the producers send nothing at the moment, not even retries. */
