@@ -7,6 +7,20 @@ import io.thalweg.architecture.ImportTable;
 
 final class ArchitectureTest implements ArchitectureRules {
 
+    /** A restore reads the catalog and the segments of a lost cluster with the brokers' own code. */
+    private static final String[] BACKUP = {
+        REST,
+        "io.thalweg.client",
+        "io.thalweg.client.api..",
+        "io.thalweg.broker.bucket",
+        "io.thalweg.broker.rpc.access",
+        "io.thalweg.broker.rpc.cluster",
+        "io.thalweg.broker.tier",
+        "io.thalweg.metadata.image..",
+        "io.thalweg.metadata.model..",
+        "io.thalweg.objectstore"
+    };
+
     @Override
     public ImportTable imports() {
         return ImportTable.of("io.thalweg.cli")
@@ -35,19 +49,7 @@ final class ArchitectureTest implements ArchitectureRules {
                         "io.thalweg.codec.hash",
                         "io.thalweg.metadata.model..",
                         "io.thalweg.proto..")
-                // It reads the catalog and the segments of a lost cluster with the brokers' own code.
-                .row(
-                        "backup",
-                        REST,
-                        "io.thalweg.client",
-                        "io.thalweg.client.api..",
-                        "io.thalweg.broker.bucket",
-                        "io.thalweg.broker.rpc.access",
-                        "io.thalweg.broker.rpc.cluster",
-                        "io.thalweg.broker.tier",
-                        "io.thalweg.metadata.image..",
-                        "io.thalweg.metadata.model..",
-                        "io.thalweg.objectstore")
+                .row("backup", BACKUP)
                 .row(
                         ImportTable.ROOT,
                         REST,

@@ -121,7 +121,14 @@ final class TierRestoreIT {
         await().atMost(PATIENCE)
                 .until(() -> uploaded(tierId, "orders") > 2_900
                         && cataloged(tierId, "orders").trimmedTo() == LOG_START);
-        old.run("topic alter orders --config local.retention.ms=1h").ended(0);
+        old.run("topic alter orders --config remote.log.copy.disable=true").ended(0);
+        await().atMost(PATIENCE)
+                .until(() -> !requireNonNull(requireNonNull(Catalog.newest(store, tierId))
+                                .image()
+                                .topic("orders"))
+                        .config()
+                        .tier()
+                        .uploads());
         old.produce("orders", 6_000, 20, Compression.LZ4);
         FinishedOffsets finished = FinishedOffsets.none();
         finished.add(
@@ -143,7 +150,9 @@ final class TierRestoreIT {
         drill.ended(0, "no backup covers topic orders");
 
         NavigableMap<Long, String> restored = fresh.records("drill-orders", 0);
-        assertThat(restored).hasSizeGreaterThan(2_800).isEqualTo(orders.headMap(restored.lastKey(), true));
+        assertThat(restored)
+                .hasSizeBetween(2_800, orders.size() - 10)
+                .isEqualTo(orders.headMap(restored.lastKey(), true));
     }
 
     @Test
@@ -153,6 +162,11 @@ final class TierRestoreIT {
 
         fresh.run("backup restore", bucket).ended(0, "\"notCopied\":[]");
 
+        assertThat(declaration).contains("local.retention.ms", "remote.storage.enable", "ann");
+        String before = fresh.run("export").out();
+        CommandRun.withInput(declaration, fresh.command("apply --yes -f -")).ended(0);
+        assertThat(fresh.run("export").out()).isEqualTo(before);
+        fresh.run("topic alter orders --config remote.log.copy.disable=false").ended(0);
         String newTier = Catalog.tierIds(store).stream()
                 .filter(id -> !id.equals(tierId))
                 .findFirst()
@@ -165,10 +179,6 @@ final class TierRestoreIT {
         assertThat(fresh.committed("billing", "orders").offset()).isEqualTo(77);
         assertThat(FinishedOffsets.of(fresh.committed("billing", "orders")).ranges())
                 .containsEntry(80L, 90L);
-        assertThat(declaration).contains("local.retention.ms", "remote.storage.enable", "ann");
-        String before = fresh.run("export").out();
-        CommandRun.withInput(declaration, fresh.command("apply --yes -f -")).ended(0);
-        assertThat(fresh.run("export").out()).isEqualTo(before);
     }
 
     @Test
