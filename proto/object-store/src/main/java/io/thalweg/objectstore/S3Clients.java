@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.function.Supplier;
+import javax.net.ssl.HttpsURLConnection;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
@@ -157,6 +158,9 @@ final class S3Clients {
             var connection = (HttpURLConnection) uri.toURL().openConnection();
             connection.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
             connection.setReadTimeout((int) READ_TIMEOUT.toMillis());
+            if (connection instanceof HttpsURLConnection secure) {
+                secure.setSSLSocketFactory(AbortableTlsSockets.INSTANCE);
+            }
             return connection;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,7 +1,9 @@
 package io.thalweg.objectstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +19,15 @@ final class FolderStoreTest implements ObjectStoreContract {
     @Override
     public ObjectStore store() {
         return new FolderStore(folder.resolve("new"));
+    }
+
+    @Test
+    void shouldStoreNothingIfTheContentHasAnotherChecksum() {
+        byte[] md5 = ObjectStore.md5().digest(new byte[] {1});
+
+        assertThatThrownBy(() -> store().put("a/b", 1, md5, () -> new ByteArrayInputStream(new byte[] {2})))
+                .hasMessageContaining("checksum");
+        assertThat(store().list("")).isEmpty();
     }
 
     @Test

@@ -244,6 +244,14 @@ final class S3StoreTest {
     }
 
     @Test
+    void shouldRejectAResponseThatIgnoresTheRange() {
+        S3Store store = storeAt(exchange -> respond(exchange, 200, "abc"));
+
+        assertThatThrownBy(() -> store.get("a", 1, 3)).hasMessageContaining("did not return the requested range");
+        assertThatThrownBy(() -> store.get("a", 0, 2)).hasMessageContaining("did not return the requested range");
+    }
+
+    @Test
     void shouldFollowNoRedirect() {
         S3Store store = storeAt(exchange -> {
             exchange.getResponseHeaders().add("Location", "/elsewhere");
