@@ -10,6 +10,7 @@ import io.thalweg.broker.runtime.tier.TierSettings;
 import io.thalweg.broker.tier.TierKeys;
 import io.thalweg.harness.Slow;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Tiering;
@@ -17,6 +18,7 @@ import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.DeleteTopicRequest;
 import io.thalweg.proto.v1.EnableTieringRequest;
 import io.thalweg.proto.v1.ListOffsetsRequest;
+import io.thalweg.proto.v1.RecoverPartitionRequest;
 import io.thalweg.proto.v1.TransactionRef;
 import io.thalweg.proto.v1.TrimPartitionRequest;
 import java.io.IOException;
@@ -116,6 +118,43 @@ final class TieringIT {
         awaitOnlyInBucket("payments", 41);
 
         assertValues("payments", 0, 40);
+    }
+
+    @Test
+    void shouldContinueAtTheTierEndAfterARecoveryElectsAnOutdatedReplica() throws IOException {
+        String topic = "recovered";
+        client().createTopic(topic, 1, 2, Map.of("local.retention.ms", "0", "min.insync.replicas", "1"));
+        cluster.awaitServed(topic);
+        produce(topic, 0, 5);
+        int lost = leaderId(topic);
+        List<Integer> replicas =
+                partition(topic).replicas().stream().map(BrokerId::value).toList();
+        int outdated = replicas.get(1 - replicas.indexOf(lost));
+        bootstrap = IntStream.rangeClosed(1, 3)
+                .filter(id -> !replicas.contains(id))
+                .findFirst()
+                .orElseThrow();
+        cluster.stop(outdated);
+        soon(() -> assertThat(partition(topic).holders()).hasSize(1));
+        produce(topic, 5, 40);
+        awaitOnlyInBucket(topic, 40);
+        cluster.kill(lost);
+        cluster.startAgain(outdated);
+
+        var recovery = RecoverPartitionRequest.newBuilder()
+                .setTopic(topic)
+                .setForce(true)
+                .setReason("lost disk");
+        soon(() -> client().admin().recoverPartition(recovery.setDryRun(true).build()));
+        client().admin().recoverPartition(recovery.setDryRun(false).build());
+        cluster.awaitServed(topic);
+        produce(topic, 40, 60);
+
+        awaitOnlyInBucket(topic, 60);
+        assertValues(topic, 0, 60);
+        cluster.startAgain(lost);
+        soon(() -> assertThat(cluster.node(bootstrap).image().inSync(partition(topic)))
+                .hasSize(2));
     }
 
     @Test
