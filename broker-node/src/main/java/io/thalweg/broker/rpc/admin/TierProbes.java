@@ -33,8 +33,11 @@ import java.util.function.Function;
  * operation on an object of its own, and reads the marker. Thread-safe; only tasks of the executor block.
  */
 public final class TierProbes extends PeerTierServiceGrpc.PeerTierServiceImplBase {
-    /** The limit for each of the three phases. Together they stay below a client's default timeout of 30 s. */
-    public static final long TIMEOUT_MILLIS = 9_000;
+    /**
+     * The limit for each phase. A broker's first request also loads the AWS SDK, which can take ten seconds on a busy
+     * machine. One phase that times out is still reported within a client's default timeout of 30 s.
+     */
+    public static final long TIMEOUT_MILLIS = 20_000;
 
     private static final long PEER_MARGIN_MILLIS = 2_000;
     private static final String PREFIX = "probes/";
