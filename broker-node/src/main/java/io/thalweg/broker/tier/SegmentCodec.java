@@ -22,14 +22,14 @@ import java.util.zip.CRC32C;
  * </pre>
  *
  * <p>Each checksum is stored with the reference to its part, so an intact object under the wrong key is detected too.
- * Brokers do not need the trailer; it keeps a segment decodable if every reference to it is lost.
+ * The trailer is read only if the directory of the next segment is lost.
  */
 final class SegmentCodec {
 
     /** "TWS" and the format version. */
     private static final int MAGIC = 0x54575301;
 
-    private static final int ENTRY_BYTES = 11 * Long.BYTES + 5 * Integer.BYTES;
+    static final int ENTRY_BYTES = 14 * Long.BYTES + 7 * Integer.BYTES + 1;
     private static final int BLOCK_ENTRY_BYTES = 4 * Long.BYTES + 4 * Integer.BYTES;
 
     private SegmentCodec() {}
@@ -90,6 +90,21 @@ final class SegmentCodec {
                 list(in, () -> new TierDirectory.Page(entry(in), in.getLong())), list(in, () -> entry(in)));
     }
 
+    /** The link to the newest segment of a directory. */
+    static TierSegment.Link linkTo(TierDirectory directory) {
+        if (directory.equals(TierDirectory.EMPTY)) {
+            return TierSegment.Link.NONE;
+        }
+        boolean endsPage = directory.segments().isEmpty();
+        TierSegment newest = endsPage
+                ? directory.pages().get(directory.pages().size() - 1).last()
+                : directory.segments().get(directory.segments().size() - 1);
+        TierSegment.Layout layout = newest.layout();
+        int position = layout.dataBytes() + layout.indexBytes() + layout.directoryBytes();
+        int crc = crc(putEntry(ByteBuffer.allocate(ENTRY_BYTES), newest).flip());
+        return new TierSegment.Link(newest.baseOffset(), newest.version(), newest.nonce(), position, crc, endsPage);
+    }
+
     static int crc(ByteBuffer bytes) {
         CRC32C crc = new CRC32C();
         crc.update(bytes.duplicate());
@@ -133,6 +148,9 @@ final class SegmentCodec {
         out.putLong(segment.baseOffset()).putLong(segment.nextOffset());
         out.putInt(layout.dataBytes()).putInt(layout.indexBytes()).putInt(layout.indexCrc());
         out.putInt(layout.directoryBytes()).putInt(layout.directoryCrc());
+        TierSegment.Link previous = layout.previous();
+        out.putLong(previous.baseOffset()).putLong(previous.version()).putLong(previous.nonce());
+        out.putInt(previous.trailerPosition()).putInt(previous.trailerCrc()).put((byte) (previous.endsPage() ? 1 : 0));
         out.putLong(times.minAppendMillis()).putLong(times.maxAppendMillis()).putLong(times.maxCreateMillis());
         return out.putLong(totals.bytesEnd())
                 .putLong(totals.recordsBefore())
@@ -140,13 +158,20 @@ final class SegmentCodec {
                 .putLong(totals.maxCreateMillis());
     }
 
-    private static TierSegment entry(ByteBuffer in) {
+    static TierSegment entry(ByteBuffer in) {
         return new TierSegment(
                 in.getLong(),
                 in.getLong(),
                 in.getLong(),
                 in.getLong(),
-                new TierSegment.Layout(in.getInt(), in.getInt(), in.getInt(), in.getInt(), in.getInt()),
+                new TierSegment.Layout(
+                        in.getInt(),
+                        in.getInt(),
+                        in.getInt(),
+                        in.getInt(),
+                        in.getInt(),
+                        new TierSegment.Link(
+                                in.getLong(), in.getLong(), in.getLong(), in.getInt(), in.getInt(), in.get() != 0)),
                 new TierSegment.Times(in.getLong(), in.getLong(), in.getLong()),
                 new TierSegment.Totals(in.getLong(), in.getLong(), in.getLong(), in.getLong()));
     }

@@ -24,8 +24,38 @@ public final class SegmentReader implements TierParts {
         this.brokenRules = brokenRules;
     }
 
+    /** Rebuilds a lost directory from the preceding segment, so that one lost object costs only its own records. */
     @Override
     public TierDirectory directory(TierSegment segment) {
+        try {
+            return storedDirectory(segment);
+        } catch (TierFailure failure) {
+            TierSegment.Link link = segment.layout().previous();
+            if (!failure.isDamage() || link.equals(TierSegment.Link.NONE)) {
+                throw failure;
+            }
+            try {
+                return rebuiltDirectory(link);
+            } catch (TierFailure second) {
+                // Only a trim past the later segment helps, and the first failure names that offset.
+                failure.addSuppressed(second);
+                throw second.isDamage() ? failure : second;
+            }
+        }
+    }
+
+    /** The result has the same live entries and page boundaries as the stored directory, which may be restored. */
+    private TierDirectory rebuiltDirectory(TierSegment.Link link) {
+        String key = keys.segment(new TierKeys.SegmentName(uid, link.baseOffset(), link.version(), link.nonce()));
+        ByteBuffer trailer = ByteBuffer.wrap(store.get(key, link.trailerPosition(), SegmentCodec.ENTRY_BYTES));
+        if (trailer.remaining() != SegmentCodec.ENTRY_BYTES || SegmentCodec.crc(trailer) != link.trailerCrc()) {
+            throw new TierFailure(TierFailure.Kind.CORRUPT, "The trailer of " + key + " fails its checksum.");
+        }
+        TierSegment previous = SegmentCodec.entry(trailer);
+        return storedDirectory(previous).after(previous, link.endsPage() ? 1 : Integer.MAX_VALUE);
+    }
+
+    private TierDirectory storedDirectory(TierSegment segment) {
         TierSegment.Layout layout = segment.layout();
         int position = layout.dataBytes() + layout.indexBytes();
         return SegmentCodec.directory(
@@ -67,7 +97,8 @@ public final class SegmentReader implements TierParts {
 
     private String describe(TierSegment segment, String problem) {
         return "The object " + keys.segment(uid, segment) + " with offsets " + segment.baseOffset() + " to "
-                + (segment.nextOffset() - 1) + " " + problem + ". Restore the object, or trim the partition to offset "
+                + (segment.nextOffset() - 1) + " " + problem + ". Restore the object, move the consumers past it,"
+                + " or trim the partition to offset "
                 + segment.nextOffset() + ", which deletes all earlier records.";
     }
 }

@@ -93,7 +93,8 @@ final class SegmentScan {
                         index.length,
                         SegmentCodec.crc(ByteBuffer.wrap(index)),
                         directory.length,
-                        SegmentCodec.crc(ByteBuffer.wrap(directory))),
+                        SegmentCodec.crc(ByteBuffer.wrap(directory)),
+                        SegmentCodec.linkTo(predecessors)),
                 new TierSegment.Times(Math.min(minAppendMillis, maxAppendMillis), maxAppendMillis, maxCreateMillis),
                 new TierSegment.Totals(
                         bytesEnd,

@@ -24,9 +24,12 @@ public record TierKeys(String tierId) {
     }
 
     public String segment(PartitionUid uid, TierSegment segment) {
-        return partition(uid)
-                + String.format(
-                        Locale.ROOT, "%020d-%d-%016x", segment.baseOffset(), segment.version(), segment.nonce());
+        return segment(new SegmentName(uid, segment.baseOffset(), segment.version(), segment.nonce()));
+    }
+
+    String segment(SegmentName name) {
+        return partition(name.uid())
+                + String.format(Locale.ROOT, "%020d-%d-%016x", name.baseOffset(), name.version(), name.nonce());
     }
 
     /** Returns null unless the key is that of a segment of this cluster, or of its unfinished file in a directory. */

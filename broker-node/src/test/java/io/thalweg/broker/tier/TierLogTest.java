@@ -8,6 +8,7 @@ import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TierSegment;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,7 @@ final class TierLogTest {
 
             log.verify();
             assertThat(log.bucket.objects().keySet()).containsExactlyElementsOf(log.referencedKeys());
+            assertFindsAllWithoutAnyOneObject(log);
             long end = log.root.endOffset();
             for (long time = logStart; time < end + 110; time += 7) {
                 assertThat(log.log().offsetForTime(time, logStart).orElse(end))
@@ -69,12 +71,21 @@ final class TierLogTest {
         assertThat(requests(large, () -> large.sweep(large.root))).isLessThan(20);
         assertThat(large.log().segmentsFrom(0))
                 .hasSize(2_100)
-                .allMatch(segment -> segment.layout().directoryBytes() < 30_000);
+                .allMatch(segment -> segment.layout().directoryBytes() < 40_000);
 
         large.root = new TierExpiry(large.root, 36, RetentionLimits.bySize(Long.MAX_VALUE), 0).expire(large.reader);
         assertThat(requests(large, () -> large.garbage.sweepExpired(TieredLog.UID, large.root, "")))
                 .as("one listing and three deletions")
                 .isEqualTo(4);
+    }
+
+    private static void assertFindsAllWithoutAnyOneObject(TieredLog log) {
+        List<TierSegment> segments = log.log().segmentsFrom(0);
+        for (String key : log.referencedKeys()) {
+            byte[] content = log.bucket.objects().remove(key);
+            assertThat(log.log().segmentsFrom(0)).isEqualTo(segments);
+            log.bucket.objects().put(key, content);
+        }
     }
 
     private static int requests(TieredLog log, Runnable action) {
@@ -87,23 +98,60 @@ final class TierLogTest {
     void shouldDetectAFlippedBitInEveryByteThatIsRead() {
         tier.fill(7);
         String key = tier.keyAt(83);
-        TierSegment.Layout layout = tier.log().segmentAt(83).layout();
+        TierSegment newest = tier.log().segmentAt(83);
+        TierDirectory directory = tier.reader.directory(newest);
+        TierSegment.Layout layout = newest.layout();
         byte[] object = Objects.requireNonNull(tier.bucket.objects().get(key));
 
         for (int i = 0; i < layout.dataBytes() + layout.indexBytes() + layout.directoryBytes(); i++) {
             object[i] ^= 1;
-            assertThatThrownBy(tier::verify).isInstanceOf(TierFailure.class).hasMessageContainingAll(key, "is corrupt");
+            if (i < layout.dataBytes() + layout.indexBytes()) {
+                assertThatThrownBy(tier::verify)
+                        .isInstanceOf(TierFailure.class)
+                        .hasMessageContainingAll(key, "is corrupt");
+            } else {
+                assertThat(tier.reader.directory(newest)).isEqualTo(directory);
+            }
             object[i] ^= 1;
         }
     }
 
     @Test
-    void shouldDeleteNothingWhileAPageIsMissingAndRecoverWithTheSuggestedTrim() {
+    void shouldUploadAndSweepWithoutAnyOneObjectAndBeCompleteWhenItReturns() {
+        for (int lost = 0; lost < 10; lost++) {
+            TieredLog log = new TieredLog(4);
+            log.fill(lost + 1);
+            Map.Entry<String, byte[]> newest = log.bucket.objects().pollLastEntry();
+
+            log.fill(9);
+            log.sweep(log.root);
+
+            assertThat(log.bucket.objects()).hasSize(lost + 9);
+            assertThatThrownBy(log::verify).hasMessageContainingAll(newest.getKey(), "is missing");
+            log.bucket.put(newest.getKey(), newest.getValue());
+            log.sweep(log.root);
+            log.verify();
+        }
+    }
+
+    @Test
+    void shouldNotRebuildADirectoryFromACorruptTrailer() {
+        tier.fill(4);
+        tier.bucket.delete(tier.keyAt(40));
+        byte[] previous = Objects.requireNonNull(tier.bucket.objects().get(tier.keyAt(30)));
+        previous[previous.length - 5] ^= 1;
+
+        assertThatThrownBy(() -> tier.keyAt(20)).hasMessageContaining("to offset 48");
+    }
+
+    @Test
+    void shouldDeleteNothingWhileAPageAndItsFallbackAreMissingAndRecoverWithTheSuggestedTrim() {
         tier.fill(10);
+        tier.bucket.delete(tier.keyAt(30));
         tier.bucket.delete(tier.keyAt(40));
 
         assertThatThrownBy(() -> tier.sweep(tier.root)).hasMessageContainingAll("is missing", "to offset 48");
-        assertThat(tier.bucket.objects()).hasSize(9);
+        assertThat(tier.bucket.objects()).hasSize(8);
 
         tier.root = new TierExpiry(tier.root, 48, RetentionLimits.bySize(Long.MAX_VALUE), 0).expire(tier.reader);
         tier.sweep(tier.root);
@@ -162,6 +210,6 @@ final class TierLogTest {
 
         String key = tier.keyAt(83);
         assertThat(key + " " + SegmentCodec.crc(ByteBuffer.wrap(tier.bucket.get(key))))
-                .isEqualTo("tier/1/00000000000000000072-1-f6b55bba28da1b7e 2043783789");
+                .isEqualTo("tier/1/00000000000000000072-1-f6b55bba28da1b7e 962057344");
     }
 }

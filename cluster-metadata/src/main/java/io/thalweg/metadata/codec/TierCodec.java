@@ -46,6 +46,7 @@ final class TierCodec {
     }
 
     private static StoredTierSegment write(TierSegment segment) {
+        TierSegment.Link previous = segment.layout().previous();
         return StoredTierSegment.newBuilder()
                 .setVersion(segment.version())
                 .setNonce(segment.nonce())
@@ -56,6 +57,12 @@ final class TierCodec {
                 .setIndexCrc(segment.layout().indexCrc())
                 .setDirectoryBytes(segment.layout().directoryBytes())
                 .setDirectoryCrc(segment.layout().directoryCrc())
+                .setPreviousBaseOffset(previous.baseOffset())
+                .setPreviousVersion(previous.version())
+                .setPreviousNonce(previous.nonce())
+                .setPreviousTrailerPosition(previous.trailerPosition())
+                .setPreviousTrailerCrc(previous.trailerCrc())
+                .setPreviousEndsPage(previous.endsPage())
                 .setMinAppendMillis(segment.times().minAppendMillis())
                 .setMaxAppendMillis(segment.times().maxAppendMillis())
                 .setMaxCreateMillis(segment.times().maxCreateMillis())
@@ -117,7 +124,14 @@ final class TierCodec {
                         message.getIndexBytes(),
                         message.getIndexCrc(),
                         message.getDirectoryBytes(),
-                        message.getDirectoryCrc()),
+                        message.getDirectoryCrc(),
+                        new TierSegment.Link(
+                                message.getPreviousBaseOffset(),
+                                message.getPreviousVersion(),
+                                message.getPreviousNonce(),
+                                message.getPreviousTrailerPosition(),
+                                message.getPreviousTrailerCrc(),
+                                message.getPreviousEndsPage())),
                 new TierSegment.Times(
                         message.getMinAppendMillis(), message.getMaxAppendMillis(), message.getMaxCreateMillis()),
                 new TierSegment.Totals(

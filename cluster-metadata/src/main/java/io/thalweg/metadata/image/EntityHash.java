@@ -246,6 +246,9 @@ final class EntityHash {
         TierSegment.Layout layout = segment.layout();
         add(layout.dataBytes()).add(layout.indexBytes()).add(layout.indexCrc());
         add(layout.directoryBytes()).add(layout.directoryCrc());
+        TierSegment.Link previous = layout.previous();
+        add(previous.baseOffset()).add(previous.version()).add(previous.nonce());
+        add(previous.trailerPosition()).add(previous.trailerCrc()).add(previous.endsPage() ? 1 : 0);
         TierSegment.Times times = segment.times();
         add(times.minAppendMillis()).add(times.maxAppendMillis()).add(times.maxCreateMillis());
         TierSegment.Totals totals = segment.totals();

@@ -10,11 +10,24 @@ package io.thalweg.metadata.model;
 public record TierSegment(
         long version, long nonce, long baseOffset, long nextOffset, Layout layout, Times times, Totals totals) {
 
-    /** The sizes of the object's three consecutive sections, and the CRC-32C of the last two. */
-    public record Layout(int dataBytes, int indexBytes, int indexCrc, int directoryBytes, int directoryCrc) {
+    /** The sizes of the object's three sections, the CRC-32C of the last two, and the directory's fallback. */
+    public record Layout(
+            int dataBytes, int indexBytes, int indexCrc, int directoryBytes, int directoryCrc, Link previous) {
         public Layout {
             Require.that(dataBytes >= 0 && indexBytes >= 0 && directoryBytes >= 0, "a section has a negative size");
         }
+    }
+
+    /**
+     * Locates the trailer of the preceding segment, from which a lost directory is rebuilt.
+     *
+     * @param endsPage whether the preceding segment is the last of a full page
+     */
+    public record Link(
+            long baseOffset, long version, long nonce, int trailerPosition, int trailerCrc, boolean endsPage) {
+
+        /** The link of a segment that was written as the first. */
+        public static final Link NONE = new Link(0, 0, 0, 0, 0, false);
     }
 
     /** The bounds of the batches' timestamps, in milliseconds since 1970. */

@@ -27,7 +27,13 @@ public final class TierFixture {
                 -end,
                 from,
                 end,
-                new TierSegment.Layout((int) (end - from) * 10, 101, -102, 103, -104),
+                new TierSegment.Layout(
+                        (int) (end - from) * 10,
+                        101,
+                        -102,
+                        103,
+                        -104,
+                        new TierSegment.Link(105, 106, -107, 108, -109, true)),
                 new TierSegment.Times(105, 106, 107),
                 new TierSegment.Totals(end * 10, from + 1_000, end + 1_000, end + 9_000));
     }
