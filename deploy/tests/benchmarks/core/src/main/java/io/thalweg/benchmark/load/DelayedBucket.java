@@ -131,15 +131,15 @@ final class DelayedBucket implements AutoCloseable {
                 Workload.settings(exchange.getRequestURI().getQuery().split("&", -1));
         String after = query.getOrDefault("continuation-token", query.getOrDefault("start-after", ""));
         int limit = Integer.parseInt(query.getOrDefault("max-keys", "1000"));
-        List<String> keys = objects.tailMap(after, false).keySet().stream()
-                .filter(key -> key.startsWith(query.getOrDefault("prefix", "")))
+        List<Map.Entry<String, Path>> page = objects.tailMap(after, false).entrySet().stream()
+                .filter(object -> object.getKey().startsWith(query.getOrDefault("prefix", "")))
                 .limit(limit)
                 .toList();
-        boolean truncated = keys.size() == limit;
+        boolean truncated = page.size() == limit;
         var xml = new StringBuilder("<ListBucketResult><IsTruncated>" + truncated + "</IsTruncated>");
-        keys.forEach(key -> xml.append("<Contents><Key>").append(key).append("</Key></Contents>"));
+        page.forEach(object -> xml.append("<Contents><Key>%s</Key><Size>%s</Size></Contents>".formatted(object.getKey(), object.getValue().toFile().length())));
         if (truncated) {
-            xml.append("<NextContinuationToken>").append(keys.get(limit - 1)).append("</NextContinuationToken>");
+            xml.append("<NextContinuationToken>").append(page.get(limit - 1).getKey()).append("</NextContinuationToken>");
         }
         respond(exchange, 200, xml + "</ListBucketResult>");
     }
