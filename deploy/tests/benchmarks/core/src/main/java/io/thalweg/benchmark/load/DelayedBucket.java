@@ -137,9 +137,12 @@ final class DelayedBucket implements AutoCloseable {
                 .toList();
         boolean truncated = page.size() == limit;
         var xml = new StringBuilder("<ListBucketResult><IsTruncated>" + truncated + "</IsTruncated>");
-        page.forEach(object -> xml.append("<Contents><Key>%s</Key><Size>%s</Size></Contents>".formatted(object.getKey(), object.getValue().toFile().length())));
+        page.forEach(object -> xml.append("<Contents><Key>%s</Key><Size>%s</Size></Contents>"
+                .formatted(object.getKey(), object.getValue().toFile().length())));
         if (truncated) {
-            xml.append("<NextContinuationToken>").append(page.get(limit - 1).getKey()).append("</NextContinuationToken>");
+            xml.append("<NextContinuationToken>")
+                    .append(page.get(limit - 1).getKey())
+                    .append("</NextContinuationToken>");
         }
         respond(exchange, 200, xml + "</ListBucketResult>");
     }
