@@ -25,6 +25,7 @@ final class DiskWatch implements DiskSpace {
     private static final int PRESSURE_FREE_PERCENT = 30;
 
     private final LongSupplier space;
+    private final LongSupplier used;
     private final LongSupplier size;
     private volatile long freeBytes;
     private volatile boolean nearlyFull;
@@ -32,12 +33,13 @@ final class DiskWatch implements DiskSpace {
     private volatile boolean underPressure;
 
     DiskWatch(FreeSpace space) {
-        this(space::usableBytes, space::totalBytes);
+        this(space::usableBytes, space::usedBytes, space::totalBytes);
     }
 
     /** As above, told by anybody. */
-    DiskWatch(LongSupplier space, LongSupplier size) {
+    DiskWatch(LongSupplier space, LongSupplier used, LongSupplier size) {
         this.space = space;
+        this.used = used;
         this.size = size;
         look();
     }
@@ -66,7 +68,8 @@ final class DiskWatch implements DiskSpace {
         }
         nearlyFull = noAppends;
         tooFullToFollow = noFollowing;
-        long pressureBytes = Math.max(0, size.getAsLong() - APPEND_BYTES) / 100 * PRESSURE_FREE_PERCENT;
+        // The total size would include blocks that the file system reserves.
+        long pressureBytes = Math.max(0, used.getAsLong() + free - APPEND_BYTES) / 100 * PRESSURE_FREE_PERCENT;
         underPressure = noAppends || isBelow(free - APPEND_BYTES, pressureBytes, underPressure);
     }
 

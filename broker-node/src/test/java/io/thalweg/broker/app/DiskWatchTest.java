@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class DiskWatchTest {
     private long freeMebibytes = 1_000;
-    private final DiskWatch watch = new DiskWatch(() -> freeMebibytes << 20, () -> 1L << 40);
+    private final DiskWatch watch = new DiskWatch(() -> freeMebibytes << 20, () -> 0, () -> 1L << 40);
 
     @Test
     void shouldStopAppendsFirstAndFollowingNextAndNotFlutter() {
@@ -24,7 +24,8 @@ final class DiskWatchTest {
 
     @Test
     void shouldReportPressureFromSeventyPercentOfTheSpaceAboveTheReserve() {
-        DiskWatch small = new DiskWatch(() -> freeMebibytes << 20, () -> 1_256L << 20);
+        DiskWatch small =
+                new DiskWatch(() -> freeMebibytes << 20, () -> (1_256 - freeMebibytes) << 20, () -> 1_256L << 20);
 
         List<Boolean> pressure = new ArrayList<>();
         for (long free : new long[] {557, 555, 630, 632}) {
@@ -34,6 +35,13 @@ final class DiskWatchTest {
         }
 
         assertThat(pressure).containsExactly(false, true, true, false);
+    }
+
+    @Test
+    void shouldNotCountReservedBlocksAsUsed() {
+        DiskWatch reserved = new DiskWatch(() -> 70L << 30, () -> 30L << 30, () -> 250L << 30);
+
+        assertThat(reserved.underPressure()).isFalse();
     }
 
     private void assertStops(long mebibytes, boolean appends, boolean following) {

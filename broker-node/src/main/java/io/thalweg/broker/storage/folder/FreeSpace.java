@@ -35,6 +35,15 @@ public final class FreeSpace {
         }
     }
 
+    /** Bytes that files occupy, as in {@code df}; 0 if the file system does not answer. */
+    public long usedBytes() {
+        try {
+            return store.getTotalSpace() - store.getUnallocatedSpace();
+        } catch (IOException e) {
+            return 0;
+        }
+    }
+
     /** Size of the file system, which may grow; 0 if it does not answer. */
     public long totalBytes() {
         try {
