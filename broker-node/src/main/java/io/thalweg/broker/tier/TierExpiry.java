@@ -22,6 +22,22 @@ public record TierExpiry(TierRoot root, long logStart, RetentionLimits limits, l
         return first != null && (first.nextOffset() <= logStart || hasExpired(first));
     }
 
+    /**
+     * Whether the root alone shows that all segments can go, given that the batches after them have expired. If its
+     * two segments are not in the order of their times, only {@link #expire} can tell.
+     */
+    public boolean expiresWithTail() {
+        TierSegment first = root.first();
+        TierSegment last = root.last();
+        if (first == null || last == null || tailBytes >= limits.keepBytes()) {
+            return true;
+        }
+        long firstMillis = first.times().maxAppendMillis();
+        long lastMillis = last.times().maxAppendMillis();
+        return (limits.isFromTheFuture(firstMillis) && limits.isFromTheFuture(lastMillis))
+                || (firstMillis <= lastMillis && hasExpired(last));
+    }
+
     /** Whether a wrong clock stamped the first segment, so that only later segments can tell its age. */
     public boolean isAgeUnknown() {
         TierSegment first = root.first();

@@ -36,6 +36,9 @@ final class TierLeader {
     /** The records below this offset have expired by the topic's retention, as found in the local log. */
     private long expiredTo;
 
+    /** As {@link #expiredTo}, until the next pass has checked the segments below it; 0 for none. */
+    private long tailExpiredTo;
+
     /** The last job, if it was an expiry. */
     private @Nullable StartedExpiry lastExpiry;
 
@@ -84,10 +87,25 @@ final class TierLeader {
             return false;
         }
         // Retention never returns less than the stored start, so an offset up to the tier end may only show a release.
-        if (logStart > root.endOffset()) {
+        if (logStart > root.endOffset() && root.isEmpty()) {
             expiredTo = Math.max(expiredTo, logStart);
+        } else if (logStart > root.endOffset()) {
+            tailExpiredTo = logStart;
         }
         return root.isEmpty();
+    }
+
+    /** Retention has seen only the local batches, and append times can go back, so released ones may be younger. */
+    private void checkExpiredTail(TierRoot root, LogicalLog log, TopicConfig config, PassTime time) {
+        if (tailExpiredTo == 0) {
+            return;
+        }
+        backlog.measure(log, Math.max(root.endOffset(), log.layout().storedStart()));
+        RetentionLimits limits = time.limits(config.retentionMillis(), config.retentionBytes());
+        if (new TierExpiry(root, 0, limits, backlog.bytes()).expiresWithTail()) {
+            expiredTo = Math.max(expiredTo, tailExpiredTo);
+        }
+        tailExpiredTo = 0;
     }
 
     /** Advances the change in progress, releases local batches, and returns the next job if one is due. */
@@ -105,6 +123,7 @@ final class TierLeader {
         TierRoot root = partition.tier();
         LogicalLog log = led.log();
         long now = time.monotonicMillis();
+        checkExpiredTail(root, log, topic.config(), time);
         long logStart = logStart(partition, log.layout());
         change.pollProposal(root, image.index(), now);
         change.pollJob(led, logStart, now);

@@ -175,7 +175,8 @@ public final class TierPass {
             if (change.failingMillis(nowMillis) > failingMillis) {
                 failingMillis = change.failingMillis(nowMillis);
                 Topic topic = Objects.requireNonNull(image.topic(entry.getKey().topic()));
-                error = topic.name() + "/" + entry.getKey().index() + ": " + change.error();
+                // AdminRights hides the name in this form from callers who may not see the topic.
+                error = "partition " + topic.name() + "/" + entry.getKey().index() + ": " + change.error();
             }
         }
         if (failingMillis > 0 && figures.failingMillis() == 0) {

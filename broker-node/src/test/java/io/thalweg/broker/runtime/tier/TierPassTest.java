@@ -111,7 +111,7 @@ final class TierPassTest {
 
         assertThat(log.expire(5)).isFalse();
         assertThat(log.storedStart).isZero();
-        assertThat(broker.pass.figures().lastError()).contains("orders/0", "metadata leader");
+        assertThat(broker.pass.figures().lastError()).contains("partition orders/0: ", "metadata leader");
 
         broker.link = broker.metadata.linkOf(1);
         broker.run(2);
@@ -146,11 +146,33 @@ final class TierPassTest {
         assertThat(log.log().layout().logStart()).isZero();
     }
 
-    @Test
-    void shouldExpirePastTheTierEndWithoutTheBucket() {
+    /** A leader with a wrong clock, or a copy, appends batches that look older than the released ones. */
+    @ParameterizedTest
+    @CsvSource({"1,0,0", "11,0,0", "11,50,10"})
+    void shouldKeepYoungSegmentsWhenOnlyLaterBatchesHaveExpired(int batches, int laterHours, int logStart) {
+        broker.pressure = true;
+        log.append(10);
+        broker.nowMillis += 120 * HOUR;
+        log.append(10);
+        broker.nowMillis -= 1_000 * HOUR;
+        log.append(batches);
+        broker.nowMillis += 1_000 * HOUR;
+        broker.run(5);
+        broker.nowMillis += laterHours * HOUR;
+
+        log.expire(20 + batches);
+        broker.run(5);
+
+        assertThat(log.log().layout().logStart()).isEqualTo(logStart);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"retention.ms,1000", "retention.bytes,100"})
+    void shouldExpirePastTheTierEndWithoutTheBucket(String limit, String value) {
         log.append(25);
         broker.run(3);
         broker.bucket.setDown(true);
+        broker.alter(Map.of(limit, value));
 
         assertThat(log.expire(22)).isFalse();
         broker.run(2);
