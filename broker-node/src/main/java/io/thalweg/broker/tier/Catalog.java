@@ -34,6 +34,11 @@ public record Catalog(String tierId, long writtenMillis, ClusterImage image) {
                 .toList();
     }
 
+    /** The prefix of a tier's catalogs. */
+    public static String prefix(String tierId) {
+        return PREFIX + tierId + "/";
+    }
+
     /** Returns null if the tier has no catalog. Blocks, and throws {@link TierFailure}. */
     public static @Nullable Catalog newest(TierStore store, String tierId) {
         List<String> keys =
@@ -63,7 +68,7 @@ public record Catalog(String tierId, long writtenMillis, ClusterImage image) {
 
     /** The keys of a tier's catalogs and of the drafts that a crash has left in a directory, oldest first. */
     static List<String> keys(TierStore store, String tierId) {
-        return list(store, PREFIX + tierId + "/");
+        return list(store, prefix(tierId));
     }
 
     private static List<String> list(TierStore store, String prefix) {

@@ -1,5 +1,6 @@
 package io.thalweg.broker.runtime.tier;
 
+import io.thalweg.broker.tier.Catalog;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierStore;
 import io.thalweg.metadata.image.ClusterImage;
@@ -37,7 +38,25 @@ public final class EnabledTierStore implements TierStore {
 
     @Override
     public void put(String key, Body body) {
+        requireMounted();
         store().put(key, body);
+    }
+
+    /** A write to an empty mount point would succeed, and all replicas would then release the records. */
+    private void requireMounted() {
+        Tiering tiering = image.get().tiering();
+        if (tiering == null
+                || tiering.catalogIndex() == 0
+                || tiering.location().place().startsWith("s3://")) {
+            return;
+        }
+        String catalogs = Catalog.prefix(tiering.id().toString());
+        if (store().list(catalogs, "", 1).isEmpty()) {
+            throw new TierFailure(
+                    TierFailure.Kind.UNAVAILABLE,
+                    tiering.location() + " has no catalog of this cluster. Mount the shared directory on this broker."
+                            + " If its contents are lost, create the empty file " + catalogs + "mounted in it.");
+        }
     }
 
     @Override

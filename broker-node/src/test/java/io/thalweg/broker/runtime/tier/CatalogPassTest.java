@@ -99,6 +99,19 @@ final class CatalogPassTest {
         assertThatThrownBy(this::newest).hasMessage(stored.getKey() + " fails its checksum");
     }
 
+    @Test
+    void shouldWriteNothingToADirectoryThatIsNotTheSharedOne() {
+        var unmounted = new MemoryTierStore();
+        var tier = new EnabledTierStore(metadata::image, location -> unmounted);
+
+        assertThatThrownBy(() -> tier.put("segment", new byte[1])).hasMessageContainingAll("/tier", "Mount");
+        assertThat(unmounted.objects()).isEmpty();
+
+        unmounted.objects().putAll(store.objects());
+        tier.put("segment", new byte[1]);
+        assertThat(unmounted.objects()).containsKey("segment");
+    }
+
     private CatalogPass pass(int broker) {
         return new CatalogPass(new BrokerId(broker), TierSettings.defaults(null), store, metadata, () -> now);
     }
