@@ -8,6 +8,7 @@ import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.CreateTopicRequest;
 import io.thalweg.proto.v1.DescribeClusterResponse;
 import io.thalweg.proto.v1.DescribeReplicasRequest;
+import io.thalweg.proto.v1.DescribeStatisticsResponse;
 import io.thalweg.proto.v1.ListReassignmentsResponse;
 import io.thalweg.proto.v1.PartitionName;
 import java.util.List;
@@ -24,6 +25,9 @@ final class AdminRights {
 
     /** A partition as the problems of a cluster list them: {@code ...: orders-0, bills-3; ...}. */
     private static final Pattern LISTED_PARTITION = Pattern.compile("(?<=[:,] )([\\w.-]+)-\\d+(?=[,;]|$)");
+
+    /** A partition as the warnings of tiering name it. */
+    private static final Pattern NAMED_PARTITION = Pattern.compile("(?<=partition )([\\w.-]+)[-/]\\d+(?=[: ])");
 
     private AdminRights() {}
 
@@ -72,10 +76,20 @@ final class AdminRights {
                     .clearRecovered()
                     .addAllRecovered(visibleOf(cluster.getRecoveredList(), visible))
                     .clearProblems()
-                    .addAllProblems(cluster.getProblemsList().stream()
-                            .map(problem -> masked(problem, visible))
-                            .toList())
+                    .addAllProblems(masked(cluster.getProblemsList(), LISTED_PARTITION, visible))
+                    .clearWarnings()
+                    .addAllWarnings(masked(cluster.getWarningsList(), NAMED_PARTITION, visible))
                     .build();
+        }
+        if (answer instanceof DescribeStatisticsResponse statistics) {
+            var result = statistics.toBuilder();
+            for (var broker : result.getBrokersBuilderList()) {
+                if (broker.hasTier()) {
+                    List<String> warnings = masked(broker.getTier().getWarningsList(), NAMED_PARTITION, visible);
+                    broker.getTierBuilder().clearWarnings().addAllWarnings(warnings);
+                }
+            }
+            return result.build();
         }
         if (answer instanceof ListReassignmentsResponse moves) {
             return moves.toBuilder()
@@ -94,9 +108,11 @@ final class AdminRights {
                 .toList();
     }
 
-    private static String masked(String problem, Predicate<String> visible) {
-        return LISTED_PARTITION
-                .matcher(problem)
-                .replaceAll(found -> visible.test(found.group(1)) ? found.group() : "(hidden)");
+    private static List<String> masked(List<String> texts, Pattern partition, Predicate<String> visible) {
+        return texts.stream()
+                .map(text -> partition
+                        .matcher(text)
+                        .replaceAll(found -> visible.test(found.group(1)) ? found.group() : "(hidden)"))
+                .toList();
     }
 }

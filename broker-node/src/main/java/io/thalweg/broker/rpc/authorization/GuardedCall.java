@@ -12,6 +12,7 @@ import io.grpc.Status;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.security.audit.AuditLog;
+import io.thalweg.proto.v1.DescribeStatisticsResponse;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -77,7 +78,8 @@ final class GuardedCall<Q, A> extends ForwardingServerCall.SimpleForwardingServe
             LOG.error(bug.message());
             refuse(bug);
         } else {
-            super.sendMessage(rule.need() == Need.RIGHTS_OF_REQUEST ? visiblePart(answer) : answer);
+            boolean filtered = rule.need() == Need.RIGHTS_OF_REQUEST || answer instanceof DescribeStatisticsResponse;
+            super.sendMessage(filtered ? visiblePart(answer) : answer);
         }
     }
 

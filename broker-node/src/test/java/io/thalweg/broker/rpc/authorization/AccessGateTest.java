@@ -27,6 +27,8 @@ import io.thalweg.proto.v1.AuthServiceGrpc;
 import io.thalweg.proto.v1.ClusterServiceGrpc;
 import io.thalweg.proto.v1.DescribeClusterRequest;
 import io.thalweg.proto.v1.DescribeClusterResponse;
+import io.thalweg.proto.v1.DescribeStatisticsRequest;
+import io.thalweg.proto.v1.DescribeStatisticsResponse;
 import io.thalweg.proto.v1.FetchServiceGrpc;
 import io.thalweg.proto.v1.GroupServiceGrpc;
 import io.thalweg.proto.v1.ListReassignmentsRequest;
@@ -68,6 +70,7 @@ final class AccessGateTest {
     private final ScriptedAccess access = new ScriptedAccess();
     private final AccessGate gate = new AccessGate(access.authorizer, access.quotas, access.audited::add);
     private CredentialKind adminCredential = CredentialKind.ADMIN_SECRET;
+    private Runnable inHandler = () -> {};
     private Runnable beforeHalfClose = () -> {};
 
     AccessGateTest() {
@@ -221,6 +224,33 @@ final class AccessGateTest {
     }
 
     @Test
+    void shouldHideOtherTopicsInTheWarningsOfTiering() {
+        allow(Right.cluster(Operation.DESCRIBE));
+        allow(Right.topic(Operation.READ, "mine"));
+        var warnings = List.of(
+                "partition secret/0: no bucket", "Cannot read partition secret-1-0 from a/1/2", "partition mine/0: x");
+        var statistics = DescribeStatisticsResponse.newBuilder();
+        statistics.addBrokersBuilder().getTierBuilder().addAllWarnings(warnings);
+
+        var health = call(
+                "alice",
+                AdminServiceGrpc.getDescribeClusterMethod(),
+                DescribeClusterRequest.getDefaultInstance(),
+                DescribeClusterResponse.newBuilder().addAllWarnings(warnings).build());
+        inHandler = () -> Caller.current().admits(Right.cluster(Operation.DESCRIBE));
+        var status = call(
+                "alice",
+                StatisticsServiceGrpc.getDescribeStatisticsMethod(),
+                DescribeStatisticsRequest.getDefaultInstance(),
+                statistics.build());
+
+        assertThat(List.of(health.answers.toString(), status.answers.toString()))
+                .allSatisfy(text -> assertThat(text)
+                        .contains("partition (hidden) from a/1/2", "mine/0")
+                        .doesNotContain("secret"));
+    }
+
+    @Test
     void shouldDecideWhenTheHandlerRunsAndNotWhenTheCallBegan() {
         access.change(edit -> edit.mode(AccessMode.OPEN));
         beforeHalfClose = () -> access.change(edit -> edit.mode(AccessMode.ENFORCE));
@@ -280,6 +310,7 @@ final class AccessGateTest {
             @Override
             public void onHalfClose() {
                 call.handled = true;
+                inHandler.run();
                 guarded.sendMessage(answer);
                 guarded.close(Status.OK, new Metadata());
             }
