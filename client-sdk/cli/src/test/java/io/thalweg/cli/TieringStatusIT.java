@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.thalweg.broker.runtime.tier.TierSettings;
+import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.producer.Compression;
+import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.harness.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -63,6 +66,31 @@ final class TieringStatusIT {
 
             soon(() -> assertMoved(cluster, written));
             text(cluster, "topic describe orders").ended(0, "REMOTE END");
+            assertConsumersReportMissingObjects(cluster, bucket.resolve(tierId));
+        }
+    }
+
+    private void assertConsumersReportMissingObjects(CopiedCluster cluster, Path objects) throws IOException {
+        Path hidden = Files.move(objects, folder.resolve("hidden"));
+        var partition = new TopicPartition("orders", 0);
+        try (var consumer =
+                cluster.client().consumer(Serdes.bytes(), Serdes.bytes()).build()) {
+            consumer.assign(List.of(partition));
+            consumer.seek(partition, 0);
+            assertThat(consumer.poll(Duration.ZERO)).isEmpty();
+            soon(() -> assertThat(consumer.tierErrors().get(partition)).contains("is missing"));
+
+            CommandRun waited = CommandRun.of(
+                    CopiedCluster.arguments("consume orders --until-end --timeout=5s --profile", cluster.name()));
+            assertThat(waited.exitCode()).isNotZero();
+            assertThat(waited.err())
+                    .containsOnlyOnce(partition + " keeps its position")
+                    .contains("is missing");
+
+            Files.move(hidden, objects);
+            assertThat(consumer.poll(Duration.ofMinutes(1)).iterator().next().offset())
+                    .isZero();
+            assertThat(consumer.tierErrors()).isEmpty();
         }
     }
 

@@ -29,6 +29,7 @@ final class ConsumeLoop {
     private final Predicate<ConsumerRecord<byte[], byte[]>> wanted;
     private final boolean commits;
     private long left;
+    private Map<TopicPartition, String> tierErrors = Map.of();
 
     /** @param wanted says which records are printed; the others count for nothing */
     ConsumeLoop(
@@ -59,6 +60,7 @@ final class ConsumeLoop {
                     && !interruption.requested()
                     && (end == null || !end.reached(consumer, System.nanoTime()))) {
                 ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
+                noteTierErrors();
                 if (!records.isEmpty()) {
                     print(records);
                     watch.heard(System.nanoTime());
@@ -73,6 +75,17 @@ final class ConsumeLoop {
                 throw e;
             }
         }
+    }
+
+    /** Prints one note each time a partition starts to wait. */
+    private void noteTierErrors() {
+        Map<TopicPartition, String> noted = tierErrors;
+        tierErrors = consumer.tierErrors();
+        tierErrors.forEach((partition, error) -> {
+            if (!noted.containsKey(partition)) {
+                terminal.note(partition + " keeps its position and retries: " + error);
+            }
+        });
     }
 
     private void print(ConsumerRecords<byte[], byte[]> records) throws IOException {

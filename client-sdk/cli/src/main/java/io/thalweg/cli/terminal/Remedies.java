@@ -16,6 +16,10 @@ final class Remedies {
             case TIMED_OUT -> failure.remedy() + "; run `thalweg cluster health` for details";
             case INVALID_CONFIG ->
                 cause.equals("wrong_protocol") ? "specify a broker's client port with --bootstrap" : failure.remedy();
+            case OFFSET_NOT_YET_AVAILABLE ->
+                cause.equals("OBJECT_STORAGE")
+                        ? "check the bucket with `thalweg cluster tiering status`; see docs/operations/tiering.md#outages"
+                        : failure.remedy();
             case UNAUTHENTICATED -> credential(cause);
             case TLS_FAILED -> tls(cause, failure.remedy());
             case FORBIDDEN -> rule(failure.details());

@@ -67,6 +67,14 @@ final class FailureReportTest {
     }
 
     @Test
+    void shouldPointToTheBucketWhenATieredReadFails() {
+        var failure = ThalwegException.of(
+                ErrorReason.OFFSET_NOT_YET_AVAILABLE, "missing", Map.of("cause", "OBJECT_STORAGE"), null);
+
+        assertThat(FailureReport.of(failure, HELP).remedy()).contains("cluster tiering status");
+    }
+
+    @Test
     void shouldAskForAReportOfAnUnexpectedException() {
         FailureReport report = FailureReport.of(new IllegalStateException("broken"), HELP);
 

@@ -153,6 +153,15 @@ public interface Consumer<K, V> extends AutoCloseable {
     }
 
     /**
+     * Returns the broker's error message for each assigned partition whose next records cannot be read from tiered
+     * storage. Polls do not fail for such a partition: it keeps its position, and retries until records arrive. Any
+     * thread may call this method. It does not contact a broker.
+     */
+    default Map<TopicPartition, String> tierErrors() {
+        return Map.of();
+    }
+
+    /**
      * Completes pending commits, leaves the group so that other members take over immediately, and releases all
      * resources. Waits at most {@code timeout}. The automatic commit excludes the records of the last poll, because
      * their processing may have failed. They are redelivered unless the application has committed them.

@@ -45,6 +45,7 @@ final class FetchSession {
     private final Map<BrokerAddress, BrokerFetcher> fetchers = new HashMap<>();
     private final Consumer<ClusterView> viewListener = this::viewChanged;
     private final Map<String, FetchMeters> meters = new ConcurrentHashMap<>();
+    private final Map<TopicPartition, String> tierErrors = new ConcurrentHashMap<>();
     private final AtomicLong buffered = new AtomicLong();
     private final LateTopics lateTopics = new LateTopics();
     private volatile boolean subscribed;
@@ -81,6 +82,11 @@ final class FetchSession {
             meters.put(topic, known);
         }
         return known;
+    }
+
+    /** Why partitions wait for tiered storage. Only the loop changes the map. */
+    Map<TopicPartition, String> tierErrors() {
+        return tierErrors;
     }
 
     CodecProbe codecs() {

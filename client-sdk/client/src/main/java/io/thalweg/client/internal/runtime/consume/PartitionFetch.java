@@ -60,7 +60,7 @@ final class PartitionFetch {
     private int internalErrors;
     private boolean warning;
     private boolean toldOfTls;
-    private boolean toldOfObjectStorage;
+    private boolean hasTierError;
     private boolean pausing;
     private boolean stopped;
     private boolean asStored = true;
@@ -81,6 +81,7 @@ final class PartitionFetch {
             return;
         }
         begins++;
+        clearTierError();
         topicId = null;
         nextOffset = UNKNOWN;
         TopicRoute topic = session.view().topic(partition.topic());
@@ -127,7 +128,15 @@ final class PartitionFetch {
 
     void stop() {
         stopped = true;
+        clearTierError();
         leaveFetcher();
+    }
+
+    private void clearTierError() {
+        if (hasTierError) {
+            hasTierError = false;
+            session.tierErrors().remove(partition);
+        }
     }
 
     private void leaveFetcher() {
@@ -325,7 +334,7 @@ final class PartitionFetch {
         }
         backoff.reset();
         internalErrors = 0;
-        toldOfObjectStorage = false;
+        clearTierError();
         try {
             int at = data.offset();
             long next = nextOffset;
@@ -404,6 +413,7 @@ final class PartitionFetch {
             // If the lookup fails, the fetch begins again here, and not at the original start.
             start = new StartAt.Offset(nextOffset, positionEpoch, topicId);
             nextOffset = UNKNOWN;
+            clearTierError();
             reset(error.message(), false);
             return;
         }
@@ -425,9 +435,11 @@ final class PartitionFetch {
 
     /** While other brokers serve, the partition waits for its leader, and no poll tells why. */
     private void warnOfWait(BrokerError error) {
-        if ("OBJECT_STORAGE".equals(error.details().get("cause")) && !toldOfObjectStorage) {
-            toldOfObjectStorage = true;
-            LOG.warn("{} keeps its position and retries: {}", partition, error.message());
+        if ("OBJECT_STORAGE".equals(error.details().get("cause"))) {
+            hasTierError = true;
+            if (session.tierErrors().put(partition, error.message()) == null) {
+                LOG.warn("{} keeps its position and retries: {}", partition, error.message());
+            }
         }
         if (error.reason() == ErrorReason.TLS_FAILED && !toldOfTls) {
             toldOfTls = true;

@@ -390,6 +390,11 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
         return answer(lag.of(reader.cursors()));
     }
 
+    @Override
+    public Map<TopicPartition, String> tierErrors() {
+        return Map.copyOf(session.tierErrors());
+    }
+
     /** During close, the calls of a rebalance listener share the deadline of the close. */
     private <T> T answer(CompletableFuture<T> answer) {
         Deadline deadline = closeBy;
