@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.broker.app.kafka.KafkaCluster;
 import io.thalweg.broker.record.RecordBatches;
+import io.thalweg.harness.Slow;
+import io.thalweg.metadata.model.TopicConfig;
+import io.thalweg.proto.v1.AckOutcome;
 import io.thalweg.proto.v1.EnableTieringRequest;
 import io.thalweg.proto.v1.FetchCommand;
 import io.thalweg.proto.v1.FetchEvent;
@@ -17,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -168,6 +172,36 @@ final class TieredReadsIT {
     }
 
     @Test
+    @Slow
+    void shouldScheduleRetryAndDeadLetterTieredJobs() {
+        cluster.createTopic("jobs", 1, Map.of("local.retention.ms", "0"));
+        cluster.createTopic("dead", 1, Map.of("local.retention.ms", "0", TopicConfig.DEAD_LETTERS, "true"));
+        RawWorker worker = new RawWorker(client, "jobs");
+        worker.createGroup(Map.of("schedule", "timestamp", "errors.deadletterqueue.topic.name", "dead"));
+        String soon = "soon".repeat(100);
+        var request = RawWorker.records("jobs", "tomorrow", soon, "now");
+        request.getRecordsBuilder().getRecordsBuilder(0).setCreateTimeDeltaMillis(86_400_000);
+        request.getRecordsBuilder().getRecordsBuilder(1).setCreateTimeDeltaMillis(3_000);
+        client.produces().produce(request.build());
+        awaitRelease("jobs");
+
+        // On a slow machine, both jobs are due by now, so their order is not fixed.
+        var jobs = Stream.generate(() -> worker.take("jobs"))
+                .limit(2)
+                .collect(Collectors.toMap(job -> job.getValue().toStringUtf8(), job -> job));
+        assertThat(jobs).containsOnlyKeys("now", soon);
+        jobs.forEach((value, job) -> assertThat(
+                        worker.acknowledge(job, value.equals(soon) ? AckOutcome.RELEASE : AckOutcome.ACCEPT))
+                .isEmpty());
+        assertThat(worker.acknowledge(worker.take("jobs"), AckOutcome.REJECT)).isEmpty();
+        awaitRelease("dead");
+
+        assertThat(new RawWorker(client, "dead").take("dead").getValue().toStringUtf8())
+                .isEqualTo(soon);
+        assertThat(worker.poll("jobs")).isEmpty();
+    }
+
+    @Test
     void shouldKeepPositionsAndServeOtherPartitionsWhileObjectsAreMissing() throws Exception {
         List<Path> segments;
         try (Stream<Path> tiers = Files.list(bucket)) {
@@ -191,6 +225,13 @@ final class TieredReadsIT {
         assertThat(client.values(topic, 0, 0))
                 .map(value -> Integer.valueOf(value.strip()))
                 .isEqualTo(COMMITTED);
+    }
+
+    private void awaitRelease(String name) {
+        partition = new TopicPartition(name, 0);
+        TestCluster.soon(() -> assertThat(offset(OffsetSpec.earliestLocal()))
+                .isPositive()
+                .isGreaterThanOrEqualTo(offset(OffsetSpec.latest())));
     }
 
     private long offset(OffsetSpec spec) throws Exception {
