@@ -24,6 +24,7 @@ home=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$home/deploy/compatibility/command-line.sh"
 . "$home/deploy/compatibility/transactions.sh"
 . "$home/deploy/compatibility/queues.sh"
+. "$home/deploy/compatibility/tiering.sh"
 
 check_release() {
   local started=$SECONDS

@@ -46,7 +46,7 @@ upgrade_broker() { # ID stop|kill
   quietly old local "$2" "$1"
   # A cluster of 0.1.0 has no Kafka port yet.
   since 0.2.0 || local -x THALWEG_LISTENER_KAFKA_BIND=127.0.0.1:0
-  quietly new local start "$1"
+  THALWEG_JAVA_OPTS="${THALWEG_JAVA_OPTS:-} $quick_tiering" quietly new local start "$1"
   await "the cluster is healthy after the upgrade of broker $1" is_healthy
 }
 
@@ -153,9 +153,11 @@ check_rolling_upgrade() {
     check_transactions_are_refused
   fi
   check_demotion_is_refused
+  check_tiering_is_refused
   check_feature_level
   check_kafka_records
   check_transactions
   check_demotion
+  check_tiering
   down
 }
