@@ -82,7 +82,7 @@ final class TieringStatusIT {
 
             CommandRun waited = CommandRun.of(
                     CopiedCluster.arguments("consume orders --until-end --timeout=5s --profile", cluster.name()));
-            assertThat(waited.exitCode()).isNotZero();
+            waited.ended(6, "error: Cannot read partition orders-", "cluster tiering status");
             assertThat(waited.err())
                     .containsOnlyOnce(partition + " keeps its position")
                     .contains("is missing");

@@ -60,7 +60,7 @@ final class ConsumeLoop {
                     && !interruption.requested()
                     && (end == null || !end.reached(consumer, System.nanoTime()))) {
                 ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
-                noteTierErrors();
+                noteTierErrors(records);
                 if (!records.isEmpty()) {
                     print(records);
                     watch.heard(System.nanoTime());
@@ -77,10 +77,11 @@ final class ConsumeLoop {
         }
     }
 
-    /** Prints one note each time a partition starts to wait. */
-    private void noteTierErrors() {
+    /** Prints one note each time a partition starts to wait, after the records that it had already fetched. */
+    private void noteTierErrors(ConsumerRecords<byte[], byte[]> polled) {
         Map<TopicPartition, String> noted = tierErrors;
-        tierErrors = consumer.tierErrors();
+        tierErrors = new HashMap<>(consumer.tierErrors());
+        tierErrors.keySet().removeAll(polled.partitions());
         tierErrors.forEach((partition, error) -> {
             if (!noted.containsKey(partition)) {
                 terminal.note(partition + " keeps its position and retries: " + error);

@@ -53,6 +53,14 @@ final class UntilEnd {
                 ? ends.entrySet().stream().allMatch(end -> seen.getOrDefault(end.getKey(), 0L) >= end.getValue())
                 : open.keySet().stream().noneMatch(owned::contains);
         if (!reached && silence.isTooLong()) {
+            Map<TopicPartition, String> tierErrors = consumer.tierErrors();
+            if (!tierErrors.isEmpty()) {
+                throw ThalwegException.of(
+                        ErrorReason.OFFSET_NOT_YET_AVAILABLE,
+                        tierErrors.values().iterator().next(),
+                        Map.of("cause", "OBJECT_STORAGE"),
+                        null);
+            }
             throw ThalwegException.of(
                     ErrorReason.TIMED_OUT,
                     "no records received for " + limit.toSeconds() + " s before reaching the end of " + open.keySet());

@@ -32,6 +32,7 @@ final class UntilEndTest {
                 UntilEndTest.class.getClassLoader(),
                 new Class<?>[] {Consumer.class},
                 (proxy, method, arguments) -> switch (method.getName()) {
+                    case "tierErrors" -> Map.of();
                     case "assignment" -> Set.of(PARTITION);
                     case "position" -> position;
                     default -> throw new UnsupportedOperationException(method.getName());
