@@ -60,6 +60,7 @@ final class NodeTiering {
     }
 
     private void sweep(ClusterImage image) {
+        sweeper.standIn(catalogs.committedLast());
         sweeper.run(image, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     }
 

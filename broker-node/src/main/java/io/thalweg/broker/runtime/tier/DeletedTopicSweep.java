@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes the segments of deleted topics. The active broker with the lowest id lists the bucket when it takes that
- * role, after each deletion, and once a day. For one thread at a time.
+ * role, after each deletion, and once a day. So does a broker that stands in for it. For one thread at a time.
  */
 final class DeletedTopicSweep {
 
@@ -21,7 +21,7 @@ final class DeletedTopicSweep {
     }
 
     /** Returns whether work is left. */
-    boolean run(SweepStep step) {
+    boolean run(SweepStep step, boolean standsIn) {
         ClusterImage safe = step.safe();
         long deleted =
                 safe.counters().nextPartitionUid() - 1L - safe.partitions().size();
@@ -30,8 +30,9 @@ final class DeletedTopicSweep {
             timer.trigger();
         }
         if (deleted == 0
-                || step.current().brokers().stream()
-                        .anyMatch(other -> other.active() && other.id().compareTo(self) < 0)) {
+                || (!standsIn
+                        && step.current().brokers().stream()
+                                .anyMatch(other -> other.active() && other.id().compareTo(self) < 0))) {
             return false;
         }
         if (afterKey == null && timer.take(step.nowMillis())) {

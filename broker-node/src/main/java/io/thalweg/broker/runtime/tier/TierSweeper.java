@@ -46,6 +46,7 @@ public final class TierSweeper {
     private final LeaderSweeps leaderSweeps;
     private final List<Lane> lanes;
     private final AtomicLong failures = new AtomicLong();
+    private volatile boolean standsIn;
     private @Nullable ClusterImage waiting;
     private @Nullable ClusterImage safe;
 
@@ -67,7 +68,8 @@ public final class TierSweeper {
         this.passMillis = passMillis;
         this.brokenRules = brokenRules;
         this.leaderSweeps = new LeaderSweeps(self, passMillis, requestCommit);
-        this.lanes = List.of(new Lane(leaderSweeps::run), new Lane(new DeletedTopicSweep(self, passMillis)::run));
+        var deletedTopics = new DeletedTopicSweep(self, passMillis);
+        this.lanes = List.of(new Lane(leaderSweeps::run), new Lane(step -> deletedTopics.run(step, standsIn)));
     }
 
     /** Starts the steps that are due at a monotonic time. Call it once per pass, with images that never go back. */
@@ -88,6 +90,11 @@ public final class TierSweeper {
             SweepStep step = new SweepStep(garbage, safe, image, nowMillis);
             lanes.forEach(lane -> advance(lane, step));
         }
+    }
+
+    /** Sets whether this broker sweeps deleted topics even if an active broker has a lower id. */
+    public void standIn(boolean standsIn) {
+        this.standsIn = standsIn;
     }
 
     /** Notes that a failed upload of a led partition may have left objects. */

@@ -198,6 +198,24 @@ final class TierDeletionTest {
         assertThat(List.copyOf(node.broker.bucket.objects().keySet())).isEqualTo(others);
     }
 
+    @Test
+    void shouldSweepADeletedTopicOnAHigherBrokerOnlyWhileItStandsIn() {
+        Node node = new Node(Map.of(), null);
+        var second = new TierSweeper(new BrokerId(2), node.broker.bucket, Runnable::run, 0, uid -> {}, Set.of());
+        var metadata = node.broker.metadata;
+        node.plant(1, 0, 1);
+        metadata.apply(new Command.DeleteTopic(node.log.partition().id().topic()));
+        second.run(metadata.image(), 0);
+        metadata.apply(new TierChange.CommitCatalog(metadata.image().index()).command());
+        second.run(metadata.image(), 1);
+        assertThat(node.objectOffsets()).hasSize(1);
+
+        second.standIn(true);
+        IntStream.range(2, 5).forEach(now -> second.run(metadata.image(), now));
+
+        assertThat(node.objectOffsets()).isEmpty();
+    }
+
     /** A broker with one partition and a sweeper. */
     private static final class Node {
         final TieredBroker broker;

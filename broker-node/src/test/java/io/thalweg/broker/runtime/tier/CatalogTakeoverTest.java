@@ -1,0 +1,109 @@
+package io.thalweg.broker.runtime.tier;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.broker.rpc.admin.LaggingMetadata;
+import io.thalweg.broker.tier.Catalog;
+import io.thalweg.broker.tier.MemoryTierStore;
+import io.thalweg.broker.tier.TierFailure;
+import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.command.TierChange;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.TierLocation;
+import io.thalweg.metadata.model.TopicId;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Three active brokers, of which some cannot write to the bucket. */
+final class CatalogTakeoverTest {
+    private static final UUID TIER = new UUID(5, 5);
+
+    private final LaggingMetadata metadata = new LaggingMetadata(3, FeatureLevel.TIERING);
+    private long now = -1_000_000;
+    private int running;
+    private int cutOffUpTo;
+    private final MemoryTierStore store = new MemoryTierStore() {
+        @Override
+        public void put(String key, Body body) {
+            if (running <= cutOffUpTo) {
+                throw new TierFailure(TierFailure.Kind.UNAVAILABLE, "no route to the bucket");
+            }
+            super.put(key, body);
+        }
+    };
+    private final List<CatalogPass> passes = IntStream.rangeClosed(1, 3)
+            .mapToObj(id -> new CatalogPass(new BrokerId(id), TierSettings.defaults(null), store, metadata, () -> now))
+            .toList();
+
+    @BeforeEach
+    void enable() {
+        metadata.elsewhere(new Command.FinaliseFeatures(FeatureLevel.TIERING));
+        metadata.elsewhere(new TierChange.Enable(new TierLocation("/tier", "", ""), TIER).command());
+        run(600, 1, 2, 3);
+    }
+
+    @Test
+    void shouldStandInByRankUntilTheFirstBrokerWritesAgain() {
+        assertThat(store.requests(MemoryTierStore.Request.PUT)).isOne();
+
+        cutOffUpTo = 1;
+        assertCatalogedWithin(95, 2);
+        assertCatalogedWithin(35, 2);
+        assertThat(passes.get(0).overdueMillis()).isPositive();
+
+        cutOffUpTo = 2;
+        assertCatalogedWithin(125, 3);
+
+        cutOffUpTo = 0;
+        assertCatalogedWithin(35, 1);
+        assertThat(passes).map(CatalogPass::overdueMillis).containsOnly(0L);
+    }
+
+    @Test
+    void shouldSupersedeTheCatalogOfAStandInEvenIfNothingSeemsChanged() {
+        run(100, 2, 3);
+        long index = metadata.image().index();
+
+        run(1, 1);
+
+        assertThat(newest().index()).isEqualTo(index);
+    }
+
+    private void assertCatalogedWithin(int seconds, int writer) {
+        String name = "topic" + now;
+        metadata.elsewhere(new Command.CreateTopic(
+                new TopicId(new UUID(1, now)),
+                name,
+                false,
+                Map.of("min.insync.replicas", "1"),
+                List.of(List.of(new BrokerId(2)))));
+        long index = metadata.image().index();
+
+        run(seconds, 1, 2, 3);
+
+        assertThat(newest().topic(name)).isNotNull();
+        assertThat(requireNonNull(metadata.image().tiering()).catalogIndex()).isGreaterThanOrEqualTo(index);
+        assertThat(passes).map(CatalogPass::committedLast).containsExactly(writer == 1, writer == 2, writer == 3);
+    }
+
+    private void run(int seconds, int... brokers) {
+        for (int second = 0; second < seconds; second++) {
+            now += 1_000;
+            for (int broker : brokers) {
+                running = broker;
+                passes.get(broker - 1).run(metadata.image(), 1);
+            }
+        }
+    }
+
+    private ClusterImage newest() {
+        return requireNonNull(Catalog.newest(store, TIER.toString())).image();
+    }
+}
