@@ -128,7 +128,10 @@ public final class PartitionReader {
             return new Outcome.Found<>(data(before, List.of(), offset));
         }
         if (before.layout().isInTier(offset)) {
-            return fromTier(before, request, Math.min(end, before.layout().storedStart()), memory);
+            Refusal unconfirmed = tierRefusal(before, offset, request.positionEpoch());
+            return unconfirmed != null
+                    ? new Outcome.Refused<>(unconfirmed)
+                    : fromTier(before, request, Math.min(end, before.layout().storedStart()), memory);
         }
         TailSlice recent = recent(before.layout(), offset, end, request.maxBytes());
         CommittedBatches stored = recent != null
@@ -157,6 +160,21 @@ public final class PartitionReader {
         return again instanceof Outcome.Found<CommittedBatches> data
                 ? new Outcome.Found<>(into(memory, data.value()))
                 : again;
+    }
+
+    /** The epoch history ends at the stored start, so the uploaded batches themselves validate a position. */
+    private @Nullable Refusal tierRefusal(Published now, long offset, OptionalLong positionEpoch) {
+        long logStart = now.layout().logStart();
+        if (positionEpoch.isEmpty() || offset <= logStart) {
+            return null;
+        }
+        Outcome<Boolean> other = environment.remote().isOtherHistory(remoteLog(now), offset, positionEpoch.getAsLong());
+        if (other instanceof Outcome.Refused<Boolean> refused) {
+            return refused.refusal();
+        }
+        return other instanceof Outcome.Found<Boolean> found && found.value()
+                ? new Refusal.OffsetOutOfRange(offset, logStart, now.positions().highWatermark())
+                : null;
     }
 
     /** Uploaded batches are final, so the leadership need not be checked again. */

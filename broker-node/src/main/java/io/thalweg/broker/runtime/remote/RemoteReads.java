@@ -108,6 +108,22 @@ public final class RemoteReads {
         });
     }
 
+    /**
+     * Whether the batch before a tiered offset has another leader epoch than the reader has seen there. The offset must
+     * be above the log start. An additional block is loaded only if the epoch changes at a block boundary.
+     */
+    public Outcome<Boolean> isOtherHistory(RemoteLog log, long offset, long positionEpoch) {
+        return attempt(log, () -> {
+            CachedParts parts = new CachedParts(log);
+            if (parts.batchAt(offset, offset).leaderEpoch() == positionEpoch) {
+                return false;
+            }
+            // One Gap can replace the withheld batches of several epochs.
+            RecordBatch previous = parts.batchAt(offset - 1, offset);
+            return previous.leaderEpoch() != positionEpoch && !CompactionRecords.isWithheld(previous);
+        });
+    }
+
     /** As {@link TierLog#offsetForTime}. */
     public Outcome<OptionalLong> offsetForTime(RemoteLog log, long timeMillis, long fromOffset) {
         return attempt(log, () -> new TierLog(log.root(), new CachedParts(log)).offsetForTime(timeMillis, fromOffset));
@@ -208,6 +224,22 @@ public final class RemoteReads {
         @Override
         public ByteBuffer block(TierSegment segment, TierBlock block) {
             return ((ByteBuffer) blocks.get(load(segment, block))).duplicate();
+        }
+
+        /** The block stays pinned only if the read from the position needs it. */
+        RecordBatch batchAt(long offset, long position) {
+            TierSegment segment = new TierLog(log.root(), this).segmentAt(offset);
+            TierBlock block = index(segment).blockAt(offset);
+            ByteBuffer batches = block(segment, block);
+            if (block.nextOffset() <= position) {
+                blocks.unpin(new Key(log, segment, block.position()));
+            }
+            for (RecordBatch batch : RecordBatches.of(batches)) {
+                if (batch.nextOffset() > offset) {
+                    return batch;
+                }
+            }
+            throw new TierFailure(TierFailure.Kind.CORRUPT, "The block of offset " + offset + " ends before it");
         }
 
         void readAhead(long from, long end) {

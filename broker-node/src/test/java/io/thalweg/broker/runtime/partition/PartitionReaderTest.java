@@ -350,6 +350,30 @@ final class PartitionReaderTest {
         assertThat(reader.mayRedirect(OTHER, 2)).isTrue();
     }
 
+    @Test
+    void shouldRejectATieredPositionOfAnotherHistory() {
+        looks.addAll(Collections.nCopies(20, tiered(leader(5, 3, 4))));
+
+        assertThat(loaded(2, 4)).isEqualTo(new Outcome.Refused<>(new Refusal.OffsetOutOfRange(2, 0, 4)));
+        assertThat(loaded(2, 5)).isInstanceOf(Outcome.Found.class);
+        assertThat(loaded(0, 4)).as("the log start").isInstanceOf(Outcome.Found.class);
+    }
+
+    @Test
+    void shouldNotJudgeAPositionWhileTheBucketIsDown() {
+        looks.addAll(Collections.nCopies(20, tiered(leader(5, 3, 4))));
+        bucket.setDown(true);
+
+        assertThat(((Outcome.Refused<?>) loaded(2, 4)).refusal()).isInstanceOf(Refusal.TierUnavailable.class);
+        assertThat(loaded(3, 5)).as("the stored start").isInstanceOf(Outcome.Found.class);
+    }
+
+    private Outcome<CommittedBatches> loaded(long offset, long epoch) {
+        return LoadPending.run(
+                        () -> LoadPending.check(reader.read(offset, OptionalLong.of(epoch), 1, HEAP)), Runnable::run)
+                .join();
+    }
+
     /** Uploads the first three batches. */
     private Published tiered(Published plain) {
         PartitionUid uid = new PartitionUid(1);

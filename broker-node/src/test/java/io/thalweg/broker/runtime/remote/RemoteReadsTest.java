@@ -181,6 +181,19 @@ final class RemoteReadsTest {
         }
     }
 
+    @Test
+    void shouldAcceptEveryTruePositionAndDetectThoseOfAnotherHistory() {
+        for (int offset : IntStream.range(1, END).toArray()) {
+            long epoch = epochAt(offset - 1);
+            assertThat(await(() -> reads.isOtherHistory(log, offset, epoch))).isFalse();
+            assertThat(await(() -> reads.isOtherHistory(log, offset, epoch - 1)))
+                    .isTrue();
+            assertThat(await(() -> reads.isOtherHistory(log, offset, epoch + 2)))
+                    .isTrue();
+            await(() -> read(offset));
+        }
+    }
+
     /** Reads half of a block. */
     private Outcome<LogSlice> read(long offset) {
         return reads.read(log, offset, END, BLOCK_BYTES / 2, ReadMode.KAFKA_UNCOMMITTED, ByteBuffer::allocate);
@@ -242,11 +255,16 @@ final class RemoteReadsTest {
         return writer.root(chain);
     }
 
+    /** Changes inside blocks, and between blocks, segments and pages. */
+    private static long epochAt(long offset) {
+        return 5 + offset / 10;
+    }
+
     private static RecordBatch batch(long offset) {
         BatchBuilder builder =
                 new BatchBuilder(SEED).producer(1, 0, offset).add(new byte[0], new byte[4_000], 1_000 + offset);
         RecordBatch batch = TransactionFixtures.transactional(builder.build(), offset + 1);
-        batch.stamp(offset, 5, 2_000);
+        batch.stamp(offset, epochAt(offset), 2_000);
         return batch;
     }
 }
