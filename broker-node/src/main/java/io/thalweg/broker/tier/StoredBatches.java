@@ -2,6 +2,7 @@ package io.thalweg.broker.tier;
 
 import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.log.RetentionLimits;
+import io.thalweg.broker.record.CopiedBatches;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
 import io.thalweg.metadata.model.TierSegment;
@@ -50,7 +51,8 @@ final class StoredBatches implements BatchSource {
         while (true) {
             for (RecordBatch batch : RecordBatches.of(slice.batches())) {
                 if (batch.appendTimeMillis() < limits.appendedBeforeMillis()) {
-                    start = batch.nextOffset();
+                    // A consumer that has read every expired record may still be in front of a control batch.
+                    start = CopiedBatches.isContent(batch) ? batch.nextOffset() : start;
                 } else if (!limits.isFromTheFuture(batch.appendTimeMillis())) {
                     return start;
                 }
