@@ -7,13 +7,16 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.admin.TopicAlteration;
 import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.system.chaos.bucket.BucketProxy.Fault;
 import io.thalweg.system.chaos.bucket.SeaweedServer;
 import io.thalweg.system.chaos.cluster.BrokerProcess;
+import io.thalweg.system.chaos.cluster.BrokerSet;
 import io.thalweg.system.chaos.cluster.Patience;
 import io.thalweg.system.chaos.load.Topic;
+import io.thalweg.system.chaos.network.NetworkKind;
 import io.thalweg.system.chaos.storage.KeptTopic;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -161,6 +164,42 @@ final class BucketFaultsIT {
         } finally {
             Leadership.release(cluster.client());
         }
+    }
+
+    @Test
+    void shouldRestoreALostClusterFromTheTierAndABackupOfTheTail(
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+        try (KeptTopic topic = released("lost")) {
+            long releasedMillis = System.currentTimeMillis();
+            cluster.client()
+                    .admin()
+                    .alterTopic(TopicAlteration.of("lost").config("remote.log.copy.disable", "true"))
+                    .join();
+            cluster.awaitCatalogAfter(releasedMillis);
+            topic.write(1);
+            long before = bucketBytes();
+            cluster.backup(cluster.brokers, "create --without-tiered");
+            assertThat(bucketBytes() - before).as("the size of the backup").isBetween(1L << 19, 3L << 20);
+
+            try (var fresh = BrokerSet.of(TieredCluster.HOME, directory, "6s", 1, NetworkKind.LOOPBACK)) {
+                cluster.brokers.all().forEach(BrokerProcess::kill);
+                fresh.heal();
+                Patience.await("the new cluster", PATIENCE, fresh::areReady);
+                cluster.backup(fresh, "restore --replicas 1");
+                try (var client = Applications.connect(fresh)) {
+                    topic.verifyIn(client);
+                }
+            } finally {
+                cluster.brokers.heal();
+                cluster.awaitInSync();
+            }
+        }
+    }
+
+    private long bucketBytes() {
+        return cluster.bucket().list("").values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
     }
 
     /** A topic of 8 MiB that is only in the bucket. */

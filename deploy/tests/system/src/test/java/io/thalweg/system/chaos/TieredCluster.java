@@ -12,15 +12,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Three broker processes that reach SeaweedFS through a fault proxy. */
 final class TieredCluster implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofMinutes(3);
 
-    private static final Path HOME = Path.of("../../..").toAbsolutePath().normalize();
+    static final Path HOME = Path.of("../../..").toAbsolutePath().normalize();
 
     final BrokerSet brokers;
     final BucketProxy proxy;
@@ -79,6 +82,44 @@ final class TieredCluster implements AutoCloseable {
     /** The sizes of all segments in the bucket, by key. */
     SortedMap<String, Long> segments() {
         return bucket().list(tierId + "/");
+    }
+
+    /** Waits for a catalog that was written after this time. */
+    void awaitCatalogAfter(long millis) {
+        Patience.await(
+                "a new catalog",
+                PATIENCE,
+                () -> bucket().list("catalogs/" + tierId + "/").keySet().stream()
+                        .anyMatch(key -> Long.parseLong(key.substring(key.lastIndexOf('-') + 1)) > millis));
+    }
+
+    /** Runs {@code thalweg backup} with the tier's location, and fails unless it succeeds. */
+    void backup(BrokerSet target, String arguments) throws IOException, InterruptedException {
+        Path log = target.broker(1).data().resolveSibling("backup.log");
+        var builder = new ProcessBuilder(HOME.resolve("deploy/bin/thalweg").toString(), "backup")
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        builder.command().addAll(List.of(arguments.split(" ", -1)));
+        builder.command().addAll(List.of(SeaweedServer.PLACE, "--timeout=2m", "-b", target.bootstrap()));
+        builder.environment().keySet().removeIf(name -> name.startsWith("AWS_"));
+        builder.environment()
+                .putAll(Map.of(
+                        "AWS_ENDPOINT_URL",
+                        proxy.endpoint(),
+                        "AWS_EC2_METADATA_DISABLED",
+                        "true",
+                        "AWS_ACCESS_KEY_ID",
+                        SeaweedServer.KEY,
+                        "AWS_SECRET_ACCESS_KEY",
+                        SeaweedServer.SECRET));
+        Process process = builder.start();
+        try {
+            if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
+                throw new AssertionError("backup " + arguments + " failed: " + Files.readString(log));
+            }
+        } finally {
+            process.destroyForcibly();
+        }
     }
 
     void awaitInSync() {

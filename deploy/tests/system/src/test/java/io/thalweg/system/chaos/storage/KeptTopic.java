@@ -42,7 +42,12 @@ public final class KeptTopic implements AutoCloseable {
 
     /** Checks that a consumer reads every record once, unchanged and in order. */
     public void verify() {
-        records.verifyNewest(client, Long.MAX_VALUE);
+        verifyIn(client);
+    }
+
+    /** As {@link #verify}, for a copy in another cluster. */
+    public void verifyIn(ThalwegClient cluster) {
+        records.verifyNewest(cluster, Long.MAX_VALUE);
     }
 
     @Override
