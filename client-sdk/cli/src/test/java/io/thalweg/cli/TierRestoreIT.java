@@ -22,6 +22,7 @@ import io.thalweg.harness.Slow;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.TierSegment;
 import io.thalweg.objectstore.FolderStore;
+import io.thalweg.proto.v1.AckOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,6 +67,7 @@ final class TierRestoreIT {
             tierId = Catalog.tierIds(store).get(0);
             fresh = start("new");
             fill(old);
+            workOnQueue(old);
             orders = old.records("orders", 0);
             table = old.records("table", 0);
             declaration = old.run("export").ended(0).out();
@@ -138,6 +140,17 @@ final class TierRestoreIT {
         old.commit("billing", "orders", finished.commitAt(77, -1));
     }
 
+    /** Leaves one tiered job unfinished among finished ones, and two unread. */
+    private static void workOnQueue(CopiedCluster old) {
+        old.run("topic create jobs --partitions 1 --config local.retention.ms=0")
+                .ended(0);
+        CommandRun.withInput("a\nb\nc\nd\ne\n", old.command("produce jobs")).ended(0);
+        await().atMost(PATIENCE).until(() -> uploaded(tierId, "jobs") == 5);
+        var jobs = QueueCommandsIT.receive(old, "workers", "jobs", 3);
+        QueueCommandsIT.acknowledge(old, "workers", jobs.get(0), AckOutcome.ACCEPT);
+        QueueCommandsIT.acknowledge(old, "workers", jobs.get(2), AckOutcome.ACCEPT);
+    }
+
     @AfterAll
     static void stop() {
         System.clearProperty(TierSettings.SEGMENT_BYTES_PROPERTY);
@@ -179,6 +192,8 @@ final class TierRestoreIT {
         assertThat(fresh.committed("billing", "orders").offset()).isEqualTo(77);
         assertThat(FinishedOffsets.of(fresh.committed("billing", "orders")).ranges())
                 .containsEntry(80L, 90L);
+        assertThat(QueueCommandsIT.values(QueueCommandsIT.receive(fresh, "workers", "jobs", 3)))
+                .containsExactlyInAnyOrder("b", "d", "e");
     }
 
     @Test
