@@ -24,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * A topic with default settings grows to a multiple of the brokers' disks, while brokers are killed and the bucket
  * fails. Only disk pressure releases its records. No write is refused, every record is read back, and deleting the
- * topic empties the bucket. The disks are in memory, which needs root.
+ * topic empties the bucket. The disks are in memory, which needs root. {@code -Dtiering.gibibytes} sizes the long
+ * form.
  */
 final class TieringSoakIT {
     private static final List<Fault> FAULTS = List.of(Fault.OUTAGE, Fault.HANG, Fault.LOST_RESPONSES);
@@ -48,13 +49,14 @@ final class TieringSoakIT {
                 1_024,
                 1_280,
                 2,
-                "-Dthalweg.journal.bytes=16777216 -Dthalweg.tier.segment.bytes=8388608 -Dthalweg.tier.pass.millis=50");
+                "-Dthalweg.journal.bytes=16777216 -Dthalweg.tier.segment.bytes=33554432 -Dthalweg.tier.pass.millis=50");
     }
 
     @Test
-    @ReleaseOnly("takes a quarter of an hour, 6 GB of memory and 25 GB of disk")
+    @ReleaseOnly("needs 6 GB of memory and 25 GB of disk")
     void shouldKeepTenTimesTheSizeOfTheDisks() throws Exception {
-        soak(2_048, 20_480, 9, "");
+        int gibibytes = Integer.getInteger("tiering.gibibytes", 20);
+        soak(2_048, gibibytes * 1_024L, Math.max(1, gibibytes / 2), "");
     }
 
     private void soak(int diskMebibytes, long totalMebibytes, int rounds, String javaOptions) throws Exception {
