@@ -1,6 +1,7 @@
 package io.thalweg.broker.tier;
 
 import io.thalweg.broker.log.LogSlice;
+import io.thalweg.broker.record.CopiedBatches;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
 import io.thalweg.metadata.model.TierSegment;
@@ -55,8 +56,8 @@ final class SegmentScan {
             number++;
             maxCreateMillis = Math.max(maxCreateMillis, batch.maxCreateTimeMillis());
             maxAppendMillis = Math.max(maxAppendMillis, batch.appendTimeMillis());
-            // A gap in a copied log has no append time.
-            if (batch.appendTimeMillis() > 0) {
+            // A copied gap has no append time. An erasure keeps leading markers, so they must not make one due.
+            if (batch.appendTimeMillis() > 0 && CopiedBatches.isContent(batch)) {
                 minAppendMillis = Math.min(minAppendMillis, batch.appendTimeMillis());
             }
         }
