@@ -109,7 +109,10 @@ record ChangeTierHandler(ImageEdit edit) implements TierChange.Handler<CommandRe
             return RejectionReason.INVALID_CONFIG;
         }
         TierSegment last = root.last();
-        boolean regresses = root.endOffset() < old.endOffset() || root.startOffset() < old.startOffset();
+        TierSegment first = root.first();
+        // After a recovery, the end of an expired tier may lie inside a batch of the leader's log.
+        boolean restarts = old.isEmpty() && first != null && first.version() == root.version();
+        boolean regresses = root.endOffset() < old.endOffset() || (root.startOffset() < old.startOffset() && !restarts);
         boolean leavesGap = root.startOffset() > next.trimmedTo();
         // A sweep may already have deleted any object of an earlier version that the old root does not reference.
         boolean revives = last != null && last.version() != root.version() && !last.equals(old.last());

@@ -103,6 +103,15 @@ final class ChangeTierTest {
     }
 
     @Test
+    void shouldAcceptANewSegmentThatStraddlesTheEndOfAnExpiredTier() {
+        commit(root.emptied(), 50);
+
+        commit(uploaded(root.emptied(), 45, 60), 50);
+
+        assertThat(cluster.now(partition).trimmedTo()).isEqualTo(50);
+    }
+
+    @Test
     void shouldNeverHaveSegmentsInACompactedTopic() {
         long version = Objects.requireNonNull(cluster.image().topic("t")).version();
         Command compact = new Command.AlterTopic(
