@@ -140,12 +140,14 @@ final class TierRestoreIT {
         old.commit("billing", "orders", finished.commitAt(77, -1));
     }
 
-    /** Leaves one tiered job unfinished among finished ones, and two unread. */
+    /** Leaves one tiered job unfinished among finished ones, and three unread. */
     private static void workOnQueue(CopiedCluster old) {
         old.run("topic create jobs --partitions 1 --config local.retention.ms=0")
                 .ended(0);
-        CommandRun.withInput("a\nb\nc\nd\ne\n", old.command("produce jobs")).ended(0);
-        await().atMost(PATIENCE).until(() -> uploaded(tierId, "jobs") == 5);
+        // The last job makes the log large enough for an upload.
+        CommandRun.withInput("a\nb\nc\nd\ne\n" + "f".repeat(1_000), old.command("produce jobs --compression none"))
+                .ended(0);
+        await().atMost(PATIENCE).until(() -> uploaded(tierId, "jobs") == 6);
         var jobs = QueueCommandsIT.receive(old, "workers", "jobs", 3);
         QueueCommandsIT.acknowledge(old, "workers", jobs.get(0), AckOutcome.ACCEPT);
         QueueCommandsIT.acknowledge(old, "workers", jobs.get(2), AckOutcome.ACCEPT);
@@ -211,7 +213,11 @@ final class TierRestoreIT {
         CommandRun.of("backup", "verify", bucket.toString()).ended(4, tierId, "--tier");
         CommandRun.of("backup", "prune", bucket.toString(), "--keep", "1").ended(0);
         verify("unknown").ended(3, "no catalog of tier unknown");
-        verify(tierId).ended(0);
+        CommandRun verified = CommandRun.of("backup", "verify", bucket.toString(), "--tier", tierId, "--output", "json")
+                .ended(0);
+        assertThat(verified.json().get("bytes").asLong())
+                .isGreaterThan(verified.json().get("newBytes").asLong())
+                .isGreaterThan(cataloged(tierId, "orders").tier().bytes());
     }
 
     @Test

@@ -182,8 +182,8 @@ public final class SourceCluster {
     }
 
     /**
-     * As {@link StoredLogs#read}, and also detects a recovery among tiered records, whose epochs brokers do not
-     * validate. That takes a second read wherever the leader epoch changes.
+     * As {@link StoredLogs#read}, and also detects a recovery at the first offset on disk, which brokers do
+     * not validate. That takes a second read wherever the leader epoch changes.
      */
     public static List<StoredBatch> readSameHistory(StoredLogs logs, LogName log, long offset, long epochBefore) {
         List<StoredBatch> batches = logs.read(log, offset, epochBefore);

@@ -47,7 +47,7 @@ final class BackupVerify implements Callable<Integer> {
         try (Progress progress = terminal.progress("verify", source.bytes(manifest))) {
             source.verify(progress::to);
         }
-        BackupView.print(terminal, output, manifest, "verified");
+        BackupView.print(terminal, output, manifest, "verified", source.bytes(manifest));
         return 0;
     }
 }

@@ -17,12 +17,21 @@ final class BackupView {
     private final List<Object> json = new ArrayList<>();
 
     static void print(Terminal terminal, OutputOptions output, Manifest manifest, String state) {
+        print(terminal, output, manifest, state, manifest.bytes());
+    }
+
+    /** @param bytes the size to show, which may include the segments of a tier */
+    static void print(Terminal terminal, OutputOptions output, Manifest manifest, String state, long bytes) {
         var view = new BackupView();
-        view.add(manifest, state);
+        view.add(manifest, state, bytes);
         output.print(terminal, () -> view.json.get(0), view.table::text);
     }
 
     void add(Manifest manifest, String state) {
+        add(manifest, state, manifest.bytes());
+    }
+
+    private void add(Manifest manifest, String state, long bytes) {
         boolean access = manifest.access() != null;
         table.row(
                 manifest.id(),
@@ -30,7 +39,7 @@ final class BackupView {
                 manifest.topics().size(),
                 manifest.groupCount(),
                 Words.yesOrNo(access),
-                Amount.bytes(manifest.bytes()),
+                Amount.bytes(bytes),
                 Amount.bytes(manifest.newBytes()));
         json.add(Json.object(
                 "id",
@@ -48,7 +57,7 @@ final class BackupView {
                 "access",
                 access,
                 "bytes",
-                manifest.bytes(),
+                bytes,
                 "newBytes",
                 manifest.newBytes(),
                 "needsTier",
