@@ -80,7 +80,7 @@ final class S3CredentialsIT {
 
         list().ended(3, "BACKUP_NOT_FOUND");
 
-        assertThat(signatures).singleElement().asString().contains("Credential=container/", " container-token");
+        assertSignedBy("container");
     }
 
     @Test
@@ -89,7 +89,7 @@ final class S3CredentialsIT {
 
         list().ended(3, "BACKUP_NOT_FOUND");
 
-        assertThat(signatures).singleElement().asString().contains("Credential=pod/", " pod-token");
+        assertSignedBy("pod");
     }
 
     @Test
@@ -125,6 +125,14 @@ final class S3CredentialsIT {
         variables.put("AWS_SHARED_CREDENTIALS_FILE", file.toString());
 
         list().ended(3, "BACKUP_NOT_FOUND");
+    }
+
+    /** The command lists the catalogs of tiers, and the backups. */
+    private void assertSignedBy(String key) {
+        assertThat(signatures)
+                .hasSize(2)
+                .allSatisfy(
+                        signature -> assertThat(signature).contains("Credential=" + key + "/", " " + key + "-token"));
     }
 
     private void webIdentity(String token) throws IOException {
