@@ -120,6 +120,7 @@
     <!-- The client of another rival of the benchmarks, profile benchmark. -->
     <jnats.version>2.26.2</jnats.version>
     <jose4j.version>0.9.6</jose4j.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <!-- The protocol classes of the Kafka port, the clients that test it, and the first rival of the benchmarks. -->
@@ -134,6 +135,7 @@
     <kafka-refused-client.version>0.10.2.2</kafka-refused-client.version>
     <kafka-slf4j.version>1.7.36</kafka-slf4j.version>
     <kafka-spark.version>4.3.0</kafka-spark.version>
+    <kotlin.version>2.1.21</kotlin.version>
     <kubernetes-model.version>8.0.0</kubernetes-model.version>
     <logback.version>1.6.8</logback.version>
     <lz4.version>1.15.0</lz4.version>
@@ -164,6 +166,7 @@
     <spring6.version>6.2.19</spring6.version>
     <surefire.version>3.6.1</surefire.version>
     <uplot.version>1.6.30</uplot.version>
+    <wire.version>7.2.2</wire.version>
     <zstd.version>1.6.0-1</zstd.version>
   </properties>
 
@@ -537,11 +540,59 @@
         <scope>import</scope>
       </dependency>
 
-      <!-- An optional serde -->
+      <!-- Schema formats -->
       <dependency>
         <groupId>org.apache.avro</groupId>
         <artifactId>avro</artifactId>
         <version>${avro.version}</version>
+      </dependency>
+      <!-- Only the parser of .proto files, without the code generators. -->
+      <dependency>
+        <groupId>com.squareup.wire</groupId>
+        <artifactId>wire-schema-jvm</artifactId>
+        <version>${wire.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.palantir.javapoet</groupId>
+            <artifactId>javapoet</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.squareup</groupId>
+            <artifactId>kotlinpoet-jvm</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.squareup.wire</groupId>
+        <artifactId>wire-runtime-jvm</artifactId>
+        <version>${wire.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jetbrains.kotlin</groupId>
+        <artifactId>kotlin-stdlib</artifactId>
+        <version>${kotlin.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.jetbrains</groupId>
+            <artifactId>annotations</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <!-- Without YAML and the validation of dates. -->
+      <dependency>
+        <groupId>com.networknt</groupId>
+        <artifactId>json-schema-validator</artifactId>
+        <version>${json-schema-validator.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.ethlo.time</groupId>
+            <artifactId>itu</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>tools.jackson.dataformat</groupId>
+            <artifactId>jackson-dataformat-yaml</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
 
       <!-- Benchmarks -->
@@ -606,7 +657,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- For two serdes, the models of Kubernetes and the OAuth login of Kafka; all else uses Jackson 3. -->
+      <!-- For Avro, a serde, the models of Kubernetes and the OAuth login of Kafka; all else uses Jackson 3. -->
       <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-core</artifactId>

@@ -165,6 +165,14 @@
                   <include>io.micrometer:*</include>
                   <include>io.prometheus:*</include>
                   <include>com.nimbusds:*</include>
+                  <include>org.apache.avro:*</include>
+                  <include>com.fasterxml.jackson.core:*</include>
+                  <include>tools.jackson.core:*</include>
+                  <include>com.networknt:*</include>
+                  <include>com.squareup.wire:*</include>
+                  <include>com.squareup.okio:*</include>
+                  <include>org.jetbrains.kotlin:*</include>
+                  <include>com.google.api.grpc:proto-google-common-protos</include>
                 </includes>
                 <excludes>
                   <!-- Brokers serve metrics as text; this is the binary format, with one more copy of protobuf. -->
@@ -184,7 +192,69 @@
                   <pattern>com.nimbusds.</pattern>
                   <shadedPattern>io.thalweg.shaded.com.nimbusds.</shadedPattern>
                 </relocation>
+                <relocation>
+                  <pattern>org.apache.avro.</pattern>
+                  <shadedPattern>io.thalweg.shaded.org.apache.avro.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.fasterxml.jackson.</pattern>
+                  <shadedPattern>io.thalweg.shaded.com.fasterxml.jackson.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>tools.jackson.</pattern>
+                  <shadedPattern>io.thalweg.shaded.tools.jackson.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.networknt.</pattern>
+                  <shadedPattern>io.thalweg.shaded.com.networknt.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.squareup.wire.</pattern>
+                  <shadedPattern>io.thalweg.shaded.com.squareup.wire.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>okio.</pattern>
+                  <shadedPattern>io.thalweg.shaded.okio.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>kotlin.</pattern>
+                  <shadedPattern>io.thalweg.shaded.kotlin.</shadedPattern>
+                </relocation>
+                <!-- The validator's messages and meta-schemas. -->
+                <relocation>
+                  <pattern>^(jsv-messages.*|draft-0[467]/schema|draft/20.*)$</pattern>
+                  <shadedPattern>io/thalweg/shaded/com/networknt/schema/$1</shadedPattern>
+                  <rawString>true</rawString>
+                </relocation>
               </relocations>
+              <filters combine.children="append">
+                <!-- Built-in imports of Protobuf schemas; the client has the other classes that the broker needs. -->
+                <filter>
+                  <artifact>com.google.api.grpc:proto-google-common-protos</artifact>
+                  <includes>
+                    <include>com/google/type/*</include>
+                  </includes>
+                </filter>
+                <filter>
+                  <artifact>com.networknt:*</artifact>
+                  <excludes>
+                    <exclude>ucd/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>*:jackson-core</artifact>
+                  <excludes>
+                    <exclude>META-INF/versions/**</exclude>
+                  </excludes>
+                </filter>
+                <!-- Jackson 3 has the same files. -->
+                <filter>
+                  <artifact>com.fasterxml.jackson.core:jackson-core</artifact>
+                  <excludes>
+                    <exclude>META-INF/FastDoubleParser-*</exclude>
+                  </excludes>
+                </filter>
+              </filters>
             </configuration>
           </execution>
         </executions>
@@ -207,6 +277,13 @@
             <exclude>com.google.guava:*</exclude>
             <exclude>com.google.protobuf:*</exclude>
             <exclude>com.nimbusds:*</exclude>
+            <exclude>org.apache.avro:*</exclude>
+            <exclude>com.fasterxml.jackson.core:*</exclude>
+            <exclude>tools.jackson.core:*</exclude>
+            <exclude>com.networknt:*</exclude>
+            <exclude>com.squareup.wire:*</exclude>
+            <exclude>com.squareup.okio:*</exclude>
+            <exclude>org.jetbrains.kotlin:*</exclude>
             <exclude>software.amazon.awssdk:*</exclude>
           </classpathDependencyExcludes>
         </configuration>

@@ -54,7 +54,21 @@ final class ArchitectureTest implements ArchitectureRules {
                 .row("runtime", ABOVE, MODEL, COMMAND, IMAGE)
                 .shell("storage", "record", "log")
                 .shell("bucket", "tier", MODEL, "io.thalweg.objectstore")
-                .shell("rpc", ABOVE, COMPRESSION, HASH, MODEL, COMMAND, IMAGE, APPLY, PLANNING, CODEC, PROTO, STREAM)
+                .shell("schema")
+                .shell(
+                        "rpc",
+                        ABOVE,
+                        "schema",
+                        COMPRESSION,
+                        HASH,
+                        MODEL,
+                        COMMAND,
+                        IMAGE,
+                        APPLY,
+                        PLANNING,
+                        CODEC,
+                        PROTO,
+                        STREAM)
                 .shell("membership", "runtime", MODEL, COMMAND, IMAGE, APPLY, CODEC, PROTO)
                 .shell("metrics", "log", "transaction", "share", "security", "runtime", MODEL, IMAGE)
                 .shell("config", "security", MODEL)

@@ -32,5 +32,7 @@
   <!-- Warns with a stack trace of each stream that ends with its connection. -->
   <logger name="io.grpc.netty.NettyServerHandler" level="ERROR"/>
   <logger name="io.netty" level="WARN"/>
+  <!-- Warns about details of users' schemas, each time that one is parsed. -->
+  <logger name="org.apache.avro" level="ERROR"/>
   <logger name="org.apache.ratis" level="WARN"/>
 </configuration>

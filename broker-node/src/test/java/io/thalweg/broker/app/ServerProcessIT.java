@@ -38,7 +38,8 @@ class ServerProcessIT {
         Path log = folder.resolve("log");
         Map<String, String> settings = TestCluster.unstarted(folder, 1).settings(1);
         settings.put("log.format", "json");
-        Process server = start(settings, log);
+        Path classes = folder.resolve("classes");
+        Process server = start(settings, log, "-Xlog:class+load:file=" + classes + ":none");
 
         Awaitility.await()
                 .atMost(SECONDS, TimeUnit.SECONDS)
@@ -50,6 +51,12 @@ class ServerProcessIT {
         assertThat(Files.readString(log))
                 .contains("\"message\":\"stopped: broker 1\"}")
                 .doesNotContain(" INFO ");
+        assertThat(Files.readAllLines(classes))
+                .as("an unused schema registry loads none of its libraries")
+                .anyMatch(line -> line.startsWith("org.rocksdb."))
+                .filteredOn(line -> line.matches(
+                        "(org.apache.avro|com.(fasterxml|networknt|squareup)|tools.jackson|kotlin|okio)\\..*"))
+                .isEmpty();
     }
 
     @Test
@@ -110,7 +117,7 @@ class ServerProcessIT {
                         .getRemoved());
     }
 
-    private Process start(Map<String, String> settings, Path log) throws IOException {
+    private Process start(Map<String, String> settings, Path log, String... jvmOptions) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 ProcessHandle.current().info().command().orElse("java"),
                 "-Xmx256m",
@@ -119,6 +126,7 @@ class ServerProcessIT {
                 "-cp",
                 System.getProperty("java.class.path"),
                 ServerMain.class.getName()));
+        command.addAll(1, List.of(jvmOptions));
         settings.forEach((key, value) -> command.addAll(List.of("--set", key + "=" + value)));
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)

@@ -36,6 +36,16 @@ record LibraryHome(String library, List<String> homes) {
             new LibraryHome("software.amazon.awssdk..", List.of("io.thalweg.objectstore..")),
             new LibraryHome("org.snakeyaml..", List.of("io.thalweg.cli.apply.file..")),
             new LibraryHome("com.nimbusds..", List.of("io.thalweg.broker.security.authentication.jwt..")),
+            new LibraryHome(
+                    "org.apache.avro..",
+                    List.of(
+                            "io.thalweg.broker.schema.avro..",
+                            "io.thalweg.serde.avro..",
+                            "io.thalweg.cli.payload..",
+                            "io.thalweg.example..",
+                            "io.thalweg.benchmark..")),
+            new LibraryHome("com.squareup.wire..", List.of("io.thalweg.broker.schema.protobuf..")),
+            new LibraryHome("com.networknt..", List.of("io.thalweg.broker.schema.json..", "io.thalweg.cli.payload..")),
             new LibraryHome("io.opentelemetry..", List.of("io.thalweg.client.tracing..")),
             new LibraryHome("org.bouncycastle..", List.of("io.thalweg.broker.net.certificate..")),
             new LibraryHome("io.micrometer..", List.of("..metrics..", "..app..")));
