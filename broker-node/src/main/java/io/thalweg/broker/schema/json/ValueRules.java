@@ -75,9 +75,9 @@ final class ValueRules {
     }
 
     private static Optional<Stream<JsonNode>> values(JsonNode schema) {
-        return schema.optional("const")
-                .map(Stream::of)
-                .or(() -> schema.optional("enum").map(JsonNode::valueStream));
+        Optional<JsonNode> constant = schema.optional("const");
+Optional<String> only = constant.map(ValueRules::canonical);
+return schema.optional("enum").map(values -> values.valueStream().filter(value -> only.isEmpty() || only.get().equals(canonical(value)))).or(() -> constant.map(Stream::of));
     }
 
     private static String typeOf(JsonNode value) {
