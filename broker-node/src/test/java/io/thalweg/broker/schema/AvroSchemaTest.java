@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -136,6 +137,16 @@ final class AvroSchemaTest {
                         .isEqualTo(expected.getResult().getIncompatibilities().isEmpty());
             }
         }
+    }
+
+    @Test
+    @Timeout(15)
+    void shouldCompareTheLargestEnumQuickly() {
+        String symbols = IntStream.range(0, 55_000)
+                .mapToObj(index -> "'s" + index + "'")
+                .collect(Collectors.joining(",", "{'type':'enum','name':'E','symbols':[", "]}"));
+
+        assertThat(problems(AVRO, symbols, symbols.replace("'s7'", "'other'"))).contains("lacks the symbols [other]");
     }
 
     @ParameterizedTest

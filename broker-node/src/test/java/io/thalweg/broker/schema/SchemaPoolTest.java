@@ -53,6 +53,14 @@ final class SchemaPoolTest {
     }
 
     @Test
+    void shouldStopTheValidationAgainstTheMetaSchema() {
+        SchemaSource invalidAtTheEnd = source(JSON, "{'allOf':[" + "{},".repeat(1_000) + "1]}");
+        try (SchemaPool pool = new SchemaPool(() -> nanos.addAndGet(100_000_000))) {
+            assertFails(pool.submit(checker -> checker.parse(invalidAtTheEnd)), Kind.TOO_SLOW);
+        }
+    }
+
+    @Test
     void shouldRejectADefaultThatContainsItself() {
         ParsedSchema reader = parse(AVRO, record("R", "{'name':'a','type':'R','default':{}}"));
         try (SchemaPool pool = new SchemaPool(nanos::get)) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks that one Avro schema can read the data of another.
  *
- * <p>Avro's {@link SchemaCompatibility} decides on names, aliases, promotions, enums and sizes, but this class descends
+ * <p>Avro's {@link SchemaCompatibility} decides on names, aliases, promotions and sizes, but this class descends
  * into the containers. The library's own descent cannot be stopped, ignores logical types, does not name a field
  * within a union, and lists a problem once for each path to it, which can take exponential memory.
  */
@@ -74,6 +74,7 @@ final class AvroComparison {
                 case RECORD -> reader.getFields().forEach(field -> compareField(field, writer));
                 case ARRAY -> descend("[]", reader.getElementType(), writer.getElementType());
                 case MAP -> descend(".*", reader.getValueType(), writer.getValueType());
+                case ENUM -> compareEnums(reader, writer);
                 default -> compareScalars(reader, writer);
             }
         }
@@ -89,8 +90,12 @@ final class AvroComparison {
 
     /** Chooses the branch as a decoder does: the same full name, then an alias, then the first match. */
     private void compareWithBranch(Schema union, Schema writer) {
+        Integer sameName = union.getIndexNamed(writer.getFullName());
+        if (sameName != null) {
+            compare(union.getTypes().get(sameName), writer);
+            return;
+        }
         Stream.<Predicate<Schema>>of(
-                        branch -> branch.getFullName().equals(writer.getFullName()),
                         branch -> NAMED.contains(branch.getType())
                                 && branch.getAliases().contains(writer.getFullName()),
                         branch -> matches(branch, writer))
@@ -159,16 +164,19 @@ final class AvroComparison {
                 field.schema(), record.has(field.name()) ? record.get(field.name()) : Accessor.defaultValue(field));
     }
 
+    /** The library's check of the symbols takes quadratic time. */
+    private void compareEnums(Schema reader, Schema writer) {
+        List<String> missing = writer.getEnumSymbols().stream()
+                .filter(symbol -> !reader.hasEnumSymbol(symbol))
+                .toList();
+        if (!missing.isEmpty() && reader.getEnumDefault() == null) {
+            report("the reader's enum lacks the symbols " + missing + ", and has no default");
+        }
+    }
+
     private void compareScalars(Schema reader, Schema writer) {
-        for (SchemaCompatibility.Incompatibility problem : askAvro(reader, writer)) {
-            report(
-                    switch (problem.getType()) {
-                        case MISSING_ENUM_SYMBOLS ->
-                            "the reader's enum lacks the symbols " + problem.getMessage() + ", and has no default";
-                        case FIXED_SIZE_MISMATCH ->
-                            "the reader's size is " + reader.getFixedSize() + ", the writer's " + writer.getFixedSize();
-                        default -> problem.getMessage();
-                    });
+        if (reader.getType() == Schema.Type.FIXED && !askAvro(reader, writer).isEmpty()) {
+            report("the reader's size is " + reader.getFixedSize() + ", the writer's " + writer.getFixedSize());
         }
         LogicalType read = reader.getLogicalType();
         LogicalType written = writer.getLogicalType();

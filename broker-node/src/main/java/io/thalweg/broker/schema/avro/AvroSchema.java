@@ -1,5 +1,6 @@
 package io.thalweg.broker.schema.avro;
 
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.thalweg.broker.schema.format.Deadline;
 import io.thalweg.broker.schema.format.Incompatibility;
 import io.thalweg.broker.schema.format.ParsedSchema;
@@ -66,6 +67,9 @@ public final class AvroSchema implements ParsedSchema {
         } catch (SchemaException e) {
             throw e;
         } catch (RuntimeException e) {
+            if (e.getCause() instanceof StreamConstraintsException) {
+                throw SchemaException.tooDeep();
+            }
             // Avro also reports malformed schemas with NullPointerException and IllegalArgumentException.
             String cause = e instanceof NullPointerException ? "an attribute has the wrong JSON type" : e.getMessage();
             throw SchemaException.invalid("Invalid Avro schema: " + cause);

@@ -26,7 +26,7 @@ public final class JsonSchema implements ParsedSchema {
     public static ParsedSchema parse(String text, Map<String, String> references, Deadline deadline) {
         JsonNode root = JsonText.readExactly(text);
         try {
-            MetaSchemas.validate(root);
+            MetaSchemas.validate(root, deadline);
             return new JsonSchema(root, new JsonReferences(root, references, deadline));
         } catch (JacksonException
                 | IllegalArgumentException

@@ -3,6 +3,8 @@ package io.thalweg.broker.schema.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.networknt.schema.AbsoluteIri;
+import com.networknt.schema.ExecutionContext;
+import com.networknt.schema.OutputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
@@ -10,6 +12,7 @@ import com.networknt.schema.SchemaRegistryConfig;
 import com.networknt.schema.SpecificationVersion;
 import com.networknt.schema.resource.InputStreamSource;
 import com.networknt.schema.resource.SchemaLoader;
+import io.thalweg.broker.schema.format.Deadline;
 import io.thalweg.broker.schema.format.SchemaException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -52,9 +55,18 @@ final class MetaSchemas {
                 .orElse(SpecificationVersion.DRAFT_7);
     }
 
-    static void validate(JsonNode document) {
+    static void validate(JsonNode document, Deadline deadline) {
         String draft = draftOf(document).getDialectId();
-        var errors = REGISTRY.getSchema(SchemaLocation.of(draft)).validate(document);
+        Schema metaSchema = REGISTRY.getSchema(SchemaLocation.of(draft));
+        ExecutionContext context =
+                new ExecutionContext(metaSchema.createExecutionContext().getExecutionConfig()) {
+                    @Override
+                    public void evaluationPathAddLast(String keyword) {
+                        deadline.check();
+                        super.evaluationPathAddLast(keyword);
+                    }
+                };
+        var errors = metaSchema.validate(context, document, OutputFormat.DEFAULT);
         if (!errors.isEmpty()) {
             throw SchemaException.invalid("Invalid JSON Schema at #%s: %s (according to %s)"
                     .formatted(

@@ -76,8 +76,11 @@ final class ValueRules {
 
     private static Optional<Stream<JsonNode>> values(JsonNode schema) {
         Optional<JsonNode> constant = schema.optional("const");
-Optional<String> only = constant.map(ValueRules::canonical);
-return schema.optional("enum").map(values -> values.valueStream().filter(value -> only.isEmpty() || only.get().equals(canonical(value)))).or(() -> constant.map(Stream::of));
+        Optional<String> only = constant.map(ValueRules::canonical);
+        return schema.optional("enum")
+                .map(values -> values.valueStream()
+                        .filter(value -> only.isEmpty() || only.get().equals(canonical(value))))
+                .or(() -> constant.map(Stream::of));
     }
 
     private static String typeOf(JsonNode value) {
