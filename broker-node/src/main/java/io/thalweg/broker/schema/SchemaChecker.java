@@ -9,6 +9,7 @@ import io.thalweg.broker.schema.format.ParsedSchema;
 import io.thalweg.broker.schema.format.SchemaException;
 import io.thalweg.broker.schema.format.SchemaException.Kind;
 import io.thalweg.broker.schema.json.JsonSchema;
+import io.thalweg.broker.schema.protobuf.ProtobufSchema;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -44,7 +45,7 @@ public final class SchemaChecker {
         collect(source, nearestReferences(source), references, 0);
         ParsedSchema parsed = switch (source.format()) {
             case AVRO -> AvroSchema.parse(text, references, deadline);
-            case PROTOBUF -> throw SchemaException.invalid("Protobuf schemas are not supported.");
+            case PROTOBUF -> ProtobufSchema.parse(text, references, deadline);
             case JSON -> JsonSchema.parse(text, references, deadline);
         };
         // The reprinted text is stored, and must be accepted when it is parsed again.
