@@ -3,12 +3,11 @@ package io.thalweg.broker.membership;
 import io.thalweg.metadata.apply.Applied;
 import io.thalweg.metadata.apply.CommandApply;
 import io.thalweg.metadata.codec.CommandCodec;
-import io.thalweg.metadata.codec.ImageCodec;
+import io.thalweg.metadata.codec.ImageDecoder;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageChanges;
 import io.thalweg.proto.v1.FeedEntry;
 import io.thalweg.proto.v1.ImageChunk;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class ImageFeedReader {
 
     private ClusterImage image;
-    private @Nullable ByteArrayOutputStream pieces;
+    private @Nullable ImageDecoder pieces;
 
     ImageFeedReader(ClusterImage initial) {
         this.image = initial;
@@ -40,15 +39,18 @@ final class ImageFeedReader {
     /** Takes a piece; returns the changes when it was the last one and the image is newer, else null. */
     @Nullable
     ImageChanges onChunk(ImageChunk chunk) {
-        ByteArrayOutputStream collected = pieces == null ? new ByteArrayOutputStream() : pieces;
+        ImageDecoder collected = pieces == null ? new ImageDecoder() : pieces;
         pieces = collected;
         try {
-            chunk.getChunk().writeTo(collected);
+            collected.addHead(chunk.getChunk());
+            if (chunk.hasSchemaPart()) {
+                collected.addSchemaPart(chunk.getSchemaPart());
+            }
             if (!chunk.getLast()) {
                 return null;
             }
             pieces = null;
-            return replace(ImageCodec.decode(collected.toByteArray()));
+            return replace(collected.finish());
         } catch (IOException e) {
             throw new UncheckedIOException("the metadata feed sent an invalid image", e);
         }

@@ -34,9 +34,18 @@ public final class StatusMapper {
                 .build();
         return Status.newBuilder()
                 .setCode(code(failure).getNumber())
-                .setMessage(shortened(failure.message(), MAX_MESSAGE_CHARS))
+                .setMessage(shortened(failure.message(), maxChars(failure)))
                 .addDetails(Any.pack(info))
                 .build();
+    }
+
+    /** The problems of a schema need more room. An ASCII character takes a third of the bytes that others may. */
+    private static int maxChars(Failure failure) {
+        boolean schema = failure.reason() == ErrorReason.ERROR_REASON_SCHEMA_INCOMPATIBLE
+                || failure.reason() == ErrorReason.ERROR_REASON_SCHEMA_INVALID;
+        return schema && failure.message().chars().allMatch(each -> each < 128)
+                ? 3 * MAX_MESSAGE_CHARS
+                : MAX_MESSAGE_CHARS;
     }
 
     private static Map<String, String> details(Failure failure) {
@@ -91,7 +100,9 @@ public final class StatusMapper {
                     ERROR_REASON_INVALID_CONFIG -> Code.INVALID_ARGUMENT;
             case ERROR_REASON_TOPIC_NOT_FOUND, ERROR_REASON_BROKER_NOT_FOUND -> Code.NOT_FOUND;
             case ERROR_REASON_GROUP_NOT_FOUND, ERROR_REASON_TRANSACTION_NOT_FOUND -> Code.NOT_FOUND;
-            case ERROR_REASON_USER_NOT_FOUND -> Code.NOT_FOUND;
+            case ERROR_REASON_SCHEMA_INVALID -> Code.INVALID_ARGUMENT;
+            case ERROR_REASON_SCHEMA_INCOMPATIBLE, ERROR_REASON_SCHEMA_CONFLICT -> Code.FAILED_PRECONDITION;
+            case ERROR_REASON_USER_NOT_FOUND, ERROR_REASON_SCHEMA_NOT_FOUND -> Code.NOT_FOUND;
             case ERROR_REASON_PARTITION_OUT_OF_RANGE, ERROR_REASON_OFFSET_OUT_OF_RANGE -> Code.OUT_OF_RANGE;
             case ERROR_REASON_STALE_LEADER_EPOCH,
                     ERROR_REASON_STALE_VERSION,

@@ -183,6 +183,11 @@ public final class CommandApply {
         }
 
         @Override
+        public CommandReply changeSchemas(Command.ChangeSchemas command) {
+            return ChangeSchemasHandler.handle(edit, command);
+        }
+
+        @Override
         public CommandReply attempt(Command.Attempt command) {
             return AttemptHandler.handle(edit, command, this);
         }

@@ -49,6 +49,8 @@ final class CommandReader {
             case REPORT_SECURITY -> reportSecurity(message.getReportSecurity());
             case CHANGE_ACCESS -> AccessReader.command(message.getChangeAccess());
             case CHANGE_TIER -> TierCodec.change(message.getChangeTier()).command();
+            case CHANGE_SCHEMAS ->
+                SchemaCodec.change(message.getChangeSchemas()).command();
             case CONFIGURE_GROUP -> configureGroup(message.getConfigureGroup());
             case SET_BROKER_RATES -> setBrokerRates(message.getSetBrokerRates());
             case CREATE_TOPIC -> createTopic(message.getCreateTopic());

@@ -312,6 +312,11 @@ final class CommandWriter implements Command.Handler<io.thalweg.proto.v1.Command
     }
 
     @Override
+    public io.thalweg.proto.v1.Command changeSchemas(Command.ChangeSchemas command) {
+        return message().setChangeSchemas(SchemaCodec.write(command.change())).build();
+    }
+
+    @Override
     public io.thalweg.proto.v1.Command attempt(Command.Attempt command) {
         var message = io.thalweg.proto.v1.Command.newBuilder();
         message.getAttemptBuilder()

@@ -1,8 +1,15 @@
 package io.thalweg.metadata.codec;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UnsafeByteOperations;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.image.SchemaEdit;
+import io.thalweg.metadata.image.SchemaImage;
 import io.thalweg.proto.v1.ImageSnapshot;
+import java.util.Iterator;
+import java.util.stream.Stream;
 
 /** Images to and from {@code thalweg.v1.ImageSnapshot}. Equal images have equal bytes. */
 public final class ImageCodec {
@@ -15,13 +22,50 @@ public final class ImageCodec {
     }
 
     public static ImageSnapshot toProto(ClusterImage image) {
-        return ImageWriter.write(image);
+        ImageSnapshot.Builder message = ImageWriter.write(image).toBuilder();
+        schemaParts(image).forEachRemaining(message::addSchemaParts);
+        return message.build();
+    }
+
+    /** Encodes the image without its {@link #schemaParts}. */
+    public static byte[] head(ClusterImage image) {
+        return CanonicalBytes.of(ImageWriter.write(image));
+    }
+
+    /** Encodes the schema registry on demand, in parts of less than 1 MiB. */
+    public static Iterator<ByteString> schemaParts(ClusterImage image) {
+        return SchemaCodec.parts(image.schemas());
+    }
+
+    /** Returns the bytes of {@link #encode} on demand, so that they are never all in memory. */
+    public static Iterator<byte[]> pieces(ClusterImage image) {
+        Iterator<ByteString> parts = schemaParts(image);
+        // Concatenated messages are parsed as one, with their repeated fields appended.
+        return Stream.iterate(
+                        head(image),
+                        piece -> piece.length > 0,
+                        previous -> parts.hasNext()
+                                ? ImageSnapshot.newBuilder()
+                                        .addSchemaParts(parts.next())
+                                        .build()
+                                        .toByteArray()
+                                : new byte[0])
+                .iterator();
     }
 
     /** Reads an image; its indexes and digest are computed anew. */
     public static ClusterImage decode(byte[] bytes) throws MalformedImageException {
+        return decode(bytes, new SchemaEdit(SchemaImage.EMPTY));
+    }
+
+    static ClusterImage decode(byte[] bytes, SchemaEdit schemas) throws MalformedImageException {
+        // Aliasing saves a copy of the schema registry. The image keeps no reference to the array.
+        CodedInputStream input = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
+        input.enableAliasing(true);
         try {
-            return decode(ImageSnapshot.parseFrom(bytes));
+            ImageSnapshot message = ImageSnapshot.parser().parseFrom(input);
+            input.checkLastTagWas(0);
+            return decode(message, schemas);
         } catch (InvalidProtocolBufferException e) {
             throw new MalformedImageException("not an image message", e);
         }
@@ -29,8 +73,12 @@ public final class ImageCodec {
 
     /** As {@link #decode(byte[])}, from a message. */
     public static ClusterImage decode(ImageSnapshot message) throws MalformedImageException {
+        return decode(message, new SchemaEdit(SchemaImage.EMPTY));
+    }
+
+    private static ClusterImage decode(ImageSnapshot message, SchemaEdit schemas) throws MalformedImageException {
         try {
-            return ImageReader.read(message);
+            return ImageReader.read(message, schemas);
         } catch (IllegalArgumentException e) {
             throw new MalformedImageException("image at index " + message.getIndex() + ": " + e.getMessage(), e);
         }

@@ -4,6 +4,7 @@ import io.thalweg.metadata.codec.access.AccessReader;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageCounters;
 import io.thalweg.metadata.image.ImageEdit;
+import io.thalweg.metadata.image.SchemaEdit;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
@@ -41,7 +42,7 @@ final class ImageReader {
 
     private ImageReader() {}
 
-    static ClusterImage read(ImageSnapshot message) {
+    static ClusterImage read(ImageSnapshot message, SchemaEdit schemas) {
         ImageEdit edit = ImageEdit.restoring(UUID.fromString(message.getClusterId()), message.getIndex());
         edit.counters(new ImageCounters(
                 message.getTimeMillis(),
@@ -63,6 +64,10 @@ final class ImageReader {
         }
         if (message.hasAccess()) {
             edit.access(AccessReader.image(message.getAccess()));
+        }
+        if (message.getSchemaRevision() != 0) {
+            message.getSchemaPartsList().forEach(part -> SchemaCodec.read(part, schemas));
+            edit.schemas(schemas.image(message.getSchemaRevision()));
         }
         ClusterImage image = edit.restored();
         // The digest would count both copies.

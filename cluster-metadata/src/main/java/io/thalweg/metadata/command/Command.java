@@ -89,6 +89,8 @@ public sealed interface Command {
 
         R changeTier(ChangeTier command);
 
+        R changeSchemas(ChangeSchemas command);
+
         R attempt(Attempt command);
 
         R undecodable(Undecodable command);
@@ -96,7 +98,6 @@ public sealed interface Command {
 
     /** Registers the process of a broker, which gets its broker epoch by this. Sent by the broker itself. */
     record RegisterBroker(BrokerRegistration registration) implements Command {
-
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.registerBroker(this);
@@ -110,7 +111,6 @@ public sealed interface Command {
      */
     record DegradeBroker(BrokerId broker, Degradation.Cause cause, String detail, long plannedIndex)
             implements Command {
-
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.degradeBroker(this);
@@ -119,7 +119,6 @@ public sealed interface Command {
 
     /** Moves the leaderships of a degraded broker whose lease has ended. Sent by the metadata leader. */
     record MoveLeaders(BrokerIdentity broker) implements Command {
-
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.moveLeaders(this);
@@ -128,7 +127,6 @@ public sealed interface Command {
 
     /** The broker has a live session and an image at or above its registration. Sent by the metadata leader. */
     record ActivateBroker(BrokerIdentity broker) implements Command {
-
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.activateBroker(this);
@@ -140,7 +138,6 @@ public sealed interface Command {
      * leader.
      */
     record FenceBrokers(List<BrokerIdentity> brokers) implements Command {
-
         /** Copies the collections. */
         public FenceBrokers {
             brokers = List.copyOf(brokers);
@@ -154,7 +151,6 @@ public sealed interface Command {
 
     /** Gives the broker no new leaders and replicas, or lifts that. Sent for an operator. */
     record DrainBroker(BrokerId broker, boolean drain, boolean decommission) implements Command {
-
         /** A drain that is not part of a decommission. */
         public DrainBroker(BrokerId broker, boolean drain) {
             this(broker, drain, false);
@@ -168,7 +164,6 @@ public sealed interface Command {
 
     /** Drains the broker because its process stops; rejected while another one stops. Sent by the broker itself. */
     record StopBroker(BrokerIdentity broker) implements Command {
-
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.stopBroker(this);
@@ -179,7 +174,6 @@ public sealed interface Command {
     record CreateTopic(
             TopicId topic, String name, boolean internal, Map<String, String> config, List<List<BrokerId>> replicas)
             implements Command {
-
         /** Copies the collections. */
         public CreateTopic {
             config = Collections.unmodifiableSortedMap(new TreeMap<>(config));
@@ -209,7 +203,6 @@ public sealed interface Command {
             int firstAdded,
             List<List<BrokerId>> added)
             implements Command {
-
         /** Copies the collections. */
         public AlterTopic {
             config = Collections.unmodifiableSortedMap(new TreeMap<>(config));
@@ -225,7 +218,6 @@ public sealed interface Command {
 
     /** Deletes a topic and leaves a tombstone. */
     record DeleteTopic(TopicId topic) implements Command {
-
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.deleteTopic(this);
@@ -234,7 +226,6 @@ public sealed interface Command {
 
     /** Drops the tombstone once every broker acted on it. Sent by the metadata leader. */
     record ForgetTopic(TopicId topic) implements Command {
-
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.forgetTopic(this);
@@ -243,7 +234,6 @@ public sealed interface Command {
 
     /** Changes holder sets of partitions that the proposer leads; each item is decided separately. */
     record ProposeHolders(BrokerIdentity proposer, List<HolderProposal> items) implements Command {
-
         /** Copies the collections. */
         public ProposeHolders {
             items = List.copyOf(items);
@@ -257,7 +247,6 @@ public sealed interface Command {
 
     /** Hands partitions that the proposer leads to other holders; each item is decided separately. */
     record HandOff(BrokerIdentity proposer, List<HandOffProposal> items) implements Command {
-
         /** Copies the collections. */
         public HandOff {
             items = List.copyOf(items);
@@ -271,7 +260,6 @@ public sealed interface Command {
 
     /** Raises the log start of partitions that the proposer leads; each item is decided separately. */
     record TrimPartitions(BrokerIdentity proposer, List<TrimProposal> items) implements Command {
-
         /** Copies the collections. */
         public TrimPartitions {
             items = List.copyOf(items);
@@ -292,7 +280,6 @@ public sealed interface Command {
      */
     record ReportFault(BrokerIdentity broker, PartitionUid partition, long handledFault, String cause)
             implements Command {
-
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.reportFault(this);
@@ -301,7 +288,6 @@ public sealed interface Command {
 
     /** Asks for a block of producer ids; {@code requestNumber} is 1 for the first of a broker epoch. */
     record AllocateProducerIds(BrokerIdentity broker, long requestNumber) implements Command {
-
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.allocateProducerIds(this);
@@ -310,7 +296,6 @@ public sealed interface Command {
 
     /** The metadata leader's time and the storage positions that brokers reported, about once per second. */
     record Tick(long timeMillis, List<StoragePosition> positions) implements Command {
-
         /** Copies the collections. */
         public Tick {
             positions = List.copyOf(positions);
@@ -324,7 +309,6 @@ public sealed interface Command {
 
     /** Changes nothing; whoever sees it applied has seen everything before it. */
     record Barrier() implements Command {
-
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.barrier(this);
@@ -333,7 +317,6 @@ public sealed interface Command {
 
     /** The proposer's digest of its image at {@code imageIndex}; a replica that disagrees must halt. */
     record Digest(long imageIndex, long hash) implements Command {
-
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.digest(this);
@@ -357,7 +340,6 @@ public sealed interface Command {
             String reason,
             @Nullable BrokerId chosen)
             implements Command {
-
         /** Copies the collections. */
         public RecoverLeader {
             evidence = List.copyOf(evidence);
@@ -371,7 +353,6 @@ public sealed interface Command {
 
     /** Begins reassignments; each item is decided separately. Sent for an operator. */
     record Reassign(List<ReplicaMove> items) implements Command {
-
         /** Copies the collections. */
         public Reassign {
             items = List.copyOf(items);
@@ -385,7 +366,6 @@ public sealed interface Command {
 
     /** Cancels reassignments; each item is decided separately. Sent for an operator. */
     record CancelReassign(List<PartitionVersion> items) implements Command {
-
         /** Copies the collections. */
         public CancelReassign {
             items = List.copyOf(items);
@@ -399,7 +379,6 @@ public sealed interface Command {
 
     /** Takes a broker that drains and has no replicas out of the cluster for good. Sent for an operator. */
     record RemoveBroker(BrokerIdentity broker) implements Command {
-
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.removeBroker(this);
@@ -411,7 +390,6 @@ public sealed interface Command {
      * operator.
      */
     record FinaliseFeatures(int level) implements Command {
-
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.finaliseFeatures(this);
@@ -420,7 +398,6 @@ public sealed interface Command {
 
     /** How a broker is secured that registered before {@link FeatureLevel#ACCESS}. Sent by the broker itself. */
     record ReportSecurity(BrokerIdentity broker, BrokerSecurity security) implements Command {
-
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.reportSecurity(this);
@@ -437,7 +414,6 @@ public sealed interface Command {
      */
     record ChangeAccess(long plannedIndex, boolean bySuperUser, SecretBytes saltSeed, AccessChange change)
             implements Command {
-
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.changeAccess(this);
@@ -446,7 +422,6 @@ public sealed interface Command {
 
     /** Removes and then sets settings of a group, which need not exist. */
     record ConfigureGroup(String group, Map<String, String> set, List<String> unset) implements Command {
-
         public ConfigureGroup {
             set = Collections.unmodifiableMap(new TreeMap<>(set));
             unset = List.copyOf(unset);
@@ -460,7 +435,6 @@ public sealed interface Command {
 
     /** Removes and then sets replication rates of a broker, or with id 0 the defaults of the cluster. */
     record SetBrokerRates(int broker, Map<String, Long> set, List<String> unset) implements Command {
-
         public SetBrokerRates {
             set = Collections.unmodifiableMap(new TreeMap<>(set));
             unset = List.copyOf(unset);
@@ -480,9 +454,16 @@ public sealed interface Command {
         }
     }
 
+    /** Changes the schema registry. */
+    record ChangeSchemas(SchemaChange change) implements Command {
+        @Override
+        public <R> R dispatch(Handler<R> handler) {
+            return handler.changeSchemas(this);
+        }
+    }
+
     /** Applies {@code command} unless the client has replaced this attempt with a later one. */
     record Attempt(CallAttempt attempt, Command command) implements Command {
-
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.attempt(this);
@@ -491,7 +472,6 @@ public sealed interface Command {
 
     /** Bytes of the log that this version cannot read; always rejected, so every replica goes on alike. */
     record Undecodable(String problem) implements Command {
-
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.undecodable(this);

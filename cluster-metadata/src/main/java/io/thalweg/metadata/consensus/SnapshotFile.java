@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.zip.CRC32C;
 
@@ -65,18 +66,29 @@ final class SnapshotFile {
 
     /** Creates or replaces the file; returns when its content is durable (its name is not yet). */
     void write(Path file) throws IOException {
+        write(file, term, index, List.of(image).iterator(), digest);
+    }
+
+    /** The same for an image that is encoded piece by piece. */
+    static void write(Path file, long term, long index, Iterator<byte[]> pieces, long digest) throws IOException {
         try (FileChannel channel = FileChannel.open(
                 file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
-            List<ByteBuffer> sections = sections();
-            writeAll(channel, header(sections.size()));
-            for (ByteBuffer section : sections) {
-                ByteBuffer frame = ByteBuffer.allocate(8);
-                frame.putInt(section.remaining()).putInt(checksum(section)).flip();
-                writeAll(channel, frame);
-                writeAll(channel, section);
+            channel.position(HEADER_BYTES);
+            long imageBytes = 0;
+            int sections = 0;
+            while (pieces.hasNext()) {
+                for (ByteBuffer section : sections(pieces.next())) {
+                    imageBytes += section.remaining();
+                    sections++;
+                    ByteBuffer frame = ByteBuffer.allocate(8);
+                    frame.putInt(section.remaining()).putInt(checksum(section)).flip();
+                    writeAll(channel, frame);
+                    writeAll(channel, section);
+                }
             }
             ByteBuffer trailer = ByteBuffer.allocate(TRAILER_BYTES);
             writeAll(channel, trailer.putLong(digest).putLong(END_MAGIC).flip());
+            writeAll(channel.position(0), header(term, index, imageBytes, sections));
             channel.force(true);
         }
     }
@@ -126,19 +138,19 @@ final class SnapshotFile {
         return length;
     }
 
-    private ByteBuffer header(int sections) {
+    private static ByteBuffer header(long term, long index, long imageBytes, int sections) {
         ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
         header.putLong(MAGIC)
                 .putInt(FORMAT)
                 .putLong(term)
                 .putLong(index)
-                .putLong(image.length)
+                .putLong(imageBytes)
                 .putInt(sections);
         header.putInt(checksum(header.slice(0, HEADER_BYTES - 4)));
         return header.flip();
     }
 
-    private List<ByteBuffer> sections() {
+    private static List<ByteBuffer> sections(byte[] image) {
         List<ByteBuffer> sections = new ArrayList<>();
         for (int at = 0; at < image.length; at += SECTION_BYTES) {
             sections.add(ByteBuffer.wrap(image, at, Math.min(SECTION_BYTES, image.length - at))

@@ -94,8 +94,8 @@ final class SnapshotFolder implements StateMachineStorage {
         Path file = folder().resolve(
                         SimpleStateMachineStorage.getSnapshotFileName(position.getTerm(), position.getIndex()));
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
-        new SnapshotFile(position.getTerm(), position.getIndex(), ImageCodec.encode(image), image.digest())
-                .write(temporary);
+        SnapshotFile.write(
+                temporary, position.getTerm(), position.getIndex(), ImageCodec.pieces(image), image.digest());
         MD5Hash md5 = MD5FileUtil.computeMd5ForFile(temporary.toFile());
         MD5FileUtil.saveMD5File(file.toFile(), md5);
         Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

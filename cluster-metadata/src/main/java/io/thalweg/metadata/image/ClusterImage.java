@@ -34,6 +34,7 @@ public final class ClusterImage {
     private final UUID clusterId;
     private final ImageCounters counters;
     private final AccessImage access;
+    private final SchemaImage schemas;
     private final BrokerRates rates;
     private final @Nullable Tiering tiering;
     private final List<CallAttempt> retriedCalls;
@@ -50,6 +51,7 @@ public final class ClusterImage {
         this.clusterId = clusterId;
         this.counters = edit.counters();
         this.access = edit.access();
+        this.schemas = edit.schemas();
         this.rates = edit.rates();
         this.tiering = edit.tiering();
         this.retriedCalls = edit.retriedCalls();
@@ -67,6 +69,7 @@ public final class ClusterImage {
         this.clusterId = clusterId;
         this.counters = ImageCounters.INITIAL;
         this.access = AccessImage.EMPTY;
+        this.schemas = SchemaImage.EMPTY;
         this.rates = BrokerRates.NONE;
         this.tiering = null;
         this.retriedCalls = List.of();
@@ -100,6 +103,11 @@ public final class ClusterImage {
     /** Who may do what. Holds verifiers and hashes of tokens, which no client and no log may get. */
     public AccessImage access() {
         return access;
+    }
+
+    /** The schema registry. It is the same instance until it changes. */
+    public SchemaImage schemas() {
+        return schemas;
     }
 
     /** Largest time of any {@code Tick}, milliseconds since 1970; 0 before the first. */
@@ -277,6 +285,7 @@ public final class ClusterImage {
                 && counters.equals(that.counters)
                 && digest() == that.digest()
                 && access.equals(that.access)
+                && schemas.equals(that.schemas)
                 && rates.equals(that.rates)
                 && Objects.equals(tiering, that.tiering)
                 && retriedCalls.equals(that.retriedCalls)

@@ -27,10 +27,15 @@ import io.thalweg.metadata.model.access.Quota;
 import io.thalweg.metadata.model.access.ScramVerifier;
 import io.thalweg.metadata.model.access.SecretBytes;
 import io.thalweg.metadata.model.access.User;
+import io.thalweg.metadata.model.schema.SchemaLink;
+import io.thalweg.metadata.model.schema.StoredSchema;
+import io.thalweg.metadata.model.schema.Subject;
+import io.thalweg.metadata.model.schema.SubjectVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -236,6 +241,44 @@ final class EntityHash {
                 .add(location.endpoint())
                 .add(location.region())
                 .value();
+    }
+
+    /** 0 until the first change, as in releases without a registry. */
+    static long of(SchemaImage schemas) {
+        return schemas.revision() == 0
+                ? 0
+                : new EntityHash(16)
+                                .add(schemas.revision())
+                                .add(schemas.highestId())
+                                .value()
+                        + schemas.entriesHash;
+    }
+
+    static long of(int id, StoredSchema schema) {
+        CRC32C text = new CRC32C();
+        text.update(schema.compressed().bytes());
+        EntityHash hash = new EntityHash(17).add(id).add(schema.type().name()).add(text.getValue());
+        for (SchemaLink link : schema.references()) {
+            hash.add(link.name()).add(link.subject()).add(link.version()).add(link.id());
+        }
+        return hash.add(schema.hash())
+                .add(schema.normalizedHash())
+                .add(schema.depth())
+                .value();
+    }
+
+    static long of(SubjectVersion version) {
+        EntityHash hash = new EntityHash(18).add(version.subject()).add(version.number());
+        return hash.add(version.id())
+                .add(version.deleted() ? 1 : 0)
+                .add(version.sequence())
+                .value();
+    }
+
+    static long of(Subject subject) {
+        EntityHash hash = new EntityHash(19).add(subject.name()).add(subject.highestVersion());
+        hash.add(subject.config().compatibilityName()).add(subject.config().modeName());
+        return hash.add(subject.revision()).value();
     }
 
     private EntityHash add(@Nullable TierSegment segment) {

@@ -35,6 +35,7 @@ public final class ImageEdit {
     private final LeaderEpoch epoch;
     private ImageCounters counters;
     private AccessImage access;
+    private SchemaImage schemas;
     private BrokerRates rates;
     private @Nullable Tiering tiering;
     private List<CallAttempt> retriedCalls;
@@ -68,6 +69,7 @@ public final class ImageEdit {
         this.epoch = new LeaderEpoch(index);
         this.counters = base.counters();
         this.access = base.access();
+        this.schemas = base.schemas();
         this.rates = base.rates();
         this.tiering = base.tiering();
         this.retriedCalls = base.retriedCalls();
@@ -181,6 +183,16 @@ public final class ImageEdit {
     public void access(AccessImage next) {
         digest += EntityHash.of(next) - EntityHash.of(access);
         access = next;
+    }
+
+    public SchemaImage schemas() {
+        return schemas;
+    }
+
+    /** Replaces the schema registry. It is read on each use, so {@link #changes} omits it. */
+    public void schemas(SchemaImage next) {
+        digest += EntityHash.of(next) - EntityHash.of(schemas);
+        schemas = next;
     }
 
     public List<CallAttempt> retriedCalls() {

@@ -85,6 +85,9 @@ public final class FeatureLevel {
     /** Tiering to object storage. */
     public static final int TIERING = 4;
 
+    /** The schema registry. */
+    public static final int SCHEMAS = 4;
+
     /** The highest level that this software supports. A new cluster starts at it. */
     public static final int SUPPORTED = 4;
 

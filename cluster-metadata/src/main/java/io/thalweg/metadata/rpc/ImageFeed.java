@@ -11,6 +11,7 @@ import io.thalweg.proto.v1.FeedEntries;
 import io.thalweg.proto.v1.FeedEntry;
 import io.thalweg.proto.v1.ImageChunk;
 import io.thalweg.proto.v1.SessionEvent;
+import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,7 @@ final class ImageFeed {
     private @Nullable Transfer transfer;
 
     /** An image on its way. */
-    private record Transfer(long index, ByteString bytes, int sent) {}
+    private record Transfer(long index, ByteString bytes, int sent, Iterator<ByteString> schemaParts) {}
 
     /**
      * @param position index of the image that the subscriber holds, 0 for none
@@ -69,24 +70,26 @@ final class ImageFeed {
 
     private Transfer startTransfer() {
         ClusterImage image = applied.image();
-        Transfer started = new Transfer(image.index(), images.encode(image), 0);
+        Transfer started = new Transfer(image.index(), images.encode(image), 0, ImageCodec.schemaParts(image));
         transfer = started;
         return started;
     }
 
     private SessionEvent chunk(Transfer current) {
         int end = Math.min(current.sent() + CHUNK_BYTES, current.bytes().size());
-        boolean last = end == current.bytes().size();
-        ImageChunk chunk = ImageChunk.newBuilder()
+        ImageChunk.Builder chunk = ImageChunk.newBuilder()
                 .setIndex(current.index())
-                .setChunk(current.bytes().substring(current.sent(), end))
-                .setLast(last)
-                .build();
+                .setChunk(current.bytes().substring(current.sent(), end));
+        if (current.sent() == end) {
+            chunk.setSchemaPart(current.schemaParts().next());
+        }
+        boolean last = end == current.bytes().size() && !current.schemaParts().hasNext();
+        chunk.setLast(last);
         if (last) {
             position = current.index();
             transfer = null;
         } else {
-            transfer = new Transfer(current.index(), current.bytes(), end);
+            transfer = new Transfer(current.index(), current.bytes(), end, current.schemaParts());
         }
         return SessionEvent.newBuilder().setImage(chunk).build();
     }
@@ -99,7 +102,7 @@ final class ImageFeed {
 
         ByteString encode(ClusterImage image) {
             if (index != image.index()) {
-                bytes = UnsafeByteOperations.unsafeWrap(ImageCodec.encode(image));
+                bytes = UnsafeByteOperations.unsafeWrap(ImageCodec.head(image));
                 index = image.index();
             }
             return bytes;

@@ -88,6 +88,9 @@ final class StatusMapper {
 
     private static Code code(RejectionReason reason) {
         return switch (reason) {
+            case SCHEMA_NOT_FOUND -> Code.NOT_FOUND;
+            case SCHEMA_INVALID -> Code.INVALID_ARGUMENT;
+            case SCHEMA_INCOMPATIBLE, SCHEMA_CONFLICT -> Code.FAILED_PRECONDITION;
             case INVALID_REQUEST, INVALID_NAME, INVALID_CONFIG -> Code.INVALID_ARGUMENT;
             case TOPIC_NOT_FOUND, BROKER_NOT_FOUND, USER_NOT_FOUND -> Code.NOT_FOUND;
             case PARTITION_OUT_OF_RANGE -> Code.OUT_OF_RANGE;

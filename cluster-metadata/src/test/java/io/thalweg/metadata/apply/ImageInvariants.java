@@ -3,9 +3,11 @@ package io.thalweg.metadata.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.command.SchemaChange;
 import io.thalweg.metadata.image.AccessImage;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageChanges;
+import io.thalweg.metadata.image.SchemaImage;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerSecurity;
 import io.thalweg.metadata.model.FeatureLevel;
@@ -17,6 +19,8 @@ import io.thalweg.metadata.model.Reassignment;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.access.AccessMode;
+import io.thalweg.metadata.model.schema.SchemaLink;
+import io.thalweg.metadata.model.schema.SubjectVersion;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -56,8 +60,43 @@ final class ImageInvariants {
         indexesAgree();
         producerIdsGrow();
         accessIsSound();
+        schemasAreSound(command);
         accessChangesByItsCommand(command);
         assertThat(after.index()).isEqualTo(before.index() + 1);
+    }
+
+    /** An id keeps its schema and is never assigned again, no reference dangles, and the indexes agree. */
+    private void schemasAreSound(Command command) {
+        SchemaImage old = before.schemas();
+        SchemaImage now = after.schemas();
+        if (!(command instanceof Command.ChangeSchemas change)
+                || after.counters().featureLevel() < FeatureLevel.SCHEMAS) {
+            assertThat(now).isSameAs(old);
+            return;
+        }
+        assertThat(now.highestId()).isGreaterThanOrEqualTo(old.highestId());
+        now.schemas().forEach((id, schema) -> {
+            if (old.schema(id) != null) {
+                assertThat(schema).isEqualTo(old.schema(id));
+            } else if (!(change.change() instanceof SchemaChange.Import)) {
+                assertThat(id).isEqualTo(old.highestId() + 1);
+            }
+            assertThat(now.versionsWithId(id)).isNotEmpty();
+            assertThat(now.ids(schema.hash())).contains(id);
+        });
+        assertThat(now.createdAfter(0))
+                .hasSameElementsAs(now.versionsAfter("", 0).toList());
+        now.createdAfter(0).forEach(version -> {
+            assertThat(now.hasId(version.subject(), version.id())).isTrue();
+            assertThat(version.number())
+                    .isBetween(1, now.subject(version.subject()).highestVersion());
+            for (SchemaLink link : now.schema(version).references()) {
+                SubjectVersion target = Objects.requireNonNull(now.version(link.subject(), link.version()));
+                assertThat(target.id()).isEqualTo(link.id());
+                assertThat(target.sequence()).isLessThan(version.sequence());
+                assertThat(now.referrers(target)).contains(version.id());
+            }
+        });
     }
 
     /** No plaintext in enforce, nothing that older software lacks below the level, no token without its user. */

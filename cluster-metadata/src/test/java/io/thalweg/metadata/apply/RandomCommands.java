@@ -48,11 +48,13 @@ public final class RandomCommands {
     private final Random random;
     private final RandomAccessCommands access;
     private final RandomCompaction compaction;
+    private final Random schemas;
 
     public RandomCommands(long seed) {
         this.random = new Random(seed);
         this.access = new RandomAccessCommands(seed);
         this.compaction = new RandomCompaction(seed);
+        this.schemas = new Random(seed * 37);
     }
 
     /** The next command, given the image that its sender sees. */
@@ -62,6 +64,9 @@ public final class RandomCommands {
         }
         if (access.isDue()) {
             return access.next(image);
+        }
+        if (schemas.nextInt(12) == 0) {
+            return SchemaFixture.any(image.schemas(), schemas).command();
         }
         int dice = random.nextInt(100);
         if (dice < 8) {

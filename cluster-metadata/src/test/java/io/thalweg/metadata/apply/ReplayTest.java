@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Properties that hold for any sequence of commands. A failing seed repeats its run. */
 final class ReplayTest {
 
-    private static final int COMMANDS = 720;
+    private static final int COMMANDS = 900;
 
     static LongStream seeds() {
         return LongStream.rangeClosed(1, 10);

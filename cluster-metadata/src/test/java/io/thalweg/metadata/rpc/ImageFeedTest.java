@@ -1,10 +1,13 @@
 package io.thalweg.metadata.rpc;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.thalweg.metadata.apply.CommandApply;
+import io.thalweg.metadata.apply.SchemaFixture;
 import io.thalweg.metadata.codec.ImageCodec;
+import io.thalweg.metadata.codec.ImageDecoder;
 import io.thalweg.metadata.codec.MalformedImageException;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.image.ClusterImage;
@@ -15,6 +18,7 @@ import io.thalweg.metadata.model.RestartKind;
 import io.thalweg.metadata.quorum.AppliedEntry;
 import io.thalweg.metadata.quorum.AppliedLog;
 import io.thalweg.proto.v1.FeedEntry;
+import io.thalweg.proto.v1.ImageChunk;
 import io.thalweg.proto.v1.SessionEvent;
 import java.util.List;
 import java.util.TreeMap;
@@ -107,6 +111,24 @@ final class ImageFeedTest {
 
         assertThat(pieces).isGreaterThan(1);
         assertThat(ImageCodec.decode(bytes.toByteArray())).isEqualTo(image);
+    }
+
+    @Test
+    void shouldSendAFullSchemaRegistryInSmallParts() throws MalformedImageException {
+        image = SchemaFixture.full(400_000).image();
+        log.restart(image);
+        ImageFeed feed = feed(0);
+        ImageDecoder decoder = new ImageDecoder();
+        ImageChunk chunk;
+        do {
+            chunk = requireNonNull(feed.next()).getImage();
+            assertThat(chunk.getSerializedSize()).isLessThan(ImageFeed.CHUNK_BYTES);
+            decoder.addHead(chunk.getChunk());
+            decoder.addSchemaPart(chunk.getSchemaPart());
+        } while (!chunk.getLast());
+
+        assertThat(decoder.finish()).isEqualTo(image);
+        assertThat(feed.next()).isNull();
     }
 
     private static Command largeBroker(int id) {

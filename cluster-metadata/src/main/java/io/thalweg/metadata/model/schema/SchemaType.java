@@ -1,0 +1,8 @@
+package io.thalweg.metadata.model.schema;
+
+/** The language of a schema. */
+public enum SchemaType {
+    AVRO,
+    PROTOBUF,
+    JSON
+}

@@ -1,0 +1,157 @@
+package io.thalweg.metadata.apply;
+
+import static io.thalweg.metadata.apply.SchemaFixture.schema;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.metadata.codec.CommandCodec;
+import io.thalweg.metadata.codec.ImageCodec;
+import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.command.RejectionReason;
+import io.thalweg.metadata.command.SchemaChange;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.image.SchemaImage;
+import io.thalweg.metadata.model.schema.SchemaConfig;
+import io.thalweg.metadata.model.schema.SchemaLimits;
+import io.thalweg.metadata.model.schema.StoredSchema;
+import io.thalweg.metadata.model.schema.Subject;
+import io.thalweg.metadata.model.schema.SubjectVersion;
+import java.io.ByteArrayOutputStream;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+final class ChangeSchemasTest {
+    private ClusterFixture cluster = SchemaFixture.cluster();
+
+    @Test
+    void shouldNeedTheFeatureLevel() {
+        cluster = ClusterFixture.withBrokers(1);
+
+        assertThat(cluster.reject(registration("a", schema(1)))).isEqualTo(RejectionReason.FEATURE_LEVEL_UNSUPPORTED);
+    }
+
+    @Test
+    void shouldRejectARegistrationWhoseCheckIsOutdated() {
+        SubjectVersion target = register("target", schema(0));
+        Command sameSubject = registration("a", schema(2));
+        Command otherSubject = registration("b", schema(3));
+        Command referencing = registration("c", schema(4, target));
+        Command oldLevel = registration("d", schema(5));
+
+        register("a", schema(1));
+        assertThat(cluster.reject(sameSubject)).isEqualTo(RejectionReason.STALE_VERSION);
+        cluster.accept(otherSubject);
+
+        erase("target");
+        assertThat(register("target", schema(6)).number()).isEqualTo(target.number());
+        assertThat(cluster.reject(referencing)).isEqualTo(RejectionReason.STALE_VERSION);
+
+        cluster.accept(
+                new SchemaChange.Configure(Subject.GLOBAL, 0, new SchemaConfig(SchemaConfig.Compatibility.FULL, null))
+                        .command());
+        assertThat(cluster.reject(oldLevel)).isEqualTo(RejectionReason.STALE_VERSION);
+    }
+
+    @Test
+    void shouldNotDeleteAVersionThatWasAddedAfterThePlan() {
+        register("a", schema(1));
+        Command deletion = deletion("a", false);
+        register("a", schema(2));
+
+        assertThat(cluster.reject(deletion)).isEqualTo(RejectionReason.STALE_VERSION);
+    }
+
+    @Test
+    void shouldFreeAllSpaceButNeverAssignAnIdAgain() throws Exception {
+        register("a", schema(1));
+        assertThat(register("b", schema(1)).id()).isEqualTo(1);
+        erase("a");
+        assertThat(image().schema(1)).isNotNull();
+        erase("b");
+
+        assertThat(image().bytes()).isZero();
+        assertThat(ImageCodec.decode(ImageCodec.encode(cluster.image()))
+                        .schemas()
+                        .highestId())
+                .isEqualTo(1);
+        assertThat(register("a", schema(2)).id()).isEqualTo(2);
+        cluster.accept(new SchemaChange.Import(Map.of(), List.of(), List.of(), Integer.MAX_VALUE).command());
+        assertThat(cluster.reject(registration("a", schema(3)))).isEqualTo(RejectionReason.SCHEMA_CONFLICT);
+    }
+
+    @Test
+    void shouldImportNothingIfOneVersionConflicts() {
+        register("a", schema(1));
+        var schemas = Map.of(1, schema(2), 7, schema(7));
+        var harmless = new SubjectVersion("b", 1, 7, false, 0);
+
+        for (var conflict : List.of(new SubjectVersion("c", 1, 1, false, 0), new SubjectVersion("a", 1, 7, false, 0))) {
+            assertThat(cluster.reject(
+                            new SchemaChange.Import(schemas, List.of(harmless, conflict), List.of(), 0).command()))
+                    .isEqualTo(RejectionReason.SCHEMA_CONFLICT);
+        }
+    }
+
+    @Test
+    void shouldLimitTheVersionsAndAcceptMoreAfterADeletion() {
+        cluster = SchemaFixture.full(20);
+
+        assertThat(image().versionCount()).isEqualTo(SchemaLimits.MAX_VERSIONS);
+        assertThat(image().usage()).isEqualTo(1);
+        erase("s1");
+        register("a", schema(1));
+    }
+
+    @Test
+    void shouldKeepTheInvariantsAndTheEncodingUnderRandomChanges() throws Exception {
+        Set<Class<?>> effective = new HashSet<>();
+        for (int seed = 0; seed < 20; seed++) {
+            Random random = new Random(seed);
+            ClusterImage image = cluster.image();
+            for (int step = 0; step < 100; step++) {
+                SchemaChange change = SchemaFixture.any(image.schemas(), random);
+                Applied applied = CommandApply.apply(image, change.command(), image.index() + 1);
+                new ImageInvariants(image, applied).check(change.command());
+                assertThat(CommandCodec.decode(CommandCodec.encode(change.command())))
+                        .isEqualTo(change.command());
+                if (applied.image().digest() != image.digest()) {
+                    effective.add(change.getClass());
+                }
+                image = applied.image();
+            }
+            var pieces = new ByteArrayOutputStream();
+            ImageCodec.pieces(image).forEachRemaining(pieces::writeBytes);
+            ClusterImage restored = ImageCodec.decode(pieces.toByteArray());
+            assertThat(pieces.toByteArray()).isEqualTo(ImageCodec.encode(image));
+            assertThat(restored).isEqualTo(image);
+            assertThat(restored.schemas().bytes()).isEqualTo(image.schemas().bytes());
+        }
+        assertThat(effective).containsExactlyInAnyOrder(SchemaChange.class.getPermittedSubclasses());
+    }
+
+    private SchemaImage image() {
+        return cluster.image().schemas();
+    }
+
+    private Command registration(String subject, StoredSchema schema) {
+        return SchemaFixture.register(image(), subject, schema).command();
+    }
+
+    private SubjectVersion register(String subject, StoredSchema schema) {
+        cluster.accept(registration(subject, schema));
+        return image().find(subject, schema.hash()).orElseThrow();
+    }
+
+    private Command deletion(String subject, boolean permanent) {
+        return new SchemaChange.Delete(subject, image().subject(subject).revision(), SchemaChange.Delete.ALL, permanent)
+                .command();
+    }
+
+    private void erase(String subject) {
+        cluster.accept(deletion(subject, false));
+        cluster.accept(deletion(subject, true));
+    }
+}
