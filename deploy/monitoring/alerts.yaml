@@ -229,6 +229,15 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} quarantined records after a recovery."
           runbook: docs/operations/alerts.md#thalwegrecordsquarantined
+  - name: thalweg-schemas
+    rules:
+      - alert: ThalwegSchemaRegistryNearlyFull
+        expr: max by (job) (thalweg_schema_registry_usage_ratio) > 0.8
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The schema registry is nearly full.
+          runbook: docs/operations/alerts.md#thalwegschemaregistrynearlyfull
   - name: thalweg-tiering
     rules:
       - alert: ThalwegTierUploadsFailing

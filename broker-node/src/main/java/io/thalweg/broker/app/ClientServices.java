@@ -28,9 +28,11 @@ import io.thalweg.broker.rpc.produce.ProduceParts;
 import io.thalweg.broker.rpc.produce.ProducerIds;
 import io.thalweg.broker.rpc.produce.RewriteQueues;
 import io.thalweg.broker.rpc.queue.admin.GuardedGroups;
+import io.thalweg.broker.rpc.schema.SchemaEndpoint;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.link.TransactionCoordinators;
 import io.thalweg.broker.runtime.share.ShareGroups;
+import io.thalweg.broker.schema.SchemaPool;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.stream.Payload;
 import java.security.SecureRandom;
@@ -74,6 +76,7 @@ final class ClientServices {
             IntSupplier metadataLeader,
             Payload.Source memory,
             TierEnabler tierEnabler,
+            SchemaPool schemaPool,
             int consumerSessionMillis) {
         ProduceParts produceParts(String listenerName, RequestListener listener) {
             return new ProduceParts(view, partitions, new LeaderHints(view, listenerName), listener, appends, rewrites);
@@ -97,6 +100,7 @@ final class ClientServices {
     private final ExecutorService readers;
     private final Executor fileMoves;
     private final ScheduledExecutorService timer;
+    private final SchemaEndpoint schemas;
 
     ClientServices(
             Sources sources,
@@ -120,6 +124,16 @@ final class ClientServices {
         this.readers = readers;
         this.fileMoves = fileMoves;
         this.timer = timer;
+        this.schemas = new SchemaEndpoint(
+                new MetadataChanges(sources.membership().proposer(), sources.view()),
+                sources.schemaPool(),
+                readers,
+                authorization.audit());
+    }
+
+    /** All ports share this service and its limits. */
+    BindableService schemas() {
+        return schemas;
     }
 
     RequestListener listener() {
@@ -153,6 +167,7 @@ final class ClientServices {
                 transactions(listenerName),
                 queues.forClients(),
                 NodeQueueAdmin.service(sources, queues, clock.wallMillis()),
+                schemas,
                 access(),
                 statistics.forClients());
     }

@@ -38,6 +38,7 @@ import io.thalweg.broker.runtime.RuntimePorts;
 import io.thalweg.broker.runtime.RuntimeSettings;
 import io.thalweg.broker.runtime.loop.LoopClock;
 import io.thalweg.broker.runtime.sending.BulkThrottle;
+import io.thalweg.broker.schema.SchemaPool;
 import io.thalweg.broker.storage.folder.DiskProbe;
 import io.thalweg.broker.storage.folder.FreeSpace;
 import io.thalweg.metadata.app.MetadataNode;
@@ -348,6 +349,9 @@ final class NodeBuilder {
             NodeGroups groups,
             SessionEvents events,
             Listeners listeners) {
+        SchemaPool schemaPool = new SchemaPool(clock.nanos());
+        assembly.add("schema checks", schemaPool, schemaPool::close);
+        ImageMeters.registerSchemas(metrics, () -> view.image().schemas().usage());
         return new ClientServices.Sources(
                 view,
                 runtime.access(),
@@ -361,6 +365,7 @@ final class NodeBuilder {
                 events::metadataLeader,
                 listeners.clientLoops().payloads(),
                 NodeTierSetup.create(membership, threads),
+                schemaPool,
                 consumerSessionMillis());
     }
 

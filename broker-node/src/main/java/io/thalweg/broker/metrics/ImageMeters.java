@@ -2,12 +2,19 @@ package io.thalweg.broker.metrics;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 
 /** Meters of what this broker knows of the cluster. */
 public final class ImageMeters {
 
     private ImageMeters() {}
+
+    public static void registerSchemas(MetricsRegistry metrics, DoubleSupplier usage) {
+        Gauge.builder("thalweg.schema.registry.usage.ratio", usage::getAsDouble)
+                .description("Used fraction of the schema registry's limit on size or on versions, whichever is higher")
+                .register(metrics.meters());
+    }
 
     /**
      * Registers the meters.

@@ -14,6 +14,7 @@ import io.thalweg.proto.v1.AdminServiceGrpc;
 import io.thalweg.proto.v1.GroupServiceGrpc;
 import io.thalweg.proto.v1.ProduceServiceGrpc;
 import io.thalweg.proto.v1.QueueAdminServiceGrpc;
+import io.thalweg.proto.v1.SchemaServiceGrpc;
 import io.thalweg.proto.v1.TransactionServiceGrpc;
 import java.util.Map;
 import java.util.Set;
@@ -45,6 +46,7 @@ final class MethodTable {
             entry("thalweg.v1.GroupService", this::groups),
             entry("thalweg.v1.TransactionService", this::transactions),
             entry("thalweg.v1.QueueAdminService", this::queues),
+            entry("thalweg.v1.SchemaService", this::schemas),
             entry("thalweg.v1.AccessService", this::access),
             entry("thalweg.v1.AdminService", this::admin));
 
@@ -148,6 +150,38 @@ final class MethodTable {
         audited(
                 QueueAdminServiceGrpc.getDeleteQueueMethod(),
                 request -> group(request.getGroup()).with("force", request.getForce()));
+    }
+
+    private void schemas(String service) {
+        handled(service, "GetSchema", "FindSchema", "CheckSchema", "ListSubjects", "ListSchemas", "GetSchemaConfig");
+        // Every producer repeats its registration, so the service itself audits those that add a version.
+        handled(service, "RegisterSchema");
+        audited(
+                SchemaServiceGrpc.getDeleteSchemasMethod(),
+                request -> AdminChange.of("subject:" + request.getSubject())
+                        .withIf(request.getVersion() != 0, "version", request.getVersion())
+                        .with("permanent", request.getPermanent()));
+        audited(
+                SchemaServiceGrpc.getAlterSchemaConfigMethod(),
+                request -> (request.getSubject().isEmpty()
+                                ? CLUSTER
+                                : AdminChange.of("subject:" + request.getSubject()))
+                        .withIf(request.hasCompatibility(), "compatibility", request.getCompatibility())
+                        .withIf(request.hasMode(), "mode", request.getMode()));
+        change(
+                SchemaServiceGrpc.getImportSchemasMethod(),
+                AdminRights::alterCluster,
+                request -> CLUSTER.with("versions", request.getVersionsCount())
+                        .with("highest-id", request.getHighestId())
+                        .with(
+                                "ids",
+                                request.getVersionsList(),
+                                each -> each.getSubject() + "/" + each.getVersion() + "=" + each.getId())
+                        .with(
+                                "config",
+                                request.getSubjectsList(),
+                                each -> each.getSubject() + "=" + each.getCompatibility() + "/" + each.getMode()),
+                response -> 0);
     }
 
     private void access(String service) {

@@ -23,6 +23,7 @@ import io.thalweg.proto.v1.GroupServiceGrpc;
 import io.thalweg.proto.v1.ProduceServiceGrpc;
 import io.thalweg.proto.v1.QueueAdminServiceGrpc;
 import io.thalweg.proto.v1.QueueServiceGrpc;
+import io.thalweg.proto.v1.SchemaServiceGrpc;
 import io.thalweg.proto.v1.TransactionServiceGrpc;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -62,6 +63,7 @@ class HostileClientIT {
             ProduceServiceGrpc.getServiceDescriptor(),
             QueueServiceGrpc.getServiceDescriptor(),
             QueueAdminServiceGrpc.getServiceDescriptor(),
+            SchemaServiceGrpc.getServiceDescriptor(),
             TransactionServiceGrpc.getServiceDescriptor());
 
     /** Their time runs out while the other tests run. */

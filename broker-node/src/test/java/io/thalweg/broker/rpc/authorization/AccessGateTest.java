@@ -37,6 +37,7 @@ import io.thalweg.proto.v1.ProduceServiceGrpc;
 import io.thalweg.proto.v1.QueueAdminServiceGrpc;
 import io.thalweg.proto.v1.QueueServiceGrpc;
 import io.thalweg.proto.v1.ReplicationServiceGrpc;
+import io.thalweg.proto.v1.SchemaServiceGrpc;
 import io.thalweg.proto.v1.StatisticsServiceGrpc;
 import io.thalweg.proto.v1.TransactionServiceGrpc;
 import java.io.InputStream;
@@ -59,6 +60,7 @@ final class AccessGateTest {
             TransactionServiceGrpc.getServiceDescriptor(),
             QueueServiceGrpc.getServiceDescriptor(),
             QueueAdminServiceGrpc.getServiceDescriptor(),
+            SchemaServiceGrpc.getServiceDescriptor(),
             StatisticsServiceGrpc.getServiceDescriptor(),
             AdminServiceGrpc.getServiceDescriptor(),
             AccessServiceGrpc.getServiceDescriptor(),

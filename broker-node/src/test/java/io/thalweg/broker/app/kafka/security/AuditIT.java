@@ -68,6 +68,7 @@ final class AuditIT {
             PlanRebalance ListReassignments ListGroupSettings DescribeFeatures DescribeTopicUsage
             FindTransactionCoordinator InitTransactions EndTransaction ListTransactions DescribeTransaction
             Receive Acknowledge ListQueues DescribeQueue ListScheduledJobs ExportQueueState
+            GetSchema FindSchema CheckSchema ListSubjects ListSchemas GetSchemaConfig
             Login WhoAmI ListUsers ListTokens ListRules TestAccess ListQuotas DescribeAccess""";
 
     /**
@@ -103,6 +104,11 @@ final class AuditIT {
             CancelScheduledJob   | group: "jobs" topic: "grpc" offset: 9     | done group:jobs topic=grpc partition=0
             ImportQueueState     | group: "jobs" topic: "grpc"               | done group:jobs topic=grpc partition=0
             DeleteQueue          | group: "jobs" force: true                 | done group:jobs force=true
+            RegisterSchema       | subject: "s" schema { text: '"int"' }     | done subject:s version=1 id=1
+            RegisterSchema       | subject: "s" schema { text: '"null"' }    | failed subject:s The schema is
+            AlterSchemaConfig    | subject: "s" compatibility: "FULL"        | done subject:s compatibility=FULL
+            DeleteSchemas        | subject: "s" version: 1                   | done subject:s version=1 permanent=false
+            ImportSchemas        | highest_id: 7                             | done cluster versions=0 highest-id=7
             CreateUser           | name: "ann"                               | done user:ann
             AlterUser            | name: "ann" super_user: true              | done user:ann super=true
             CreateToken          | user: "ann" $TOKEN $HASH                  | done token:0123456789abcdef

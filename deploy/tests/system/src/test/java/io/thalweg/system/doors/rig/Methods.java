@@ -10,6 +10,7 @@ import io.thalweg.proto.v1.DescribeLagRequest;
 import io.thalweg.proto.v1.EndTransactionRequest;
 import io.thalweg.proto.v1.FetchRequest;
 import io.thalweg.proto.v1.FollowerMessage;
+import io.thalweg.proto.v1.GetSchemaRequest;
 import io.thalweg.proto.v1.JoinGroup;
 import io.thalweg.proto.v1.LoginRequest;
 import io.thalweg.proto.v1.MetadataRequest;
@@ -60,6 +61,7 @@ public final class Methods {
                 EndTransactionRequest.getDescriptor(),
                 ReceiveRequest.getDescriptor(),
                 CreateQueueRequest.getDescriptor(),
+                GetSchemaRequest.getDescriptor(),
                 DescribeLagRequest.getDescriptor(),
                 CreateTopicRequest.getDescriptor(),
                 LoginRequest.getDescriptor());
