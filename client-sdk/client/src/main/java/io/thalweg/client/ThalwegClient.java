@@ -19,6 +19,7 @@ import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerBuilder;
 import io.thalweg.client.api.producer.ProducerSettings;
 import io.thalweg.client.api.producer.TransactionalProducer;
+import io.thalweg.client.api.schema.SchemaAdmin;
 import io.thalweg.client.api.security.Credentials;
 import io.thalweg.client.api.security.Tls;
 import io.thalweg.client.api.serde.Deserializer;
@@ -71,6 +72,7 @@ public final class ThalwegClient implements AutoCloseable {
 
     private final ClientCore core;
     private final Admin admin;
+    private final GrpcNetwork network;
     private final String name;
     private final AtomicInteger children = new AtomicInteger();
     private final Set<Producer<?, ?>> producers = ConcurrentHashMap.newKeySet();
@@ -96,13 +98,8 @@ public final class ThalwegClient implements AutoCloseable {
             LongSupplier nanoTime) {
         name = "thalweg-" + CLIENTS.incrementAndGet();
         Clocks clocks = new Clocks(System::currentTimeMillis, nanoTime);
-        core = new ClientCore(
-                settings,
-                options,
-                new GrpcNetwork(settings, tls, credentials, clocks, SecureRandom::new),
-                UUID::randomUUID,
-                clocks,
-                name);
+        network = new GrpcNetwork(settings, tls, credentials, clocks, SecureRandom::new);
+        core = new ClientCore(settings, options, network, UUID::randomUUID, clocks, name);
         admin = new ClusterAdmin(core);
     }
 
@@ -259,6 +256,11 @@ public final class ThalwegClient implements AutoCloseable {
     /** Returns the admin API. It is valid until the client is closed. */
     public Admin admin() {
         return admin;
+    }
+
+    /** Returns the schema registry, for serdes and for administration. It is valid until the client is closed. */
+    public SchemaAdmin schemas() {
+        return network.schemas(core);
     }
 
     /** Returns the API for users, tokens, ACLs, quotas and the access mode. It is valid until the client is closed. */

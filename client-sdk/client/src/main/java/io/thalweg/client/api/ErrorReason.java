@@ -98,7 +98,13 @@ public enum ErrorReason {
     WRONG_GROUP_TYPE(Kind.REJECTED, "use another group name; a group is a consumer group or a queue, never both"),
 
     /** Only for requests in which the broker chooses the partitions. This client chooses them itself. */
-    PARTIALLY_STORED(Kind.REJECTED, "check which records were stored before sending them again", true);
+    PARTIALLY_STORED(Kind.REJECTED, "check which records were stored before sending them again", true),
+    SCHEMA_NOT_FOUND(Kind.REJECTED, "check the subject, version or id, or register the schema"),
+    SCHEMA_INVALID(Kind.REJECTED, "correct the schema or the request as the message says"),
+    SCHEMA_INCOMPATIBLE(Kind.REJECTED, "change the field that the message names, or the subject's compatibility level"),
+    SCHEMA_CONFLICT(Kind.REJECTED, "check the subject's mode, versions and references, as the message says"),
+    /** A serde could not get a schema or its id. The record is not at fault, and listeners wait. */
+    REGISTRY_UNAVAILABLE(Kind.RETRIABLE, "retry; check the metadata quorum, and that the user may read the subject");
 
     /** The category of a failure. Each category has its own exception class. */
     public enum Kind {

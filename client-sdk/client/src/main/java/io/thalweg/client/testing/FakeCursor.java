@@ -11,6 +11,7 @@ import io.thalweg.client.api.consumer.ConsumerSettings;
 import io.thalweg.client.api.consumer.Isolation;
 import io.thalweg.client.api.consumer.OffsetReset;
 import io.thalweg.client.api.serde.Deserializer;
+import io.thalweg.client.internal.batching.RegistryFailures;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -131,6 +132,7 @@ final class FakeCursor<K, V> {
             V value = deserialize(settings.valueDeserializer(), raw.value());
             return new ConsumerRecord<>(raw.origin(), raw.offset(), raw.timestamp(), key, value, raw.headers());
         } catch (Exception | LinkageError | StackOverflowError e) {
+            RegistryFailures.throwIfOutage(e);
             var bytes = new RecordDeserializationException.RawRecord(raw.key(), raw.value());
             throw new RecordDeserializationException(partition, raw.offset(), raw.headers(), bytes, e);
         }

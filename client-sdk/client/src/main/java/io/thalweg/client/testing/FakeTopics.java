@@ -38,6 +38,7 @@ public final class FakeTopics {
 
     private final ManualClock clock;
     private final boolean createsTopics;
+    private final FakeSchemas schemas = new FakeSchemas();
     private final Map<String, List<FakeLog>> topics = new ConcurrentSkipListMap<>();
     private final Set<String> compacted = ConcurrentHashMap.newKeySet();
     private final Map<String, FakeGroup> groups = new ConcurrentHashMap<>();
@@ -64,6 +65,11 @@ public final class FakeTopics {
     /** Returns the clock for timestamps, delivery timeouts and automatic commits. */
     public ManualClock clock() {
         return clock;
+    }
+
+    /** Returns the schema registry for the serdes of these topics. */
+    public FakeSchemas schemas() {
+        return schemas;
     }
 
     /** Creates a topic. Fails with {@code TOPIC_EXISTS} if the name is in use. */

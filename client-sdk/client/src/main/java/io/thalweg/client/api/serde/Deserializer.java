@@ -5,7 +5,8 @@ import java.nio.ByteBuffer;
 /**
  * Converts bytes to keys or values. A consumer calls it on the polling thread, and a listener on its worker threads. It
  * is never called for a null key or value. If it throws, {@code poll} throws a
- * {@link io.thalweg.client.api.RecordDeserializationException}.
+ * {@link io.thalweg.client.api.RecordDeserializationException}. An exception with the reason
+ * {@code REGISTRY_UNAVAILABLE} does not count against the record: {@code poll} rethrows it, and a listener waits.
  */
 @FunctionalInterface
 public interface Deserializer<T> {

@@ -57,6 +57,7 @@ public final class RecordSerializer<K, V> {
         try {
             bytes = serializer.serialize(topic, data);
         } catch (Throwable e) {
+            RegistryFailures.throwIfOutageOrRejection(e);
             throw unserializable(topic, "cannot serialize the " + what + " of a record for " + topic + ": " + e, e);
         }
         if (Objects.isNull(bytes)) {

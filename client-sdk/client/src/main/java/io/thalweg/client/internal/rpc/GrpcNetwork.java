@@ -8,9 +8,11 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.Backlog;
 import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.consumer.Isolation;
+import io.thalweg.client.api.schema.SchemaAdmin;
 import io.thalweg.client.api.security.Credentials;
 import io.thalweg.client.api.security.Tls;
 import io.thalweg.client.internal.rpc.security.ChannelSecurity;
+import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
 import io.thalweg.client.internal.runtime.port.AccessCalls;
 import io.thalweg.client.internal.runtime.port.AdminCalls;
@@ -251,5 +253,10 @@ public final class GrpcNetwork implements Network {
     @Override
     public void close() {
         channels.close();
+    }
+
+    /** Returns the schema registry, with the retries of this client. */
+    public SchemaAdmin schemas(ClientCore core) {
+        return new GrpcSchemaAdmin(core, channels);
     }
 }

@@ -10,6 +10,7 @@ import io.thalweg.client.api.consumer.RecordOrigin;
 import io.thalweg.client.api.serde.Deserializer;
 import io.thalweg.client.internal.batching.FetchedBatch;
 import io.thalweg.client.internal.batching.RecordCursor;
+import io.thalweg.client.internal.batching.RegistryFailures;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -165,6 +166,7 @@ final class ChunkReader<K, V> {
             V value = deserialize(settings.valueDeserializer(), open.value());
             return new ConsumerRecord<>(originOf(), recordOffset, open.createTime(), key, value, headers);
         } catch (Exception | LinkageError | StackOverflowError e) {
+            RegistryFailures.throwIfOutage(e);
             throw new RecordDeserializationException(
                     entry.partition(),
                     recordOffset,

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 final class Delivery {
     /** Calls of the handler so far. */
     int attempts;
+
+    /** The last attempt found the schema registry unavailable, which the listener's health shows. */
+    boolean awaitsRegistry;
     /** What must be acknowledged before the record is finished. While there is some, the handler is not called. */
     List<Send<?, ?>> unsent = List.of();
     /** Output records that are acknowledged; they precede {@link #unsent}. */

@@ -134,7 +134,11 @@ final class ListenerStatus {
     /** A problem stays until the same record's output is acknowledged, however many other records succeed. */
     void notSent(Object task, ThalwegException problem, BooleanSupplier abandoned) {
         if (sendProblems.isEmpty()) {
-            LOG.warn("output was not acknowledged, and will be resent: {}", problem.getMessage());
+            if (problem.reason() == ErrorReason.REGISTRY_UNAVAILABLE) {
+                LOG.warn("waiting for the schema registry: {}", problem.getMessage());
+            } else {
+                LOG.warn("output was not acknowledged, and will be resent: {}", problem.getMessage());
+            }
         }
         sendProblems.put(task, new SendProblem(problem, abandoned));
     }

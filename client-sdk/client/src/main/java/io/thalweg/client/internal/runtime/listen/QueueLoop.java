@@ -88,6 +88,7 @@ final class QueueLoop implements ListenerEngine {
             startSuspect(now, stopping);
         }
         for (QueueTask surplus : workers.reclaim(now)) {
+            status.sent(surplus);
             surplus.locks.forEach(lock -> held.finish(lock, Outcome.UNLOCK, "", acknowledger));
         }
         QueueWorkers.Load load = workers.load();

@@ -12,7 +12,7 @@ public interface QueueOutcomes {
     /** A record of a failed batch needs a call of its own. */
     void split(QueueTask single);
 
-    /** The task has output that was not acknowledged, and must be processed again after a delay. */
+    /** The task has unacknowledged output or awaits the schema registry, and must be processed again after a delay. */
     void resend(QueueTask task, ThalwegException problem);
 
     /** The output of the task has been acknowledged or given up. */

@@ -1,11 +1,13 @@
 package io.thalweg.client.internal.runtime.listen;
 
 import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.listener.DeadLetter;
 import io.thalweg.client.api.observe.Interceptor;
 import io.thalweg.client.api.producer.RecordMetadata;
+import io.thalweg.client.internal.batching.RegistryFailures;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
 import io.thalweg.client.internal.runtime.observe.Interceptors;
 import io.thalweg.client.internal.runtime.port.QueueAck.Outcome;
@@ -57,6 +59,7 @@ public final class QueueProcessor<K, V> {
             } else if (task.isHeld(clocks.nowNanos())) {
                 attempt(task);
             } else {
+                endRegistryWait(task);
                 finish(task, Outcome.UNLOCK);
             }
         } catch (RuntimeException | Error e) {
@@ -66,8 +69,17 @@ public final class QueueProcessor<K, V> {
     }
 
     private void attempt(QueueTask task) {
-        List<ConsumerRecord<K, V>> records = read(task);
+        List<ConsumerRecord<K, V>> records;
+        try {
+            records = read(task);
+        } catch (RetriableException e) {
+            if (awaitRegistry(task, e)) {
+                return;
+            }
+            throw e;
+        }
         if (records.isEmpty()) {
+            endRegistryWait(task);
             return;
         }
         try (Interceptor.Scope scope = interceptors.process(settings.group(), records.get(0))) {
@@ -78,10 +90,35 @@ public final class QueueProcessor<K, V> {
                     throw error;
                 }
                 scope.failed(e);
-                retryOrGiveUp(task, e);
+                if (!awaitRegistry(task, e)) {
+                    retryOrGiveUp(task, e);
+                }
                 return;
             }
+            endRegistryWait(task);
             send(task);
+        }
+    }
+
+    /**
+     * Repeats the attempt under the same locks, and returns true, if an unavailable registry caused the failure. A
+     * release would count toward the delivery limit.
+     */
+    private boolean awaitRegistry(QueueTask task, Throwable failure) {
+        ThalwegException outage = RegistryFailures.outage(failure);
+        if (outage == null) {
+            endRegistryWait(task);
+            return false;
+        }
+        task.awaitsRegistry = true;
+        resend(task, outage);
+        return true;
+    }
+
+    private void endRegistryWait(QueueTask task) {
+        if (task.awaitsRegistry) {
+            task.awaitsRegistry = false;
+            outcomes.sent(task);
         }
     }
 
@@ -113,6 +150,7 @@ public final class QueueProcessor<K, V> {
             if (e instanceof Error error && !isFaultOfRecord(error) && !Failures.isOversizedAllocation(error)) {
                 throw error;
             }
+            RegistryFailures.throwIfOutage(e);
             giveUp(new QueueTask(List.of(lock)), DeadLetter.DESERIALIZATION, e);
             return null;
         }

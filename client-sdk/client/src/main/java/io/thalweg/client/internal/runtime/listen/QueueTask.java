@@ -19,6 +19,9 @@ public final class QueueTask {
     /** Output records that are acknowledged; they precede {@link #unsent}. */
     int acknowledged;
 
+    /** The last attempt found the schema registry unavailable, which the listener's health shows. */
+    boolean awaitsRegistry;
+
     /** When the task was received, or when it may run again. Guarded by {@link QueueWorkers}. */
     long readyNanos;
 

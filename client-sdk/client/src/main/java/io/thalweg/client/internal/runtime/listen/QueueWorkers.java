@@ -148,7 +148,7 @@ final class QueueWorkers implements Dispatcher {
     /** Returns the queue whose first task may start. A pause does not hold up the output of finished handlers. */
     private @Nullable Deque<QueueTask> nextQueue() {
         if (!resends.isEmpty() && clocks.nowNanos() - resends.element().readyNanos >= 0) {
-            return resends;
+            return paused && resends.element().awaitsRegistry ? null : resends;
         } else if (paused) {
             return null;
         } else if (!urgent.isEmpty()) {
@@ -169,6 +169,10 @@ final class QueueWorkers implements Dispatcher {
                 surplus.addAll(urgent);
                 urgent.clear();
             }
+            // An expired lock would count toward the delivery limit.
+            resends.removeIf(task -> task.awaitsRegistry
+                    && (paused || task.locks.stream().anyMatch(held -> held.isExpiring(nowNanos)))
+                    && surplus.add(task));
             if (stopped) {
                 surplus.addAll(resends);
                 resends.clear();

@@ -68,6 +68,11 @@ public final class RecordLock {
         return !lost && expiresNanos - nowNanos > 0;
     }
 
+    /** Whether the lock has less than a third of its duration left, so its renewal is overdue. */
+    boolean isExpiring(long nowNanos) {
+        return expiresNanos - nowNanos < TimeUnit.MILLISECONDS.toNanos(delivery.lockMillis()) / 3;
+    }
+
     void lose() {
         lost = true;
     }

@@ -7,6 +7,7 @@ import io.thalweg.client.api.listener.DeadLetter;
 import io.thalweg.client.api.observe.Interceptor;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.producer.RecordMetadata;
+import io.thalweg.client.internal.batching.RegistryFailures;
 import io.thalweg.client.internal.routing.ClusterView;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.produce.SerializedRecord;
@@ -91,7 +92,9 @@ final class RecordProcessor<K, V> {
         try {
             record = settings.deserialize(task.record());
         } catch (Exception e) {
-            giveUp(task, DeadLetter.DESERIALIZATION, e, this::send);
+            if (!awaitRegistry(task, e)) {
+                giveUp(task, DeadLetter.DESERIALIZATION, e, this::send);
+            }
             return;
         } catch (Error e) {
             if (!Failures.isFaultOfRecord(e, deadLetters != null) && !Failures.isOversizedAllocation(e)) {
@@ -108,10 +111,33 @@ final class RecordProcessor<K, V> {
                     throw error;
                 }
                 scope.failed(e);
-                retryOrGiveUp(task, e);
+                if (!awaitRegistry(task, e)) {
+                    retryOrGiveUp(task, e);
+                }
                 return;
             }
+            endRegistryWait(task);
             send(task);
+        }
+    }
+
+    /** Repeats the attempt without counting it, and returns true, if an unavailable registry caused the failure. */
+    private boolean awaitRegistry(Task<Delivery> task, Throwable failure) {
+        ThalwegException outage = RegistryFailures.outage(failure);
+        if (outage == null) {
+            endRegistryWait(task);
+            return false;
+        }
+        task.attachment().attempts--;
+        task.attachment().awaitsRegistry = true;
+        resend(task, outage);
+        return true;
+    }
+
+    private void endRegistryWait(Task<Delivery> task) {
+        if (task.attachment().awaitsRegistry) {
+            task.attachment().awaitsRegistry = false;
+            status.sent(task);
         }
     }
 

@@ -1,0 +1,215 @@
+package io.thalweg.client.api.schema;
+
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.RejectedException;
+import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.serde.Deserializer;
+import io.thalweg.client.api.serde.Serde;
+import io.thalweg.client.api.serde.Serializer;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A serde that uses the schema registry. It writes Confluent's wire format: a zero byte, the schema id in four bytes,
+ * and the data. It also reads the values that the same serde writes without a registry. Thread-safe.
+ *
+ * <p>The first value for a topic, and the first value that is read with an id, block for calls to the registry. Later
+ * values use a cache. If the registry does not respond, the serde throws {@link ErrorReason#REGISTRY_UNAVAILABLE}, on
+ * which listeners wait.
+ *
+ * @param <T> type of the values
+ */
+public final class RegistrySerde<T> implements Serde<T> {
+    private static final byte MAGIC = 0;
+    private static final int HEADER_BYTES = 1 + Integer.BYTES;
+    private static final int MAX_CACHED = 10_000;
+
+    private final SchemaRegistry registry;
+    private final SchemaFormat<T> format;
+    private final boolean keys;
+    private final @Nullable UnaryOperator<String> naming;
+    private final boolean autoRegister;
+    private final Map<String, Serializer<T>> writers = new ConcurrentHashMap<>();
+    private final Map<Integer, Deserializer<T>> readers = new ConcurrentHashMap<>();
+    private final Map<String, Deserializer<T>> plainReaders = new ConcurrentHashMap<>();
+
+    private RegistrySerde(
+            SchemaRegistry registry,
+            SchemaFormat<T> format,
+            boolean keys,
+            @Nullable UnaryOperator<String> naming,
+            boolean autoRegister) {
+        this.registry = Objects.requireNonNull(registry, "the registry must not be null");
+        this.format = format;
+        this.keys = keys;
+        this.naming = naming;
+        this.autoRegister = autoRegister;
+    }
+
+    /** Creates a serde for a format. Applications call the method {@code registry} of a serde instead. */
+    public static <T> RegistrySerde<T> of(SchemaRegistry registry, SchemaFormat<T> format) {
+        return new RegistrySerde<>(registry, format, false, null, true);
+    }
+
+    /** Returns a serde whose default subject is {@code TOPIC-key} instead of {@code TOPIC-value}. */
+    public RegistrySerde<T> forKeys() {
+        return keys ? this : new RegistrySerde<>(registry, format, true, naming, autoRegister);
+    }
+
+    /** Returns a serde that derives its subject from the topic with this function. */
+    public RegistrySerde<T> subject(UnaryOperator<String> ofTopic) {
+        Objects.requireNonNull(ofTopic, "the function must not be null");
+        return new RegistrySerde<>(registry, format, keys, ofTopic, autoRegister);
+    }
+
+    /**
+     * Returns a serde that registers its schema, which is the default, or that fails with {@code SCHEMA_NOT_FOUND}
+     * unless the subject has it.
+     */
+    public RegistrySerde<T> autoRegister(boolean enabled) {
+        return new RegistrySerde<>(registry, format, keys, naming, enabled);
+    }
+
+    /**
+     * Registers or finds the schema now, so that no send to this topic waits for the registry. Returns this serde. Call
+     * it last, because the other methods return a serde with an empty cache.
+     *
+     * @throws ThalwegException if the registry rejects the schema, or is unavailable
+     */
+    public RegistrySerde<T> preload(String topic) {
+        loadWriter(topic);
+        return this;
+    }
+
+    /** Returns the underlying serde, which does not use the registry. */
+    public Serde<T> plain() {
+        return format.plain();
+    }
+
+    @Override
+    public byte[] serialize(String topic, T value) {
+        Serializer<T> writer = writers.get(topic);
+        return (writer != null ? writer : loadWriter(topic)).serialize(topic, value);
+    }
+
+    @Override
+    public T deserialize(String topic, ByteBuffer data) {
+        int start = data.position();
+        if (data.remaining() < HEADER_BYTES || data.get(start) != MAGIC) {
+            return plainReader(topic).deserialize(topic, data);
+        }
+        int stored = data.getInt(start + 1);
+        int id = data.order().equals(ByteOrder.BIG_ENDIAN) ? stored : Integer.reverseBytes(stored);
+        Deserializer<T> reader = readers.get(id);
+        return (reader != null ? reader : loadReader(id)).deserialize(topic, data.position(start + HEADER_BYTES));
+    }
+
+    private String subjectOf(String topic) {
+        return naming != null ? naming.apply(topic) : topic + (keys ? "-key" : "-value");
+    }
+
+    private Serializer<T> loadWriter(String topic) {
+        int id = versionOf(subjectOf(topic), format.definition(this::versionOf)).id();
+        byte[] header = new byte[HEADER_BYTES];
+        ByteBuffer.wrap(header).put(MAGIC).putInt(id);
+        return cache(writers, topic, format.writer(header));
+    }
+
+    private SchemaVersion versionOf(String subject, SchemaDefinition schema) {
+        String action = (autoRegister ? "register" : "find") + " the schema in subject " + subject;
+        try {
+            return await(autoRegister ? registry.register(subject, schema) : registry.find(subject, schema));
+        } catch (RejectedException e) {
+            Map<String, String> details = new HashMap<>(e.details());
+            details.put("subject", subject);
+            throw ThalwegException.of(e.reason(), "cannot " + action + ": " + e.getMessage(), details, e);
+        } catch (ThalwegException e) {
+            throw unavailable(action, e);
+        }
+    }
+
+    private Deserializer<T> loadReader(int id) {
+        ResolvedSchema writer = resolve(id);
+        try {
+            if (writer.schema().type() != format.type()) {
+                throw new IllegalArgumentException(
+                        "its type is " + writer.schema().type() + ", not " + format.type());
+            }
+            return cache(readers, id, format.reader(writer));
+        } catch (RuntimeException e) {
+            // The schema of an id never changes, so the failure is cached too.
+            return cache(readers, id, (topic, data) -> {
+                throw new IllegalArgumentException("cannot read values of schema " + id + ": " + e.getMessage(), e);
+            });
+        }
+    }
+
+    /** Only an id that does not exist is the record's fault. A missing permission, for example, affects all records. */
+    private ResolvedSchema resolve(int id) {
+        try {
+            return await(registry.resolve(id));
+        } catch (ThalwegException e) {
+            throw e.reason() == ErrorReason.SCHEMA_NOT_FOUND ? e : unavailable("fetch schema " + id, e);
+        }
+    }
+
+    private Deserializer<T> plainReader(String topic) {
+        Deserializer<T> known = plainReaders.get(topic);
+        return known != null ? known : cache(plainReaders, topic, format.plainReader(() -> versions(subjectOf(topic))));
+    }
+
+    private List<ResolvedSchema> versions(String subject) {
+        List<SchemaVersion> versions;
+        try {
+            versions = await(registry.versions(subject, true));
+        } catch (ThalwegException e) {
+            if (e.reason() == ErrorReason.SCHEMA_NOT_FOUND) {
+                return List.of();
+            }
+            throw unavailable("list the versions of subject " + subject, e);
+        }
+        return versions.stream()
+                .filter(each -> each.schema().type() == format.type())
+                .map(each -> each.schema().references().isEmpty() && format.type() != SchemaType.PROTOBUF
+                        ? new ResolvedSchema(each.id(), each.schema(), List.of())
+                        : resolve(each.id()))
+                .toList();
+    }
+
+    /** Concurrent misses may load the same entry, because no lock may be held during a call. */
+    private static <K, V> V cache(Map<K, V> cache, K key, V value) {
+        if (cache.size() >= MAX_CACHED) {
+            cache.keySet().stream().findAny().ifPresent(cache::remove);
+        }
+        cache.put(key, value);
+        return value;
+    }
+
+    private static <R> R await(CompletableFuture<R> call) {
+        try {
+            return call.get();
+        } catch (ExecutionException e) {
+            throw ThalwegException.from(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw ThalwegException.of(ErrorReason.TIMED_OUT, "interrupted while waiting for the registry");
+        }
+    }
+
+    private static ThalwegException unavailable(String action, ThalwegException cause) {
+        return ThalwegException.of(
+                ErrorReason.REGISTRY_UNAVAILABLE,
+                "cannot " + action + ": " + cause.getMessage(),
+                Map.of("cause", cause.reason().name()),
+                cause);
+    }
+}

@@ -1,0 +1,25 @@
+package io.thalweg.client.api.schema;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The calls of the schema registry that serdes use. Thread-safe. A missing subject, version or id fails the future with
+ * {@code SCHEMA_NOT_FOUND}.
+ */
+public interface SchemaRegistry {
+    /**
+     * Adds a version, or returns the subject's equal version. Fails with {@code SCHEMA_INVALID} or
+     * {@code SCHEMA_INCOMPATIBLE}.
+     */
+    CompletableFuture<SchemaVersion> register(String subject, SchemaDefinition schema);
+
+    /** Returns the subject's version that equals this schema. */
+    CompletableFuture<SchemaVersion> find(String subject, SchemaDefinition schema);
+
+    /** Returns the schema of an id, with its dependencies. */
+    CompletableFuture<ResolvedSchema> resolve(int id);
+
+    /** Returns the versions of a subject, oldest first. */
+    CompletableFuture<List<SchemaVersion>> versions(String subject, boolean includeDeleted);
+}
