@@ -1,5 +1,8 @@
 package io.thalweg.serde.avro;
 
+import io.thalweg.client.api.schema.RegistrySerde;
+import io.thalweg.client.api.schema.SchemaReference;
+import io.thalweg.client.api.schema.SchemaRegistry;
 import io.thalweg.client.api.serde.Serde;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -106,13 +109,28 @@ public final class AvroSerde<T extends IndexedRecord> implements Serde<T> {
         });
     }
 
-    @Override
-    public byte[] serialize(String topic, T value) {
+    /**
+     * Returns a serde that uses the schema registry, and therefore reads every compatible version. It also reads values
+     * in single-object encoding, if this serde or the subject has their schema.
+     *
+     * @param references the named types that are registered under subjects of their own; all others are inlined
+     * @throws IllegalArgumentException if a reference is not the full name of a type that the schema uses
+     */
+    public RegistrySerde<T> registry(SchemaRegistry registry, SchemaReference... references) {
+        return RegistrySerde.of(registry, new AvroFormat<>(this, model, schema, List.of(references)));
+    }
+
+    void requireOwnSchema(T value) {
         // Avro takes fields by position, and would write those of another schema under the wrong names.
         if (!schema.equals(value.getSchema())) {
             throw new IllegalArgumentException("the record's schema differs from that of this serde for "
                     + schema.getFullName() + "; use a serde of " + value.getSchema());
         }
+    }
+
+    @Override
+    public byte[] serialize(String topic, T value) {
+        requireOwnSchema(value);
         try {
             var bytes = new ByteArrayOutputStream();
             encoder.encode(value, bytes);

@@ -7,11 +7,16 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.thalweg.client.api.schema.RegistrySerde;
+import io.thalweg.client.api.schema.SchemaFormat;
+import io.thalweg.client.api.schema.SchemaReference;
+import io.thalweg.client.api.schema.SchemaRegistry;
 import io.thalweg.client.api.serde.Serde;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
  * A JSON serde for one type, based on Jackson 2. Thread-safe.
@@ -62,6 +67,15 @@ public final class Jackson2Serde<T> implements Serde<T> {
     /** Returns a serde for a type that is known only at run time. Intended for frameworks. */
     public static Jackson2Serde<Object> ofType(Type type, ObjectMapper mapper) {
         return new Jackson2Serde<>(mapper, type);
+    }
+
+    /**
+     * Returns a serde that uses the schema registry. It does not validate values against the schema.
+     *
+     * @param schema the text of the JSON Schema that describes the values
+     */
+    public RegistrySerde<T> registry(SchemaRegistry registry, String schema, SchemaReference... references) {
+        return RegistrySerde.of(registry, SchemaFormat.json(this, schema, List.of(references)));
     }
 
     @Override

@@ -1,8 +1,13 @@
 package io.thalweg.serde.json;
 
+import io.thalweg.client.api.schema.RegistrySerde;
+import io.thalweg.client.api.schema.SchemaFormat;
+import io.thalweg.client.api.schema.SchemaReference;
+import io.thalweg.client.api.schema.SchemaRegistry;
 import io.thalweg.client.api.serde.Serde;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
+import java.util.List;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectMapper;
@@ -50,6 +55,15 @@ public final class JsonSerde<T> implements Serde<T> {
     /** Returns a serde for a type that is known only at run time. Intended for frameworks. */
     public static JsonSerde<Object> ofType(Type type, ObjectMapper mapper) {
         return new JsonSerde<>(mapper, type);
+    }
+
+    /**
+     * Returns a serde that uses the schema registry. It does not validate values against the schema.
+     *
+     * @param schema the text of the JSON Schema that describes the values
+     */
+    public RegistrySerde<T> registry(SchemaRegistry registry, String schema, SchemaReference... references) {
+        return RegistrySerde.of(registry, SchemaFormat.json(this, schema, List.of(references)));
     }
 
     @Override

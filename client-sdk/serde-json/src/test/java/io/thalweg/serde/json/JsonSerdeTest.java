@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.thalweg.client.testing.FakeSchemas;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -70,5 +71,16 @@ final class JsonSerdeTest {
     void shouldRefuseWhatIsNoJson() {
         assertThatThrownBy(() -> serde.deserialize("orders", ByteBuffer.wrap(new byte[] {'x'})))
                 .isInstanceOf(RuntimeException.class);
+    }
+
+    @Test
+    void shouldWriteASchemaIdAndReadValuesWithOrWithoutOne() {
+        var numbers = JsonSerde.of(Integer.class).registry(new FakeSchemas(), "{}");
+
+        byte[] value = numbers.serialize("counts", 7);
+
+        assertThat(value).containsExactly(0, 0, 0, 0, 1, '7');
+        assertThat(numbers.deserialize("counts", ByteBuffer.wrap(value))).isEqualTo(7);
+        assertThat(numbers.deserialize("counts", ByteBuffer.wrap(value, 5, 1))).isEqualTo(7);
     }
 }

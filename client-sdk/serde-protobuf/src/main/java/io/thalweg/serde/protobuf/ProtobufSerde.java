@@ -3,6 +3,8 @@ package io.thalweg.serde.protobuf;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import io.thalweg.client.api.schema.RegistrySerde;
+import io.thalweg.client.api.schema.SchemaRegistry;
 import io.thalweg.client.api.serde.Serde;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -24,6 +26,14 @@ public final class ProtobufSerde<T extends MessageLite> implements Serde<T> {
     /** Returns a serde for a generated class: {@code ProtobufSerde.of(Order.parser())}. */
     public static <T extends MessageLite> ProtobufSerde<T> of(Parser<T> parser) {
         return new ProtobufSerde<>(parser);
+    }
+
+    /**
+     * Returns a serde that uses the schema registry. The schema is the message's file, and each imported file has its
+     * path as its subject. This requires the full Protobuf runtime, because lite messages have no descriptors.
+     */
+    public RegistrySerde<T> registry(SchemaRegistry registry) {
+        return RegistrySerde.of(registry, new ProtobufFormat<>(this, parser));
     }
 
     @Override

@@ -1,0 +1,105 @@
+package io.thalweg.serde.avro;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.thalweg.client.api.RetriableException;
+import io.thalweg.client.api.schema.RegistrySerde;
+import io.thalweg.client.api.schema.SchemaDefinition;
+import io.thalweg.client.api.schema.SchemaReference;
+import io.thalweg.client.api.schema.SchemaType;
+import io.thalweg.client.testing.FakeSchemas;
+import java.nio.ByteBuffer;
+import org.apache.avro.Schema;
+import org.apache.avro.generic.GenericRecord;
+import org.apache.avro.generic.GenericRecordBuilder;
+import org.junit.jupiter.api.Test;
+
+final class AvroRegistryTest {
+    private static final Schema V1 = employee("");
+    private static final Schema V2 = employee(",{'name':'team','type':'string','default':'none'}");
+
+    private final FakeSchemas registry = new FakeSchemas();
+
+    private static Schema employee(String more) {
+        return new Schema.Parser()
+                .parse(("{'type':'record','name':'Employee','fields':[{'name':'name','type':'string'}" + more + "]}")
+                        .replace('\'', '"'));
+    }
+
+    private static GenericRecord ada(Schema schema) {
+        return new GenericRecordBuilder(schema).set("name", "ada").build();
+    }
+
+    private RegistrySerde<GenericRecord> serde(Schema schema) {
+        return AvroSerde.of(schema).registry(registry);
+    }
+
+    private GenericRecord read(Schema schema, byte[] value) {
+        return serde(schema).deserialize("staff", ByteBuffer.wrap(value));
+    }
+
+    @Test
+    void shouldReadOlderAndNewerVersions() {
+        byte[] older = serde(V1).serialize("staff", ada(V1));
+        byte[] newer = serde(V2).serialize("staff", ada(V2));
+
+        assertThat(older).containsExactly(0, 0, 0, 0, 1, 6, 'a', 'd', 'a');
+        assertThat(read(V2, older)).isEqualTo(ada(V2));
+        assertThat(read(V1, newer)).isEqualTo(ada(V1));
+    }
+
+    @Test
+    void shouldNeedNoRegistryOnceTheSchemaIsCached() {
+        var serde = serde(V1).preload("staff");
+        serde.deserialize("staff", ByteBuffer.wrap(new byte[] {0, 0, 0, 0, 1, 0}));
+        registry.available(false);
+
+        assertThat(serde.deserialize("staff", ByteBuffer.wrap(serde.serialize("staff", ada(V1)))))
+                .isEqualTo(ada(V1));
+    }
+
+    @Test
+    void shouldReadSingleObjectEncodingWithTheVersionsOfTheSubject() {
+        byte[] old = AvroSerde.of(V1).serialize("staff", ada(V1));
+        assertThatThrownBy(() -> read(V2, old)).hasMessageContaining("register the writer's schema");
+
+        serde(V1).preload("staff");
+        assertThat(read(V2, old)).isEqualTo(ada(V2));
+
+        registry.available(false);
+        assertThat(read(V1, old)).isEqualTo(ada(V1));
+        assertThatThrownBy(() -> read(V2, old)).isInstanceOf(RetriableException.class);
+    }
+
+    @Test
+    void shouldWriteAndResolveReferences() {
+        Schema schema =
+                employee(",{'name':'role','type':{'type':'enum','name':'hr.Role','symbols':['A']},'default':'A'}");
+        String role = schema.getField("role").schema().toString();
+        registry.register("role", new SchemaDefinition(SchemaType.AVRO, role)).join();
+
+        byte[] value = AvroSerde.of(schema)
+                .registry(registry, new SchemaReference("hr.Role", "role", 1))
+                .serialize("staff", ada(schema));
+
+        assertThat(registry.resolve(2).join().schema().text()).doesNotContain("symbols");
+        assertThat(read(schema, value)).isEqualTo(ada(schema));
+        assertThatThrownBy(() -> AvroSerde.of(schema).registry(registry, new SchemaReference("Role", "role", 1)))
+                .hasMessageContaining("full name Role");
+    }
+
+    @Test
+    void shouldRejectWhatItWouldMisread() {
+        String hired = ",{'name':'hired','type':{'type':'long','logicalType':'timestamp-millis'},'default':0}";
+        byte[] millis = serde(employee(hired)).serialize("staff", ada(employee(hired)));
+        registry.register("other", new SchemaDefinition(SchemaType.JSON, "{}")).join();
+
+        assertThatThrownBy(() -> read(employee(hired.replace("millis", "micros")), millis))
+                .hasMessageContaining("Employee.hired");
+        assertThatThrownBy(() -> read(V1, new byte[] {0, 0, 0, 0, 2, 0})).hasMessageContaining("JSON, not AVRO");
+        assertThatThrownBy(() -> read(V1, new byte[] {0, 0, 0, 0, 1, -2, -1, -1, -1, 7}))
+                .hasMessageContaining("truncated");
+        assertThatThrownBy(() -> serde(V1).serialize("staff", ada(V2))).hasMessageContaining("differs");
+    }
+}
