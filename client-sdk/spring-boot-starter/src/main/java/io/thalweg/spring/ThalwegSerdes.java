@@ -1,5 +1,6 @@
 package io.thalweg.spring;
 
+import io.thalweg.client.api.schema.RegistrySerde;
 import io.thalweg.client.api.serde.Serde;
 import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.client.api.serde.Serializer;
@@ -28,7 +29,12 @@ public final class ThalwegSerdes {
 
     private final Map<ResolvableType, Serde<?>> known = new LinkedHashMap<>();
     private final Function<Type, Serde<?>> others;
-    private final Map<Type, Serde<Object>> byType = new ConcurrentHashMap<>();
+    private final Serializer<Object> values = byClass(this::of);
+    private final Serializer<Object> keys = byClass(this::ofKey);
+    private final Serializer<Object> headers = byClass(type -> {
+        Serde<Object> serde = of(type);
+        return serde instanceof RegistrySerde<Object> registered ? registered.plain() : serde;
+    });
 
     /**
      * @param own the serdes for types and their subtypes; the most specific type takes precedence
@@ -52,9 +58,30 @@ public final class ThalwegSerdes {
                 .orElseGet(() -> others.apply(type));
     }
 
+    /** The serde for keys of this type. With the schema registry, keys have their own subject. */
+    public Serde<Object> ofKey(Type type) {
+        Serde<Object> serde = of(type);
+        return serde instanceof RegistrySerde<Object> registered ? registered.forKeys() : serde;
+    }
+
     /** Serializes each value by its class. Elements of a polymorphic type keep their JSON type ids. */
     public Serializer<Object> serializer() {
+        return values;
+    }
+
+    /** Like {@link #serializer}, for keys. */
+    public Serializer<Object> keySerializer() {
+        return keys;
+    }
+
+    /** Like {@link #serializer}, for the values of headers, which never use the schema registry. */
+    public Serializer<Object> headerSerializer() {
+        return headers;
+    }
+
+    private static Serializer<Object> byClass(Function<Type, Serde<Object>> serdes) {
+        Map<Type, Serde<Object>> byType = new ConcurrentHashMap<>();
         return (topic, value) ->
-                byType.computeIfAbsent(RuntimeTypes.of(value), this::of).serialize(topic, value);
+                byType.computeIfAbsent(RuntimeTypes.of(value), serdes).serialize(topic, value);
     }
 }

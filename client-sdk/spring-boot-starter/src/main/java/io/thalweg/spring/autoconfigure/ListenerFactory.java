@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -86,8 +87,8 @@ record ListenerFactory(
         List<String> topics = attributes.topics(annotation.topics());
         ListenerMethod handler = handler(bean, method, annotation, attributes, group);
         ListenerParameters parameters = handler.parameters();
-        ListenerBuilder<Object, Object> builder =
-                client.listener(reader(parameters.keyType()), reader(parameters.valueType()));
+        ListenerBuilder<Object, Object> builder = client.listener(
+                reader(parameters.keyType(), serdes::ofKey), reader(parameters.valueType(), serdes::of));
         applyDefaults(builder);
         builder.group(group).topics(topics);
         Optional<QueueOptions> queue = applyDelivery(builder, id, annotation, attributes);
@@ -144,9 +145,9 @@ record ListenerFactory(
         return Stream.of(other.value()).findFirst().flatMap(text -> attributes.topic("@SendTo", text));
     }
 
-    private Serde<Object> reader(Type type) {
-        Serde<Object> serde = serdes.of(type);
-        JsonTypes.requireReadable(type, serde);
+    private static Serde<Object> reader(Type type, Function<Type, Serde<Object>> selection) {
+        Serde<Object> serde = selection.apply(type);
+        JsonTypes.requireReadable(type, RegistrySerdes.plain(serde));
         return serde;
     }
 

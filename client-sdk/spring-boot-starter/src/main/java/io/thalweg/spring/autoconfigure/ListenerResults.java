@@ -153,7 +153,7 @@ record ListenerResults(
                     out);
         } else if (result instanceof Message<?> message) {
             sendRecord(
-                    Messages.toRecord(message, sendTo, key, serdes.serializer()),
+                    Messages.toRecord(message, sendTo, key, serdes.headerSerializer()),
                     type.as(Message.class).getGeneric(0),
                     out);
         } else if (result != null) {

@@ -9,6 +9,7 @@ import java.lang.reflect.Type;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.ResolvableType;
@@ -19,7 +20,8 @@ import tools.jackson.databind.json.JsonMapper;
 final class SerdeBeans {
     private SerdeBeans() {}
 
-    static ThalwegSerdes of(ConfigurableListableBeanFactory beans) {
+    /** @param registry null if the schema registry is not enabled */
+    static ThalwegSerdes of(ConfigurableListableBeanFactory beans, @Nullable RegistrySerdes registry) {
         Map<ResolvableType, Serde<?>> own = new LinkedHashMap<>();
         for (String name : beans.getBeanNamesForType(Serde.class)) {
             Serde<?> serde = (Serde<?>) beans.getBean(name);
@@ -30,12 +32,12 @@ final class SerdeBeans {
             if (type.resolve() == null) {
                 throw new IllegalStateException("bean " + name + " must say what it serializes, as Serde<Order> does");
             }
-            own.put(type, serde);
+            own.put(type, registry == null ? serde : registry.connect(type.getType(), serde));
         }
         Function<Type, Serde<?>> json = json(beans);
         return new ThalwegSerdes(own, type -> {
             JsonTypes.requireData(type);
-            return json.apply(type);
+            return registry == null ? json.apply(type) : registry.create(type, json);
         });
     }
 

@@ -38,7 +38,7 @@ final class SharedProducer {
             BiFunction<Serializer<Object>, Serializer<Object>, Producer<Object, Object>> builder) {
         Serializer<Object> byClass = serdes.serializer();
         this.serdes = serdes;
-        this.producer = builder.apply(byClass, (topic, value) -> {
+        this.producer = builder.apply(serdes.keySerializer(), (topic, value) -> {
             Declared declared = SENDING.get();
             // An interceptor may have replaced the value.
             return (declared != null && declared.value() == value ? declared.serializer() : byClass)

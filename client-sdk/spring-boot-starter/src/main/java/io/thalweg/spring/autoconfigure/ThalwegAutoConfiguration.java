@@ -9,6 +9,7 @@ import io.thalweg.client.api.observe.Interceptor;
 import io.thalweg.client.api.producer.Acks;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerBuilder;
+import io.thalweg.client.api.schema.SchemaRegistry;
 import io.thalweg.spring.ThalwegClientCustomizer;
 import io.thalweg.spring.ThalwegConnectionDetails;
 import io.thalweg.spring.ThalwegSerdes;
@@ -63,8 +64,14 @@ public final class ThalwegAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    ThalwegSerdes thalwegSerdes(ConfigurableListableBeanFactory beans) {
-        return SerdeBeans.of(beans);
+    ThalwegSerdes thalwegSerdes(ConfigurableListableBeanFactory beans, ThalwegProperties properties) {
+        ThalwegProperties.Registry settings = properties.schemaRegistry();
+        if (!settings.enabled()) {
+            return SerdeBeans.of(beans, null);
+        }
+        SchemaRegistry registry = beans.getBeanProvider(SchemaRegistry.class)
+                .getIfAvailable(() -> beans.getBean(ThalwegClient.class).schemas());
+        return SerdeBeans.of(beans, new RegistrySerdes(registry, settings.autoRegister()));
     }
 
     /** A template that the application defines coexists with this one, and takes precedence where its types match. */

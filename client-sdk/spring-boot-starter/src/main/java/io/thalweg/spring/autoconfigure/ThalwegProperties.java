@@ -35,7 +35,14 @@ record ThalwegProperties(
         @Nullable Duration closeTimeout,
         @DefaultValue Security security,
         @DefaultValue Producing producer,
-        @DefaultValue Listening listener) {
+        @DefaultValue Listening listener,
+        @DefaultValue Registry schemaRegistry) {
+
+    /**
+     * @param enabled Whether Avro, Protobuf and JSON values use the schema registry.
+     * @param autoRegister Whether a producer registers its schema if the subject lacks it.
+     */
+    record Registry(boolean enabled, @DefaultValue("true") boolean autoRegister) {}
 
     /**
      * @param tls Whether to use TLS. The JVM's trust store is used unless ca is set.
