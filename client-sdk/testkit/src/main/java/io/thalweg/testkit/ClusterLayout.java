@@ -11,11 +11,14 @@ import java.util.stream.IntStream;
 /** Where the brokers of one cluster listen and keep their data. They keep their ports through restarts. Immutable. */
 final class ClusterLayout {
 
+    /** If this shared setting is empty, each broker gets a free port for it. */
+    static final String REGISTRY_BIND = "listener.registry.bind";
+
     private static final String CLUSTER_ID = "b3c1a5d2-7e48-4f0a-9c36-1d2e5f708192";
     private static final String LOOPBACK = "127.0.0.1";
     private static final int MOST_VOTERS = 3;
 
-    private record Ports(int client, int peer, int raft) {}
+    private record Ports(int client, int peer, int raft, int registry) {}
 
     private final Path folder;
     private final List<Ports> ports;
@@ -31,9 +34,14 @@ final class ClusterLayout {
 
     /** @param shared further settings of all brokers */
     static ClusterLayout of(Path folder, int brokers, Map<String, String> shared, List<String> racks) {
-        List<Integer> free = FreePorts.find(3 * brokers);
+        boolean registry = "".equals(shared.get(REGISTRY_BIND));
+        List<Integer> free = FreePorts.find((registry ? 4 : 3) * brokers);
         List<Ports> ports = IntStream.range(0, brokers)
-                .mapToObj(index -> new Ports(free.get(3 * index), free.get(3 * index + 1), free.get(3 * index + 2)))
+                .mapToObj(index -> new Ports(
+                        free.get(3 * index),
+                        free.get(3 * index + 1),
+                        free.get(3 * index + 2),
+                        registry ? free.get(3 * brokers + index) : 0))
                 .toList();
         return new ClusterLayout(folder, ports, shared, racks);
     }
@@ -45,6 +53,13 @@ final class ClusterLayout {
     /** Where clients reach that broker. */
     String clientAddress(int broker) {
         return LOOPBACK + ":" + portsOf(broker).client();
+    }
+
+    String registryAddress(int broker) {
+        if (portsOf(broker).registry() == 0) {
+            throw new IllegalStateException("the registry port is closed; start with builder().registryPort()");
+        }
+        return LOOPBACK + ":" + portsOf(broker).registry();
     }
 
     /** Where clients reach all brokers, separated by commas. */
@@ -64,6 +79,7 @@ final class ClusterLayout {
         if (!racks.isEmpty()) {
             all.put("broker.rack", racks.get((broker - 1) % racks.size()));
         }
+        all.computeIfPresent(REGISTRY_BIND, (key, given) -> given.isEmpty() ? registryAddress(broker) : given);
         all.putAll(place(broker));
         return all;
     }

@@ -116,6 +116,15 @@ public final class ThalwegCluster implements AutoCloseable {
     }
 
     /**
+     * Returns the URL of the schema registry's REST API on broker 1. It does not change across restarts.
+     *
+     * @throws IllegalStateException if the cluster was built without {@link ThalwegClusterBuilder#registryPort}
+     */
+    public String registryUrl() {
+        return (secrets == null ? "http://" : "https://") + layout.registryAddress(1);
+    }
+
+    /**
      * Returns a shared client, which is closed with the cluster. In a secured cluster, it authenticates as
      * {@code admin}.
      */

@@ -67,6 +67,14 @@ public final class ThalwegClusterBuilder {
         return this;
     }
 
+    /**
+     * Serves the schema registry's REST API at {@link ThalwegCluster#registryUrl}. {@code client.schemas()} works
+     * without it.
+     */
+    public ThalwegClusterBuilder registryPort() {
+        return setting(ClusterLayout.REGISTRY_BIND, "");
+    }
+
     /** Creates a user without a password; implies {@link #secure}. */
     public ThalwegClusterBuilder user(String name) {
         return user(NewUser.named(name));

@@ -20,6 +20,10 @@ import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerBuilder;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.producer.RecordMetadata;
+import io.thalweg.client.api.schema.RegistrySerde;
+import io.thalweg.client.api.schema.SchemaFormat;
+import io.thalweg.client.api.schema.SchemaRegistry;
+import io.thalweg.client.api.schema.SchemaVersion;
 import io.thalweg.client.api.serde.Deserializer;
 import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.client.api.serde.Serializer;
@@ -31,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -52,6 +57,8 @@ abstract class ClientContract {
     abstract void create(String name, int partitions);
 
     abstract void createCompacted(String name);
+
+    abstract SchemaRegistry schemas();
 
     abstract Producer<String, String> producer(
             Serializer<String> values, UnaryOperator<ProducerBuilder<String, String>> settings);
@@ -408,5 +415,52 @@ abstract class ClientContract {
         createWith("a", "b");
 
         assertThat(values(consumer, 2)).containsExactly("a", "b");
+    }
+
+    private RegistrySerde<String> registered() {
+        return RegistrySerde.of(schemas(), SchemaFormat.json(Serdes.string(), "{\"type\":\"number\"}", List.of()));
+    }
+
+    @Test
+    void shouldSendOnlyWithARegisteredSchemaIfRegistrationIsDisabled() {
+        createWith();
+        var producer = producer(registered().autoRegister(false), settings -> settings);
+        registered().forKeys().preload(topic);
+        assertFails(
+                ErrorReason.SCHEMA_NOT_FOUND,
+                () -> producer.send(topic, "k", "1").join());
+
+        registered().preload(topic).preload(topic);
+
+        assertThat(producer.send(topic, "k", "1").join().offset()).isZero();
+        assertThat(schemas().versions(topic + "-value", false).join())
+                .extracting(SchemaVersion::id)
+                .containsExactly(
+                        schemas().versions(topic + "-key", false).join().get(0).id());
+    }
+
+    @Test
+    void shouldStayAtARecordWhileTheRegistryIsUnavailable() {
+        createWith("1");
+        RegistrySerde<String> serde = registered();
+        producer(serde, settings -> settings)
+                .sendAndWait(ProducerRecord.of(topic, "k", "2").toPartition(0));
+        append("\0unknown id");
+        var available = new AtomicBoolean();
+        Consumer<String, String> consumer = consumer(
+                (name, data) -> {
+                    if (data.remaining() > 1 && !available.get()) {
+                        throw ThalwegException.of(ErrorReason.REGISTRY_UNAVAILABLE, "no quorum");
+                    }
+                    return serde.deserialize(name, data);
+                },
+                settings -> settings);
+        consumer.assign(List.of(first));
+
+        assertThat(values(consumer, 1)).containsExactly("1");
+        assertFails(ErrorReason.REGISTRY_UNAVAILABLE, () -> read(consumer, 1));
+        available.set(true);
+        assertThat(values(consumer, 1)).containsExactly("2");
+        assertFails(ErrorReason.DESERIALIZATION, () -> read(consumer, 1));
     }
 }

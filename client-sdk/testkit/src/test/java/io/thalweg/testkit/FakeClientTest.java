@@ -4,6 +4,7 @@ import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerBuilder;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerBuilder;
+import io.thalweg.client.api.schema.SchemaRegistry;
 import io.thalweg.client.api.serde.Deserializer;
 import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.client.api.serde.Serializer;
@@ -16,6 +17,11 @@ final class FakeClientTest extends ClientContract {
     @Override
     void create(String name, int partitions) {
         topics.create(name, partitions);
+    }
+
+    @Override
+    SchemaRegistry schemas() {
+        return topics.schemas();
     }
 
     @Override

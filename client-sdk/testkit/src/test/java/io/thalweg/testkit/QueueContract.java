@@ -3,6 +3,7 @@ package io.thalweg.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.consumer.Consumer;
@@ -204,5 +205,22 @@ abstract class QueueContract {
     private ErrorReason failureOf(Listener listener) {
         until(() -> listener.health().state() == State.FAILED);
         return listener.health().problem().orElseThrow().reason();
+    }
+
+    @Test
+    void shouldNotCountAnUnavailableRegistryTowardTheDeliveryLimit() {
+        fill("a1", "a2");
+        Listener listener = queue().retry(Retry.backoff(1, Duration.ZERO))
+                .deadLetters(dead)
+                .start((record, out) -> {
+                    seen.add(String.valueOf(record.value()));
+                    if (seen.size() == 1) {
+                        throw ThalwegException.of(ErrorReason.REGISTRY_UNAVAILABLE, "no quorum");
+                    }
+                });
+
+        until(() -> listener.health().handled() + listener.health().deadLetters() == 2);
+
+        assertThat(seen).containsExactly("a1", "a1", "a2");
     }
 }

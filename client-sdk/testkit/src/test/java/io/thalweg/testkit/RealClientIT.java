@@ -8,6 +8,7 @@ import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerBuilder;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerBuilder;
+import io.thalweg.client.api.schema.SchemaRegistry;
 import io.thalweg.client.api.serde.Deserializer;
 import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.client.api.serde.Serializer;
@@ -33,6 +34,11 @@ final class RealClientIT extends ClientContract {
     @Override
     void create(String name, int partitions) {
         client.admin().createTopic(NewTopic.named(name).partitions(partitions)).join();
+    }
+
+    @Override
+    SchemaRegistry schemas() {
+        return client.schemas();
     }
 
     @Override
