@@ -14,6 +14,7 @@ import io.thalweg.broker.net.ConnectionBound;
 import io.thalweg.broker.net.EventLoops;
 import io.thalweg.broker.net.GrpcPorts;
 import io.thalweg.broker.net.ServingGate;
+import io.thalweg.broker.net.registry.RegistryPort;
 import io.thalweg.broker.rpc.AttemptHeader;
 import io.thalweg.broker.rpc.CallerAddress;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +31,7 @@ import java.util.stream.Collectors;
 
 /**
  * The client port, and the external one if there is one: services behind one gate, health, reflection. The Kafka ports
- * open and close with them. Bound while the broker starts, open when it serves.
+ * and the registry port open and close with them. Bound while the broker starts, open when it serves.
  */
 final class ClientPort {
 
@@ -43,6 +45,7 @@ final class ClientPort {
     private final NodeSecurity security;
     private final LongSupplier nanos;
     private final Map<String, KafkaPort> kafka = new ConcurrentHashMap<>();
+    private volatile Optional<RegistryPort> registry = Optional.empty();
 
     ClientPort(EventLoops loops, ClientServices services, NodeSecurity security, LongSupplier nanos) {
         this.loops = loops;
@@ -82,6 +85,15 @@ final class ClientPort {
         kafka.put(listener, port);
     }
 
+    void add(RegistryPort port) {
+        registry = Optional.of(port);
+    }
+
+    /** 0 for none. */
+    int registryPort() {
+        return registry.map(RegistryPort::port).orElse(0);
+    }
+
     Map<String, Integer> kafkaPorts() {
         return kafka.entrySet().stream()
                 .collect(Collectors.toUnmodifiableMap(
@@ -98,6 +110,7 @@ final class ClientPort {
     void open() {
         gate.open();
         kafka.values().forEach(KafkaPort::open);
+        registry.ifPresent(RegistryPort::open);
         health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.SERVING);
         serviceNames.forEach(name -> health.setStatus(name, ServingStatus.SERVING));
     }
@@ -117,6 +130,7 @@ final class ClientPort {
     void close(Duration grace) throws InterruptedException {
         gate.shut();
         kafka.values().forEach(KafkaPort::close);
+        registry.ifPresent(RegistryPort::close);
         servers.values().forEach(Server::shutdown);
         // After the shutdown, so that a worker's next call does not use the same connection.
         services.queues().stopWaiting();

@@ -22,6 +22,7 @@ import io.thalweg.broker.rpc.cluster.ClusterEndpoint;
 import io.thalweg.broker.rpc.fetch.FetchEndpoint;
 import io.thalweg.broker.rpc.fetch.FetchParts;
 import io.thalweg.broker.rpc.group.CoordinatorTopic;
+import io.thalweg.broker.rpc.local.LocalCalls;
 import io.thalweg.broker.rpc.produce.AppendBudget;
 import io.thalweg.broker.rpc.produce.ProduceEndpoint;
 import io.thalweg.broker.rpc.produce.ProduceParts;
@@ -191,6 +192,11 @@ final class ClientServices {
                 clock.wallMillis(),
                 clock.nanos(),
                 UUID::randomUUID);
+    }
+
+    /** The service that the registry port translates to. */
+    LocalCalls forRegistry(AccessGate gate, Executor handlers) {
+        return new LocalCalls(List.of(schemas()), gate, handlers, timer);
     }
 
     /** Other brokers ask this one for positions of what it leads. */

@@ -4,6 +4,7 @@ import io.thalweg.broker.config.DevDefaults;
 import io.thalweg.broker.config.HostPort;
 import io.thalweg.broker.config.KafkaListenerSettings;
 import io.thalweg.broker.config.ListenersSettings;
+import io.thalweg.broker.config.RegistrySettings;
 import io.thalweg.broker.config.ServerSettings;
 import io.thalweg.broker.config.SettingsException;
 import io.thalweg.broker.storage.folder.DataFolder;
@@ -51,7 +52,7 @@ final class DevMode {
         if (inImage && !isolated) {
             warnings.accept("This container may share the network of its host, so --dev listens on 127.0.0.1 by"
                     + " default. If published ports do not reach the broker, set listener.client.bind,"
-                    + " listener.kafka.bind and http.bind to 0.0.0.0:PORT.");
+                    + " listener.kafka.bind, listener.registry.bind and http.bind to 0.0.0.0:PORT.");
         }
         Path defaultDirectory = inImage ? Path.of("/var/lib/thalweg/dev") : stateDirectory();
         UUID newId = UUID.randomUUID();
@@ -100,6 +101,12 @@ final class DevMode {
         for (KafkaListenerSettings kafka : listeners.forKafkaClients()) {
             lines.add("Kafka clients:   " + kafka.address().advertisedWhenBound(ports.kafka(kafka.name()))
                     + (kafka.name().equals("kafka") ? "" : " (listener." + kafka.name() + ")"));
+        }
+        RegistrySettings registry = listeners.registry();
+        if (registry != null && ports.registry() != 0) {
+            HostPort bind = registry.address().bind();
+            lines.add("Schema registry: " + (settings.security().tls() == null ? "http://" : "https://")
+                    + new HostPort(bind.isWildcard() ? "127.0.0.1" : bind.host(), ports.registry()));
         }
         if (settings.console().enabled()) {
             HostPort bind = listeners.http().bind();

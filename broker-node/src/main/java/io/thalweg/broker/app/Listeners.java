@@ -8,6 +8,7 @@ import io.thalweg.broker.config.KafkaListenerSettings;
 import io.thalweg.broker.config.KafkaSettings;
 import io.thalweg.broker.config.ListenerSettings;
 import io.thalweg.broker.config.ListenersSettings;
+import io.thalweg.broker.config.RegistrySettings;
 import io.thalweg.broker.config.ServerSettings;
 import io.thalweg.broker.kafka.KafkaListener;
 import io.thalweg.broker.kafka.KafkaService;
@@ -26,8 +27,10 @@ import io.thalweg.broker.net.http.AllowedHosts;
 import io.thalweg.broker.net.http.ConsoleHost;
 import io.thalweg.broker.net.http.HttpEndpoints;
 import io.thalweg.broker.net.http.WebConsole;
+import io.thalweg.broker.net.registry.RegistryPort;
 import io.thalweg.broker.net.tls.TlsAcceptor;
 import io.thalweg.broker.rpc.peer.PeerMethods;
+import io.thalweg.broker.rpc.rest.RestApi;
 import io.thalweg.metadata.app.VoterNetwork;
 import io.thalweg.metadata.model.Endpoint;
 import java.io.IOException;
@@ -58,6 +61,7 @@ final class Listeners {
     private static final long MOST_UNFINISHED_OF_CLIENTS = 64L << 20;
     private static final long MOST_UNFINISHED_OF_PEERS = 256L << 20;
     private static final int FEWEST_HANDLER_THREADS = 4;
+    private static final int REGISTRY_THREADS = 2;
     private static final long PEER_CLOSE_SECONDS = 2;
 
     private final ListenersSettings settings;
@@ -105,7 +109,9 @@ final class Listeners {
     static void requireFreePorts(ServerSettings settings) throws StartRefusal {
         ListenersSettings listeners = settings.listeners();
         for (ListenerSettings listener : listeners.forClients()) {
-            requireFreePort(listener.bindKey(), listener.bind());
+            if (!listeners.isOptional(listener)) {
+                requireFreePort(listener.bindKey(), listener.bind());
+            }
         }
         requireFreePort("listener.peer.bind", listeners.peer().bind());
         requireFreePort("http.bind", listeners.http().bind());
@@ -204,7 +210,37 @@ final class Listeners {
                 client.add(listener.name(), bindKafka(listener, shared, limits));
             }
         }
+        RegistrySettings registry = settings.registry();
+        if (registry != null) {
+            var calls = services.forRegistry(security.authorization().interceptor(), clients.handlers());
+            var api = new RestApi(security.connectionLogins(), calls, threads.pool("registry", REGISTRY_THREADS));
+            bindRegistry(client, registry, api, limits);
+        }
         return client;
+    }
+
+    private void bindRegistry(ClientPort client, RegistrySettings registry, RestApi api, ConnectionLimits limits)
+            throws StartRefusal {
+        ListenerSettings address = registry.address();
+        try {
+            var port = new RegistryPort(
+                    GrpcPorts.address(address.bind()),
+                    clients.loops(),
+                    clientConnections(address, limits),
+                    tls.registryPort(threads),
+                    AllowedHosts.of(settings, registry.hosts()),
+                    api);
+            client.add(port);
+            MemoryMeters.register(metrics, "registry", port::heldBytes, RegistryPort.MAX_HELD_BYTES);
+        } catch (IOException e) {
+            if (registry.required()) {
+                throw refusal(address.bindKey(), address.bind(), e);
+            }
+            LOG.warn(
+                    "Cannot listen on {}, so the schema registry has no REST API. Set {} to a free port.",
+                    address.bind(),
+                    address.bindKey());
+        }
     }
 
     private KafkaPort bindKafka(KafkaListenerSettings listener, KafkaPort.Shared shared, ConnectionLimits limits)
@@ -276,9 +312,13 @@ final class Listeners {
         String kafka = settings.forKafkaClients().stream()
                 .map(listener -> " " + listener.name() + "=" + advertised(bound).get(listener.name()))
                 .collect(Collectors.joining());
+        RegistrySettings registry = settings.registry();
         return "client=" + settings.client().advertisedWhenBound(bound.client()) + " peer="
                 + settings.peer().advertisedWhenBound(bound.peer()) + " http="
                 + new HostPort(settings.http().bind().host(), bound.http())
-                + (external == null ? "" : " external=" + external) + kafka;
+                + (external == null ? "" : " external=" + external) + kafka
+                + (registry == null || bound.registry() == 0
+                        ? ""
+                        : " registry=" + new HostPort(registry.address().bind().host(), bound.registry()));
     }
 }

@@ -204,6 +204,7 @@ final class NodeBuilder {
                 clientPort.port("client"),
                 clientPort.port("external"),
                 clientPort.kafkaPorts(),
+                clientPort.registryPort(),
                 peerPort.getPort(),
                 httpPort.port());
     }

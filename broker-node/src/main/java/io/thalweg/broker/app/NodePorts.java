@@ -8,10 +8,11 @@ import java.util.Map;
  * @param client gRPC for clients
  * @param external the second port for clients, 0 for none
  * @param kafka for Kafka's clients, by listener name
+ * @param registry the schema registry's REST API, 0 for none
  * @param peer gRPC for other brokers
  * @param http metrics and health
  */
-public record NodePorts(int client, int external, Map<String, Integer> kafka, int peer, int http) {
+public record NodePorts(int client, int external, Map<String, Integer> kafka, int registry, int peer, int http) {
 
     /** The port of a Kafka listener, 0 if the broker lacks that listener. */
     public int kafka(String listener) {

@@ -86,6 +86,11 @@ final class NodeTls {
         return tls == null ? null : TlsAcceptor.forKafka(tls.kafka(listener), tls.library(), clientHandshakes(threads));
     }
 
+    @Nullable
+    TlsAcceptor registryPort(NodeThreads threads) {
+        return tls == null ? null : TlsAcceptor.forRegistry(tls.client(), tls.library(), clientHandshakes(threads));
+    }
+
     private Executor clientHandshakes(NodeThreads threads) {
         if (clientHandshakes == null) {
             clientHandshakes = handshakes("handshake", threads);

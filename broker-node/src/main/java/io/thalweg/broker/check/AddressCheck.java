@@ -43,7 +43,9 @@ public final class AddressCheck {
                 boolean needed = !listener.name().equals("raft")
                         || settings.quorum().voter(settings.node().broker()).isPresent();
                 findings.add(new Finding(
-                        needed ? Finding.Level.PROBLEM : Finding.Level.WARNING,
+                        needed && !settings.listeners().isOptional(listener)
+                                ? Finding.Level.PROBLEM
+                                : Finding.Level.WARNING,
                         "ports",
                         key + " = " + bind + ": " + noPort,
                         "Stop the process that uses the port, or choose another port."));

@@ -60,16 +60,16 @@ public record ConsoleSettings(
         return new ConsoleSettings(
                 values.choice(ENABLED, new Boolean[] {true, false}),
                 values.choice(CHANGES, Changes.values()),
-                hostsOf(values),
+                hostsOf(values, HOSTS),
                 new SecurityReader(values).fileIfSet(CA));
     }
 
-    private static Set<String> hostsOf(WrittenSettings values) throws SettingsException {
+    static Set<String> hostsOf(WrittenSettings values, String key) throws SettingsException {
         Set<String> hosts = new HashSet<>();
-        if (values.isSet(HOSTS)) {
-            for (String host : values.text(HOSTS).split("\\s*,\\s*")) {
+        if (values.isSet(key)) {
+            for (String host : values.text(key).split("\\s*,\\s*")) {
                 if (!host.matches("[\\w.-]+")) {
-                    throw values.notAllowed(HOSTS);
+                    throw values.notAllowed(key);
                 }
                 hosts.add(host.toLowerCase(Locale.ROOT));
             }

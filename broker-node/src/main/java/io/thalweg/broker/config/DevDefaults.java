@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param isolated whether the broker has a network of its own, which clients enter through published ports
  */
 public record DevDefaults(UUID clusterId, Path dataDirectory, boolean isolated) {
-    private static final String ORIGIN = "--dev";
+    static final String ORIGIN = "--dev";
     private static final String LOOPBACK = "127.0.0.1";
 
     /** Reads the settings like {@link ServerSettings#load}, with these defaults. */
@@ -49,6 +49,7 @@ public record DevDefaults(UUID clusterId, Path dataDirectory, boolean isolated) 
         add(values, DATA_DIR, dataDirectory.toString());
         add(values, CLIENT_BIND, host + ":7400");
         add(values, KAFKA_BIND, host + ":9092");
+        add(values, RegistrySettings.BIND, host + ":8081");
         add(values, HTTP_BIND, host + ":7480");
         add(values, PEER_BIND, LOOPBACK + ":7401");
         add(values, RAFT_BIND, LOOPBACK + ":7402");

@@ -1,5 +1,6 @@
 package io.thalweg.broker.config;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param client gRPC for clients
  * @param external gRPC for clients who are told other addresses, null for none
  * @param kafka for Kafka's clients, null for none
+ * @param registry the schema registry's REST API, null for none
  * @param peer gRPC for other brokers
  * @param raft Raft, used by voters only
  * @param http metrics and health
@@ -22,6 +24,7 @@ public record ListenersSettings(
         ListenerSettings client,
         @Nullable ListenerSettings external,
         @Nullable KafkaSettings kafka,
+        @Nullable RegistrySettings registry,
         ListenerSettings peer,
         ListenerSettings raft,
         ListenerSettings http,
@@ -30,9 +33,17 @@ public record ListenersSettings(
 
     /** The ports that serve clients. */
     public List<ListenerSettings> forClients() {
-        return Stream.concat(
-                        forGrpcClients().stream(), forKafkaClients().stream().map(KafkaListenerSettings::address))
+        return Stream.of(
+                        forGrpcClients().stream(),
+                        forKafkaClients().stream().map(KafkaListenerSettings::address),
+                        Stream.ofNullable(registry).map(RegistrySettings::address))
+                .flatMap(ports -> ports)
                 .toList();
+    }
+
+    /** Whether the broker starts without that listener if its port is taken. */
+    public boolean isOptional(ListenerSettings listener) {
+        return registry != null && !registry.required() && registry.address().equals(listener);
     }
 
     /** Those of them that speak gRPC. */
@@ -50,8 +61,14 @@ public record ListenersSettings(
      * @param total for all client ports; if the open file limit has lowered it, all shares shrink in proportion
      */
     public int maxConnections(String listener, int total) {
-        Map<String, Integer> shares = configuredShares();
-        long share = shares.getOrDefault(listener, unreservedConnections());
+        Map<String, Integer> shares = new HashMap<>(configuredShares());
+        int remainder = unreservedConnections();
+        if (registry != null) {
+            // Its requests are rare and short, so enabling it should take little from the other ports.
+            shares.put(registry.address().name(), remainder / 10);
+            remainder -= remainder / 10;
+        }
+        long share = shares.getOrDefault(listener, remainder);
         int ports = shares.containsKey(listener) ? 1 : forClients().size() - shares.size();
         return Math.max(1, (int) (share * total / mostConnections.client() / ports));
     }

@@ -186,6 +186,7 @@ public final class SettingCatalogue {
     public static final List<Setting> ALL = Stream.of(
                     GENERAL,
                     KafkaListenerKeys.CATALOGUE,
+                    RegistrySettings.CATALOGUE,
                     RepairSettings.CATALOGUE,
                     MonitoringSettings.CATALOGUE,
                     ConsoleSettings.CATALOGUE,

@@ -98,6 +98,7 @@ final class SettingsReader {
                 advertised("client", SettingCatalogue.CLIENT_BIND, SettingCatalogue.CLIENT_ADVERTISED, null),
                 optional("external", SettingCatalogue.EXTERNAL_BIND, SettingCatalogue.EXTERNAL_ADVERTISED, 7403),
                 kafka(),
+                RegistrySettings.read(values),
                 advertised("peer", SettingCatalogue.PEER_BIND, SettingCatalogue.PEER_ADVERTISED, ownVoter),
                 new ListenerSettings("raft", raft, raft),
                 new ListenerSettings("http", http, http),

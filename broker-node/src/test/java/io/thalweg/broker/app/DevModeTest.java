@@ -38,10 +38,11 @@ final class DevModeTest {
     void shouldNeedNoSettingsAndWriteNothingToReadThem() throws SettingsException {
         ServerSettings settings = CommandLine.parse(List.of("--dev")).settings(environment, warnings::add);
 
-        assertThat(DevMode.summary(settings, new NodePorts(7400, 0, Map.of("kafka", 9092), 7401, 7480)))
+        assertThat(DevMode.summary(settings, new NodePorts(7400, 0, Map.of("kafka", 9092), 8081, 7401, 7480)))
                 .containsExactly(
                         "Thalweg clients: 127.0.0.1:7400",
                         "Kafka clients:   127.0.0.1:9092",
+                        "Schema registry: http://127.0.0.1:8081",
                         "Console:         http://127.0.0.1:7480/",
                         "Data directory:  " + home.resolve(".local/state/thalweg/dev"));
         assertThat(warnings).isEmpty();
@@ -64,7 +65,8 @@ final class DevModeTest {
 
         assertThat(settings.listeners().forClients())
                 .map(listener -> listener.bind() + " " + listener.advertised())
-                .containsExactly("0.0.0.0:7400 127.0.0.1:7400", "0.0.0.0:9092 127.0.0.1:9092");
+                .containsExactly(
+                        "0.0.0.0:7400 127.0.0.1:7400", "0.0.0.0:9092 127.0.0.1:9092", "0.0.0.0:8081 0.0.0.0:8081");
         assertThat(settings.listeners().http().bind()).hasToString("0.0.0.0:7480");
         assertThat(settings.listeners().peer().bind().isLoopback()).isTrue();
         assertThat(settings.listeners().raft().bind().isLoopback()).isTrue();
@@ -91,8 +93,20 @@ final class DevModeTest {
                 .map(listener ->
                         listener.address().bind() + " " + listener.address().advertised())
                 .endsWith("127.0.0.1:19092 thalweg:19092", "0.0.0.0:29092 127.0.0.1:29092");
-        assertThat(DevMode.summary(settings, new NodePorts(7400, 0, Map.of(), 7401, 7480)))
+        assertThat(DevMode.summary(settings, new NodePorts(7400, 0, Map.of(), 0, 7401, 7480)))
                 .contains("Kafka clients:   thalweg:19092 (listener.kafka.a)");
+    }
+
+    @Test
+    void shouldRequireTheRegistryPortOnlyIfItIsConfigured() throws SettingsException {
+        var byDefault = settings().listeners();
+        var configured = settings("listener.registry.bind=127.0.0.1:8081").listeners();
+
+        assertThat(byDefault.forClients()).map(byDefault::isOptional).containsExactly(false, false, true);
+        assertThat(configured.forClients()).noneMatch(configured::isOptional);
+        assertThat(configured.forClients())
+                .map(port -> configured.maxConnections(port.name(), 5_000))
+                .containsExactly(2_250, 2_250, 500);
     }
 
     @Test
@@ -100,7 +114,10 @@ final class DevModeTest {
         environment.put("THALWEG_LISTENER_CLIENT_BIND", "0.0.0.0:8400");
 
         ServerSettings settings = settings(
-                "listener.kafka.bind=", "listener.peer.bind=127.0.0.1:8401", "listener.raft.bind=127.0.0.1:8402");
+                "listener.kafka.bind=",
+                "listener.registry.bind=",
+                "listener.peer.bind=127.0.0.1:8401",
+                "listener.raft.bind=127.0.0.1:8402");
 
         assertThat(settings.listeners().forClients())
                 .map(listener -> listener.advertised().toString())

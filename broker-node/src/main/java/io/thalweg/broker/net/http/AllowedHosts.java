@@ -45,8 +45,12 @@ public final class AllowedHosts {
 
     /** Allows the advertised names, the host of {@code http.bind}, and {@code console.hosts}. */
     public static AllowedHosts of(ServerSettings settings) {
-        ListenersSettings listeners = settings.listeners();
-        Set<String> names = new HashSet<>(settings.console().hosts());
+        return of(settings.listeners(), settings.console().hosts());
+    }
+
+    /** As above, with other configured names than the console's. */
+    public static AllowedHosts of(ListenersSettings listeners, Set<String> configured) {
+        Set<String> names = new HashSet<>(configured);
         listeners.forClients().forEach(port -> names.add(port.advertised().host()));
         names.add(listeners.peer().advertised().host());
         names.add(listeners.http().bind().host());
@@ -59,8 +63,8 @@ public final class AllowedHosts {
         return host.equals("localhost") || ADDRESS.matcher(host).matches() || names.contains(host);
     }
 
-    /** Whether metrics and health are served. Scrapers and probes also use names that the broker cannot know. */
-    boolean allowsMonitoring(String header) {
+    /** Whether metrics, health and schemas are served. Their clients also use names that the broker cannot know. */
+    public boolean isOwnOrPrivate(String header) {
         String host = hostOf(header);
         return isOwn(header) || PRIVATE_NAME.matcher(host).matches() || kubernetesNames.contains(host);
     }

@@ -94,7 +94,7 @@ final class OneRequest extends SimpleChannelInboundHandler<HttpObject> {
             return encrypted
                             || isScraper(head.headers())
                             || head.headers().getAll(HttpHeaderNames.HOST).stream()
-                                    .allMatch(hosts::allowsMonitoring)
+                                    .allMatch(hosts::isOwnOrPrivate)
                     ? null
                     : UNKNOWN_HOST;
         }

@@ -66,12 +66,12 @@ public final class ServerTls {
      * As for clients of gRPC, and with BoringSSL also TLS 1.2, the newest that Kafka's older Java clients offer.
      * The JDK would let a client negotiate such a connection anew, with another certificate.
      */
-    static ServerTls forKafka(TlsIdentity identity, TlsLibrary library) {
+    static ServerTls forKafkaClients(TlsIdentity identity, TlsLibrary library, String protocol) {
         return new ServerTls(
                 identity,
                 library,
                 ofClients(identity),
-                builder -> library == TlsLibrary.JDK ? library.build(builder, "kafka") : alsoTls12(builder));
+                builder -> library == TlsLibrary.JDK ? library.build(builder, protocol) : alsoTls12(builder));
     }
 
     private static SslContext alsoTls12(SslContextBuilder builder) {

@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.thalweg.broker.net.certificate.PortTls;
 import io.thalweg.stream.tls.TlsLibrary;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Executor;
 
 /** Puts a {@link TlsNegotiation} on accepted connections; as a handler, before a listening socket. Thread-safe. */
@@ -33,7 +34,17 @@ public final class TlsAcceptor extends ChannelInboundHandlerAdapter {
 
     /** Sends no alert to plaintext: Kafka's Java client takes it for a length of 336 MiB, and runs out of memory. */
     public static TlsAcceptor forKafka(PortTls port, TlsLibrary library, Executor handshakes) {
-        return new TlsAcceptor(port, ServerTls.forKafka(port.identity(), library), handshakes, new byte[0]);
+        return new TlsAcceptor(
+                port, ServerTls.forKafkaClients(port.identity(), library, "kafka"), handshakes, new byte[0]);
+    }
+
+    /** Accepts the same TLS versions as the Kafka port, whose clients it serves. */
+    public static TlsAcceptor forRegistry(PortTls port, TlsLibrary library, Executor handshakes) {
+        byte[] toPlaintext = ("HTTP/1.1 400 Bad Request\r\nContent-Type: application/json\r\nConnection: close\r\n\r\n"
+                        + "{\"error_code\":400,\"message\":\"This port requires TLS. Use an https URL.\"}")
+                .getBytes(StandardCharsets.US_ASCII);
+        return new TlsAcceptor(
+                port, ServerTls.forKafkaClients(port.identity(), library, "http/1.1"), handshakes, toPlaintext);
     }
 
     /** The handlers of the connection get no byte before it is let in. */

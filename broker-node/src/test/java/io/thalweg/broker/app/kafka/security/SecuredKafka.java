@@ -61,17 +61,24 @@ final class SecuredKafka implements AutoCloseable {
         TestCertificates files = new TestCertificates(folder.resolve("tls"))
                 .write(TestCertificates.OURS.issue(TestCertificates.BROKER), TestCertificates.OURS);
         Map<String, String> settings = Map.of(
-                "tls.certificate", files.certificate().toString(),
-                "tls.key", files.key().toString(),
-                "tls.authorities", files.authorities().toString(),
+                "tls.certificate",
+                files.certificate().toString(),
+                "tls.key",
+                files.key().toString(),
+                "tls.authorities",
+                files.authorities().toString(),
                 "admin.secret.file",
-                        Files.writeString(folder.resolve("secret"), TestUsers.ADMIN_SECRET)
-                                .toString(),
-                "oidc.issuer", TestIssuer.ISSUER,
-                "oidc.audience", "thalweg",
+                Files.writeString(folder.resolve("secret"), TestUsers.ADMIN_SECRET)
+                        .toString(),
+                "oidc.issuer",
+                TestIssuer.ISSUER,
+                "oidc.audience",
+                "thalweg",
+                "listener.registry.bind",
+                "127.0.0.1:0",
                 "oidc.keys",
-                        Files.writeString(folder.resolve("keys"), TestIssuer.FIRST.keySet())
-                                .toString());
+                Files.writeString(folder.resolve("keys"), TestIssuer.FIRST.keySet())
+                        .toString());
         cluster = KafkaCluster.start(folder, 1, id -> settings);
         admin = cluster.admin(plain("admin", TestUsers.ADMIN_SECRET));
         channel = NettyChannelBuilder.forAddress(

@@ -1,0 +1,254 @@
+package io.thalweg.broker.net.registry;
+
+import com.google.protobuf.ByteString;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.ssl.SslHandler;
+import io.thalweg.broker.rpc.rest.RestException;
+import io.thalweg.broker.rpc.rest.RestRequest;
+import io.thalweg.broker.rpc.rest.RestResponse;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves the requests of one connection, one at a time, on its event loop.
+ *
+ * <ul>
+ *   <li>The socket is not read from the end of a request until its response is sent. If a pipelined request has already
+ *       arrived, the connection closes after the response, and HTTP requires the client to send that request again.
+ *   <li>A rejected body is read and discarded, because closing the socket could lose the error.
+ *   <li>Memory stays reserved until the request has been served, also if the client has left.
+ * </ul>
+ */
+final class RegistryConnection extends SimpleChannelInboundHandler<HttpObject> {
+    /** Enough for the largest schema with JSON escapes. */
+    static final int MAX_BODY_BYTES = 2 << 20;
+
+    /** So much of a body needs no reservation, so that large bodies cannot block ordinary requests. */
+    static final int FREE_BYTES = 16 << 10;
+
+    /** The limit for an idle connection, and for a request with its response. */
+    static final long TIMEOUT_SECONDS = 60;
+
+    /**
+     * @param memory one permit for each byte
+     * @param halfFull whether idle connections would soon keep other clients out
+     */
+    record Shared(
+            Function<RestRequest, CompletableFuture<RestResponse>> serve,
+            Function<RestException, CompletableFuture<RestResponse>> reject,
+            Predicate<String> allowsHost,
+            Semaphore memory,
+            BooleanSupplier halfFull) {}
+
+    private final Channel channel;
+    private final Shared shared;
+    private final Reservation requestMemory;
+    private final Reservation responseMemory;
+    private @Nullable HttpRequest head;
+    private ByteString body = ByteString.EMPTY;
+    private @Nullable RestException rejection;
+    private @Nullable Future<?> deadline;
+    private boolean serving;
+    private boolean keepAlive;
+
+    RegistryConnection(Channel channel, Shared shared) {
+        this.channel = channel;
+        this.shared = shared;
+        this.requestMemory = new Reservation(shared.memory());
+        this.responseMemory = new Reservation(shared.memory());
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        restartDeadline();
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext context, HttpObject message) {
+        if (serving || !channel.isActive()) {
+            keepAlive = false;
+            return;
+        }
+        if (message instanceof HttpRequest request) {
+            begin(request);
+        }
+        if (message instanceof HttpContent part && rejection == null) {
+            append(part.content());
+        }
+        if (message.decoderResult().isFailure()) {
+            keepAlive = false;
+            rejection = new RestException(
+                    RestException.BAD_REQUEST,
+                    "The request is not valid HTTP/1.1, or its URL or headers are too long.");
+            serve();
+        } else if (message instanceof LastHttpContent) {
+            serve();
+        }
+    }
+
+    private void begin(HttpRequest request) {
+        head = request;
+        keepAlive = HttpUtil.isKeepAlive(request);
+        restartDeadline();
+        if (tlsSession() == null
+                && !request.headers().getAll(HttpHeaderNames.HOST).stream().allMatch(shared.allowsHost())) {
+            rejection = new RestException(
+                    RestException.UNKNOWN_HOST,
+                    "Use the broker's IP address or advertised name, or add this host name to listener.registry.hosts.");
+        }
+        if (HttpUtil.is100ContinueExpected(request)) {
+            channel.writeAndFlush(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+        }
+    }
+
+    private void append(ByteBuf bytes) {
+        if (body.size() + bytes.readableBytes() > MAX_BODY_BYTES) {
+            rejection = new RestException(
+                    RestException.TOO_LARGE, "The request exceeds 2 MiB. Split the schema, and use references.");
+        } else if (requestMemory.add(bytes.readableBytes())) {
+            body = body.concat(ByteString.copyFrom(bytes.nioBuffer()));
+        } else {
+            rejection = RestException.overloaded();
+        }
+        if (rejection != null) {
+            release();
+        }
+    }
+
+    private void serve() {
+        serving = true;
+        channel.config().setAutoRead(false);
+        var response = rejection == null
+                ? shared.serve().apply(request())
+                : shared.reject().apply(rejection);
+        response.thenAcceptAsync(this::send, channel.eventLoop());
+    }
+
+    private RestRequest request() {
+        HttpRequest request = Objects.requireNonNull(head);
+        return new RestRequest(
+                request.method().name(),
+                // Netty reads the line as Latin-1, and some tools do not escape UTF-8.
+                new String(request.uri().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8),
+                name -> request.headers().get(name, ""),
+                body,
+                channel.remoteAddress(),
+                tlsSession(),
+                bytes -> channel.isActive() && responseMemory.add(Math.toIntExact(bytes)));
+    }
+
+    private @Nullable SSLSession tlsSession() {
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        return tls == null ? null : tls.engine().getSession();
+    }
+
+    private void send(RestResponse response) {
+        keepAlive &= !shared.halfFull().getAsBoolean();
+        var message = new DefaultFullHttpResponse(
+                HttpVersion.HTTP_1_1,
+                HttpResponseStatus.valueOf(response.status()),
+                Unpooled.wrappedBuffer(
+                        response.body().asReadOnlyByteBufferList().toArray(ByteBuffer[]::new)));
+        message.headers()
+                .set("Content-Type", RestResponse.CONTENT_TYPE)
+                .setInt("Content-Length", response.body().size())
+                .set("X-Content-Type-Options", "nosniff")
+                .set("Connection", keepAlive ? "keep-alive" : "close");
+        if (message.status().equals(HttpResponseStatus.UNAUTHORIZED)) {
+            message.headers().set("WWW-Authenticate", "Basic realm=\"thalweg\", charset=\"UTF-8\"");
+        }
+        channel.writeAndFlush(message).addListener(sent -> {
+            release();
+            if (sent.isSuccess() && keepAlive) {
+                head = null;
+                rejection = null;
+                serving = false;
+                restartDeadline();
+                channel.config().setAutoRead(true);
+            } else {
+                channel.close();
+            }
+        });
+    }
+
+    private void release() {
+        body = ByteString.EMPTY;
+        requestMemory.release();
+        responseMemory.release();
+    }
+
+    private void restartDeadline() {
+        cancelDeadline();
+        deadline = channel.eventLoop().schedule(() -> channel.close(), TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private void cancelDeadline() {
+        if (deadline != null) {
+            deadline.cancel(false);
+        }
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {
+        cancelDeadline();
+        if (!serving) {
+            release();
+        }
+    }
+
+    /** A reset connection or a broken TLS record is no fault of the broker. */
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        context.close();
+    }
+
+    /** The memory of one body. Thread-safe. */
+    private static final class Reservation {
+        private final Semaphore memory;
+        private int sizeBytes;
+
+        Reservation(Semaphore memory) {
+            this.memory = memory;
+        }
+
+        synchronized boolean add(int bytes) {
+            if (!memory.tryAcquire(permits(sizeBytes + bytes) - permits(sizeBytes))) {
+                return false;
+            }
+            sizeBytes += bytes;
+            return true;
+        }
+
+        synchronized void release() {
+            memory.release(permits(sizeBytes));
+            sizeBytes = 0;
+        }
+
+        private static int permits(int bytes) {
+            return Math.max(0, bytes - FREE_BYTES);
+        }
+    }
+}

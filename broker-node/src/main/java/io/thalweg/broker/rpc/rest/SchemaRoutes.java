@@ -1,0 +1,141 @@
+package io.thalweg.broker.rpc.rest;
+
+import com.google.protobuf.ByteString;
+import io.thalweg.proto.v1.CheckSchemaRequest;
+import io.thalweg.proto.v1.DeleteSchemasRequest;
+import io.thalweg.proto.v1.FindSchemaRequest;
+import io.thalweg.proto.v1.GetSchemaRequest;
+import io.thalweg.proto.v1.GetSchemaResponse;
+import io.thalweg.proto.v1.RegisterSchemaRequest;
+import io.thalweg.proto.v1.SchemaDefinition;
+import io.thalweg.proto.v1.SchemaReference;
+import io.thalweg.proto.v1.SchemaServiceGrpc;
+import io.thalweg.proto.v1.SchemaVersion;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** The routes that read, register, check or delete schemas. */
+final class SchemaRoutes {
+    private SchemaRoutes() {}
+
+    static CompletableFuture<SchemaVersion> byId(RestCall call) {
+        return get(call, GetSchemaRequest.newBuilder().setId(call.id()));
+    }
+
+    static CompletableFuture<SchemaVersion> byVersion(RestCall call) {
+        return get(
+                call, GetSchemaRequest.newBuilder().setSubject(call.subject()).setVersion(call.version()));
+    }
+
+    private static CompletableFuture<SchemaVersion> get(RestCall call, GetSchemaRequest.Builder request) {
+        request.setIncludeDeleted(call.flag("deleted")).setSerialized(call.serialized());
+        return call.send(SchemaServiceGrpc.getGetSchemaMethod(), request.build())
+                .thenApply(GetSchemaResponse::getVersion);
+    }
+
+    static CompletableFuture<?> find(RestCall call) {
+        var request = FindSchemaRequest.newBuilder()
+                .setSubject(call.subject())
+                .setSchema(definition(call.body()))
+                .setNormalize(call.flag("normalize"))
+                .setIncludeDeleted(call.flag("deleted"))
+                .setSerialized(call.serialized());
+        return call.send(SchemaServiceGrpc.getFindSchemaMethod(), request.build())
+                .thenApply(SchemaRoutes::json);
+    }
+
+    static CompletableFuture<?> register(RestCall call) {
+        RestJson body = call.body();
+        var request = RegisterSchemaRequest.newBuilder()
+                .setSubject(call.subject())
+                .setSchema(definition(body))
+                .setNormalize(call.flag("normalize"))
+                .setVersion(Math.max(0, body.number("version")));
+        if (body.number("id") >= 0) {
+            request.setId(body.number("id"));
+        }
+        return call.send(SchemaServiceGrpc.getRegisterSchemaMethod(), request.build())
+                .thenApply(version -> Map.of("id", version.getId()));
+    }
+
+    static CompletableFuture<?> check(RestCall call) {
+        boolean verbose = call.flag("verbose");
+        var request = CheckSchemaRequest.newBuilder()
+                .setSubject(call.subject())
+                .setVersion(call.version())
+                .setSchema(definition(call.body()))
+                .setNormalize(call.flag("normalize"));
+        return call.send(SchemaServiceGrpc.getCheckSchemaMethod(), request.build())
+                .thenApply(response -> {
+                    Map<String, Object> json = new TreeMap<>(Map.of("is_compatible", response.getProblemsCount() == 0));
+                    if (verbose) {
+                        json.put("messages", List.copyOf(response.getProblemsList()));
+                    }
+                    return json;
+                });
+    }
+
+    static CompletableFuture<List<Integer>> delete(RestCall call) {
+        var request = DeleteSchemasRequest.newBuilder()
+                .setSubject(call.subject())
+                .setVersion(call.version())
+                .setPermanent(call.flag("permanent"));
+        return call.send(SchemaServiceGrpc.getDeleteSchemasMethod(), request.build())
+                .thenApply(response -> List.copyOf(response.getVersionsList()));
+    }
+
+    private static SchemaDefinition definition(RestJson body) {
+        body.requireEmpty(RestException.INVALID_SCHEMA, "metadata", "ruleSet", "schemaTagsToAdd", "schemaTagsToRemove");
+        if (body.text("schema").isEmpty()) {
+            throw new RestException(
+                    RestException.INVALID_SCHEMA,
+                    "The request needs the member 'schema', with the schema as a string.");
+        }
+        var schema =
+                SchemaDefinition.newBuilder().setType(body.text("schemaType")).setText(body.text("schema"));
+        for (RestJson reference : body.objects("references")) {
+            schema.addReferencesBuilder()
+                    .setName(reference.text("name"))
+                    .setSubject(reference.text("subject"))
+                    .setVersion(reference.number("version"));
+        }
+        return schema.build();
+    }
+
+    static ByteString text(SchemaVersion version) {
+        return version.getSchema().getTextBytes();
+    }
+
+    /** Omits members with default values, which clients from before Protobuf support do not know. */
+    static Map<String, Object> json(SchemaVersion version) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        if (!version.getSubject().isEmpty()) {
+            json.put("subject", version.getSubject());
+            json.put("version", version.getVersion());
+            json.put("id", version.getId());
+        }
+        SchemaDefinition schema = version.getSchema();
+        if (!schema.getType().equals("AVRO")) {
+            json.put("schemaType", schema.getType());
+        }
+        if (schema.getReferencesCount() > 0) {
+            json.put(
+                    "references",
+                    schema.getReferencesList().stream()
+                            .map(SchemaRoutes::reference)
+                            .toList());
+        }
+        json.put("schema", schema.getText());
+        if (version.getDeleted()) {
+            json.put("deleted", true);
+        }
+        return json;
+    }
+
+    private static Map<String, Object> reference(SchemaReference to) {
+        return new TreeMap<>(Map.of("name", to.getName(), "subject", to.getSubject(), "version", to.getVersion()));
+    }
+}

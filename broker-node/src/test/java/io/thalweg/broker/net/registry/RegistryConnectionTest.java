@@ -1,0 +1,124 @@
+package io.thalweg.broker.net.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.thalweg.broker.rpc.rest.RestRequest;
+import io.thalweg.broker.rpc.rest.RestResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+final class RegistryConnectionTest {
+    private static final int MEMORY_BYTES = 1_000;
+    private static final String GET = "GET / HTTP/1.1\r\n\r\n";
+
+    private final Semaphore memory = new Semaphore(MEMORY_BYTES);
+    private final List<RestRequest> requests = new ArrayList<>();
+    private final CompletableFuture<RestResponse> response = new CompletableFuture<>();
+    private boolean halfFull;
+
+    private EmbeddedChannel connect() {
+        var channel = new EmbeddedChannel();
+        channel.freezeTime();
+        var rejection = CompletableFuture.completedFuture(new RestResponse(503, ByteString.EMPTY));
+        RegistryPort.addHandlers(
+                channel,
+                new RegistryConnection.Shared(this::serve, error -> rejection, host -> true, memory, () -> halfFull));
+        return channel;
+    }
+
+    private CompletableFuture<RestResponse> serve(RestRequest request) {
+        requests.add(request);
+        return response;
+    }
+
+    private void respond() {
+        response.complete(new RestResponse(200, ByteString.copyFromUtf8("{}")));
+    }
+
+    private static String exchange(EmbeddedChannel channel, String input) {
+        channel.writeInbound(Unpooled.copiedBuffer(input, StandardCharsets.UTF_8));
+        StringBuilder output = new StringBuilder();
+        for (ByteBuf part = channel.readOutbound(); part != null; part = channel.readOutbound()) {
+            output.append(part.toString(StandardCharsets.UTF_8));
+            part.release();
+        }
+        return output.toString();
+    }
+
+    private static String largePost(int missingBytes) {
+        int size = RegistryConnection.FREE_BYTES + MEMORY_BYTES;
+        return "POST / HTTP/1.1\r\nContent-Length: " + (size + missingBytes) + "\r\n\r\n" + "x".repeat(size);
+    }
+
+    @Test
+    void shouldKeepAConnectionUntilThePortIsHalfFull() {
+        var channel = connect();
+        respond();
+
+        assertThat(exchange(channel, "POST / HTTP/1.1\r\nExpect: 100-continue\r\nTransfer-Encoding: chunked\r\n\r\n"))
+                .startsWith("HTTP/1.1 100");
+        assertThat(exchange(channel, "1\r\na\r\n1\r\nb\r\n0\r\n\r\n"))
+                .contains("keep-alive")
+                .endsWith("{}");
+        assertThat(channel.config().isAutoRead()).isTrue();
+        halfFull = true;
+        assertThat(exchange(channel, GET)).contains("Connection: close").endsWith("{}");
+
+        assertThat(channel.isOpen()).isFalse();
+        assertThat(requests).map(request -> request.body().toStringUtf8()).containsExactly("ab", "");
+    }
+
+    @Test
+    void shouldCloseInsteadOfQueueingPipelinedRequests() {
+        var channel = connect();
+        exchange(channel, GET + GET);
+        assertThat(channel.config().isAutoRead()).isFalse();
+
+        respond();
+
+        assertThat(exchange(channel, "")).contains("Connection: close");
+        assertThat(requests).hasSize(1);
+    }
+
+    @Test
+    void shouldServeSmallRequestsWhileAStalledUploadHoldsAllMemory() {
+        var stalled = connect();
+        var other = connect();
+        respond();
+        exchange(stalled, largePost(1));
+
+        assertThat(exchange(other, largePost(0))).startsWith("HTTP/1.1 503");
+        assertThat(exchange(other, GET)).startsWith("HTTP/1.1 200");
+        stalled.advanceTimeBy(RegistryConnection.TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        stalled.runPendingTasks();
+
+        assertThat(stalled.isOpen()).isFalse();
+        assertThat(exchange(other, largePost(0))).startsWith("HTTP/1.1 200");
+        assertThat(memory.availablePermits()).isEqualTo(MEMORY_BYTES);
+    }
+
+    @Test
+    void shouldHoldTheMemoryOfAClosedConnectionUntilItsRequestIsServed() {
+        var channel = connect();
+        exchange(channel, GET);
+        assertThat(requests.get(0).reserve().test(RegistryConnection.FREE_BYTES + 1L))
+                .isTrue();
+
+        channel.close();
+        assertThat(requests.get(0).reserve().test(1)).isFalse();
+        assertThat(memory.availablePermits()).isEqualTo(MEMORY_BYTES - 1);
+        respond();
+        channel.runPendingTasks();
+
+        assertThat(memory.availablePermits()).isEqualTo(MEMORY_BYTES);
+    }
+}
