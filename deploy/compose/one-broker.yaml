@@ -2,6 +2,7 @@
 #   docker compose -f one-broker.yaml up --wait
 # From this machine:      127.0.0.1:7400, Kafka 127.0.0.1:9092, console http://127.0.0.1:7480/
 # From another service:   thalweg:7403, Kafka thalweg:19092
+# Schema registry:        http://127.0.0.1:8081, or http://thalweg:8081 from another service
 name: thalweg-one
 
 services:
@@ -19,6 +20,7 @@ services:
     ports:
       - 127.0.0.1:7400:7400
       - 127.0.0.1:9092:9092
+      - 127.0.0.1:8081:8081
       - 127.0.0.1:7480:7480
     volumes: ["data:/var/lib/thalweg"]
     healthcheck:

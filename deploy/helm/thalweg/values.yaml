@@ -129,6 +129,10 @@ kafka:
   # Also exposes the port through `external`. Clients inside Kubernetes then use a second listener, at NAME.NAMESPACE.svc:19092.
   external: false
 
+schemaRegistry:
+  # Serves the schema registry's REST API at NAME.NAMESPACE.svc:8081.
+  enabled: false
+
 console:
   # The Service NAME-console, on port 7480. With TLS, it requires the setting `http.tls: true`.
   service:

@@ -101,6 +101,9 @@ listener.kafka.internal.advertised: $(POD_NAME).$(SERVICE_NAME).$(POD_NAMESPACE)
 listener.kafka.advertised: $(POD_NAME).$(SERVICE_NAME).$(POD_NAMESPACE).svc:9092
 {{- end }}
 {{- end }}
+{{- if include "thalweg.schemaRegistry" . }}
+listener.registry.bind: 0.0.0.0:8081
+{{- end }}
 {{- if and .Values.console.service.enabled (not (include "thalweg.https" .)) }}
 {{- $service := printf "%s-console" (include "thalweg.name" .) }}
 {{- $qualified := printf "%s.%s" $service .Release.Namespace }}

@@ -30,6 +30,11 @@ values.yaml. Every template that reads one of these values includes this first. 
 {{ if eq (get .Values.settings "http.tls" | toString) "true" }}true{{ end }}
 {{- end }}
 
+{{/* Not empty if the registry port is open. The values that `--reuse-values` takes from an older chart lack the key. */}}
+{{- define "thalweg.schemaRegistry" -}}
+{{ if get (.Values.schemaRegistry | default dict) "enabled" }}true{{ end }}
+{{- end }}
+
 {{- define "thalweg.externalPort" -}}
 {{ eq .Values.external.type "tls-routes" | ternary .Values.external.gateway.port 7400 }}
 {{- end }}

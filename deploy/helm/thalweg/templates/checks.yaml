@@ -81,6 +81,9 @@
 {{- fail "kafka.external would expose listener.kafka without TLS. For clients inside Kubernetes, set listener.kafka.internal.security.protocol instead." }}
 {{- end }}
 {{- end }}
+{{- if include "thalweg.schemaRegistry" . }}
+{{- $own = append $own "listener.registry.bind" }}
+{{- end }}
 {{- range concat $own (list "listener.client.bind" "listener.client.advertised" "listener.peer.bind" "listener.peer.advertised") }}
 {{- if hasKey $.Values.settings . }}
 {{- fail (printf "The chart sets %s to match its pods and Services: remove it from settings." .) }}

@@ -18,7 +18,7 @@ spec:
             matchLabels: {thalweg-client: "true"}
         - namespaceSelector:
             matchLabels: {thalweg-client: "true"}
-      ports: [{port: 7400}, {port: 9092}, {port: 19092}]
+      ports: [{port: 7400}, {port: 9092}, {port: 19092}{{ if include "thalweg.schemaRegistry" . }}, {port: 8081}{{ end }}]
     - from:
         - namespaceSelector:
             matchLabels:

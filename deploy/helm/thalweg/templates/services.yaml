@@ -17,6 +17,9 @@ spec:
     {{- if .Values.kafka.external }}
     - {name: kafka-internal, port: 19092, targetPort: kafka-internal, appProtocol: tcp}
     {{- end }}
+    {{- if include "thalweg.schemaRegistry" . }}
+    - {name: registry, port: 8081, targetPort: registry, appProtocol: tcp}
+    {{- end }}
 ---
 apiVersion: v1
 kind: Service

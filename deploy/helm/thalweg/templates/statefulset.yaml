@@ -107,6 +107,9 @@ spec:
             {{- if .Values.kafka.external }}
             - {name: kafka-internal, containerPort: 19092}
             {{- end }}
+            {{- if include "thalweg.schemaRegistry" . }}
+            - {name: registry, containerPort: 8081}
+            {{- end }}
           startupProbe:
             httpGet: {path: /health/live, port: http{{ $scheme }}}
             {{- toYaml .Values.probes.startup | nindent 12 }}

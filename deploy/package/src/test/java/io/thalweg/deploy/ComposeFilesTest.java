@@ -43,6 +43,7 @@ final class ComposeFilesTest {
 
             assertThat(service.getValue().get("ports").toString())
                     .contains(host.advertised() + ":" + host.bind().port());
+            assertThat(settings.listeners().registry() != null).isEqualTo(file.equals("one-broker.yaml"));
             assertThat(internal.bind()).hasToString("0.0.0.0:19092");
             assertThat(internal.advertised()).hasToString(service.getKey() + ":19092");
         }

@@ -77,6 +77,7 @@ final class HelmChartTest {
     @CsvSource(delimiter = '|', textBlock = """
             kafka | kafka.enabled=true
             openshift | openShift=true
+            network-policy, ../../components/schema-registry | networkPolicy.enabled=true,schemaRegistry.enabled=true
             """)
     void shouldRenderAComponentOfTheBase(String component, String value) throws Exception {
         Path overlay = new Overlays(folder)
@@ -110,6 +111,14 @@ final class HelmChartTest {
 
         Schemas.check(chart);
         assertThat(comparable(chart)).containsExactlyInAnyOrderElementsOf(comparable(Kustomize.render(overlay)));
+    }
+
+    @Test
+    void shouldOpenNoRegistryPortWithTheValuesOfAnOlderChart() throws Exception {
+        assertThat(render("thalweg", "--set=kafka.enabled=true,networkPolicy.enabled=true,schemaRegistry=null")
+                        .toString())
+                .contains("9092")
+                .doesNotContain("8081");
     }
 
     @Test

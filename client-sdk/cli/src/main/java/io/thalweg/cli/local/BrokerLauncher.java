@@ -88,6 +88,9 @@ final class BrokerLauncher {
         for (Map.Entry<String, String> value : values.entrySet()) {
             text = text.replace("${" + value.getKey() + "}", value.getValue());
         }
+        if (topology.registry()) {
+            text += "listener.registry.bind = 127.0.0.1:" + topology.registryPort(id) + "\n";
+        }
         return topology.kafka() ? text + "listener.kafka.bind = 127.0.0.1:" + topology.kafkaPort(id) + "\n" : text;
     }
 

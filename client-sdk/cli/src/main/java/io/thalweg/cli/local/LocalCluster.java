@@ -49,6 +49,7 @@ public final class LocalCluster {
      *     null for that of the cluster that exists, or 7400
      * @param secure whether it must be a secured one; one that was made so stays so
      * @param kafka whether it must have Kafka ports; it keeps them, and running brokers restart in turn to get them
+     * @param registry the same for the ports of the schema registry
      * @param progress is told when a broker is ready
      * @throws CommandFailure if a broker does not get ready; says why and what to try
      */
@@ -57,21 +58,25 @@ public final class LocalCluster {
             @Nullable Integer basePort,
             boolean secure,
             boolean kafka,
+            boolean registry,
             Consumer<LocalBroker> progress) {
         try (PortClaims claims = new PortClaims()) {
             LocalTopology topology =
                     layout.exists() ? sameShape(layout.read(), brokers, basePort) : newShape(brokers, basePort, claims);
             topology = secure && !topology.secure() ? secured(topology) : topology;
-            return kafka && !topology.kafka()
-                    ? upWithKafka(topology.withKafka(true), progress)
-                    : up(topology, progress);
+            LocalTopology wanted =
+                    topology.withKafka(kafka || topology.kafka()).withRegistry(registry || topology.registry());
+            return wanted.equals(topology) ? up(topology, progress) : upWithNewPorts(topology, wanted, progress);
         }
     }
 
-    private List<LocalBroker> upWithKafka(LocalTopology topology, Consumer<LocalBroker> progress) {
+    private List<LocalBroker> upWithNewPorts(
+            LocalTopology before, LocalTopology topology, Consumer<LocalBroker> progress) {
         List<LocalBroker> running =
                 topology.brokers(layout).stream().filter(LocalBroker::running).toList();
-        running.forEach(broker -> PortCheck.requireFree(topology.kafkaPort(broker.id()), broker, ELSEWHERE));
+        running.forEach(broker -> topology.ports(broker.id()).stream()
+                .filter(port -> !before.ports(broker.id()).contains(port))
+                .forEach(port -> PortCheck.requireFree(port, broker, ELSEWHERE)));
         up(topology, running.isEmpty() ? progress : broker -> {});
         if (!running.isEmpty()) {
             for (LocalBroker broker : running) {
@@ -181,6 +186,17 @@ public final class LocalCluster {
         return topology.kafka()
                 ? status().stream()
                         .map(broker -> "127.0.0.1:" + topology.kafkaPort(broker.id()))
+                        .collect(Collectors.joining(","))
+                : null;
+    }
+
+    /** The URLs of the schema registry, separated by commas; null if the cluster has no ports for it. */
+    public @Nullable String registryUrls() {
+        LocalTopology topology = layout.readExisting();
+        String prefix = (topology.secure() ? "https" : "http") + "://127.0.0.1:";
+        return topology.registry()
+                ? status().stream()
+                        .map(broker -> prefix + topology.registryPort(broker.id()))
                         .collect(Collectors.joining(","))
                 : null;
     }

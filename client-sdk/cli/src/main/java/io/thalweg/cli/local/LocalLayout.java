@@ -82,7 +82,8 @@ final class LocalLayout {
                         Integer.parseInt(properties.getProperty("brokers")),
                         Integer.parseInt(properties.getProperty("base.port")))
                 .secured(Boolean.parseBoolean(properties.getProperty("secure")))
-                .withKafka(Boolean.parseBoolean(properties.getProperty("kafka")));
+                .withKafka(Boolean.parseBoolean(properties.getProperty("kafka")))
+                .withRegistry(Boolean.parseBoolean(properties.getProperty("registry")));
     }
 
     void write(LocalTopology topology) {
@@ -92,6 +93,7 @@ final class LocalLayout {
         properties.setProperty("base.port", Integer.toString(topology.basePort()));
         properties.setProperty("secure", Boolean.toString(topology.secure()));
         properties.setProperty("kafka", Boolean.toString(topology.kafka()));
+        properties.setProperty("registry", Boolean.toString(topology.registry()));
         var text = new StringWriter();
         try {
             properties.store(text, "Written by `thalweg local up`.");

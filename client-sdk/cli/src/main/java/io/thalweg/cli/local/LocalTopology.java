@@ -8,14 +8,15 @@ import java.util.stream.IntStream;
 
 /**
  * Shape of a local cluster. Broker N has its ports at base + 100 (N - 1): client +0, peer +1, Raft +2, HTTP +80,
- * Kafka +92.
+ * registry +81, Kafka +92.
  *
  * @param brokerCount 1 to 9
  * @param basePort 1 024 to 64 000
  * @param secure whether its brokers require TLS and have an admin secret
  * @param kafka whether they have a port for Kafka's clients
+ * @param registry whether they serve the schema registry's REST API
  */
-record LocalTopology(UUID clusterId, int brokerCount, int basePort, boolean secure, boolean kafka) {
+record LocalTopology(UUID clusterId, int brokerCount, int basePort, boolean secure, boolean kafka, boolean registry) {
     private static final int PORT_STEP = 100;
     private static final int MAX_BROKERS = 9;
 
@@ -29,15 +30,19 @@ record LocalTopology(UUID clusterId, int brokerCount, int basePort, boolean secu
     }
 
     static LocalTopology of(UUID clusterId, int brokers, int basePort) {
-        return new LocalTopology(clusterId, brokers, basePort, false, false);
+        return new LocalTopology(clusterId, brokers, basePort, false, false, false);
     }
 
     LocalTopology secured(boolean value) {
-        return new LocalTopology(clusterId, brokerCount, basePort, value, kafka);
+        return new LocalTopology(clusterId, brokerCount, basePort, value, kafka, registry);
     }
 
     LocalTopology withKafka(boolean value) {
-        return new LocalTopology(clusterId, brokerCount, basePort, secure, value);
+        return new LocalTopology(clusterId, brokerCount, basePort, secure, value, registry);
+    }
+
+    LocalTopology withRegistry(boolean value) {
+        return new LocalTopology(clusterId, brokerCount, basePort, secure, kafka, value);
     }
 
     int clientPort(int id) {
@@ -56,6 +61,10 @@ record LocalTopology(UUID clusterId, int brokerCount, int basePort, boolean secu
         return clientPort(id) + 80;
     }
 
+    int registryPort(int id) {
+        return clientPort(id) + 81;
+    }
+
     int kafkaPort(int id) {
         return clientPort(id) + 92;
     }
@@ -65,6 +74,9 @@ record LocalTopology(UUID clusterId, int brokerCount, int basePort, boolean secu
         List<Integer> ports = new ArrayList<>(List.of(clientPort(id), peerPort(id), raftPort(id), httpPort(id)));
         if (kafka) {
             ports.add(kafkaPort(id));
+        }
+        if (registry) {
+            ports.add(registryPort(id));
         }
         return ports;
     }

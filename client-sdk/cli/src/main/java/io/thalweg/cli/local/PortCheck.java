@@ -21,7 +21,8 @@ final class PortCheck {
             int base = i == 0 ? PREFERRED : FIRST + (i - 1) * STEP;
             // A smaller cluster must not take the ports of a usual one whose first broker is down.
             var topology = LocalTopology.of(new UUID(0, 0), Math.max(brokers, LocalCluster.DEFAULT_BROKERS), base)
-                    .withKafka(true);
+                    .withKafka(true)
+                    .withRegistry(true);
             if (claims.take(base) && topology.brokers(layout).stream().allMatch(broker -> areFree(topology, broker))) {
                 return base;
             }

@@ -46,6 +46,9 @@ final class LocalUp implements Callable<Integer> {
     @Option(names = "--kafka", description = "open a Kafka port on each broker, at its client port + 92")
     private boolean kafka;
 
+    @Option(names = "--registry", description = "serve the schema registry's REST API, at each client port + 81")
+    private boolean registry;
+
     @Option(names = "--tiering", description = "enable tiered storage, with a directory of the cluster as the bucket")
     private boolean tiering;
 
@@ -61,6 +64,7 @@ final class LocalUp implements Callable<Integer> {
                 basePort,
                 secure,
                 kafka,
+                registry,
                 broker -> terminal.err().println("broker " + broker.id() + " is ready"));
         if (tiering) {
             enableTiering(cluster);
@@ -72,6 +76,9 @@ final class LocalUp implements Callable<Integer> {
         }
         if (!output.json() && cluster.kafkaBootstrap() != null) {
             terminal.err().println("Kafka clients use bootstrap.servers=" + cluster.kafkaBootstrap());
+        }
+        if (!output.json() && cluster.registryUrls() != null) {
+            terminal.err().println("Kafka serializers use schema.registry.url=" + cluster.registryUrls());
         }
         if (!output.json()) {
             terminal.err()
