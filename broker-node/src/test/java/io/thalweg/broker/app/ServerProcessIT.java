@@ -38,6 +38,7 @@ class ServerProcessIT {
         Path log = folder.resolve("log");
         Map<String, String> settings = TestCluster.unstarted(folder, 1).settings(1);
         settings.put("log.format", "json");
+        settings.put("listener.registry.bind", "127.0.0.1:0");
         Path classes = folder.resolve("classes");
         Process server = start(settings, log, "-Xlog:class+load:file=" + classes + ":none");
 

@@ -1,6 +1,7 @@
 package io.thalweg.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.admin.NewTopic;
@@ -8,7 +9,9 @@ import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerBuilder;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerBuilder;
+import io.thalweg.client.api.schema.SchemaDefinition;
 import io.thalweg.client.api.schema.SchemaRegistry;
+import io.thalweg.client.api.schema.SchemaType;
 import io.thalweg.client.api.serde.Deserializer;
 import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.client.api.serde.Serializer;
@@ -19,6 +22,8 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The contract of the fakes on a real broker, and the JUnit extension that runs it. */
 @ThalwegTest(topics = "orders")
@@ -57,6 +62,24 @@ final class RealClientIT extends ClientContract {
     @Override
     <V> Consumer<String, V> consumer(Deserializer<V> values, UnaryOperator<ConsumerBuilder<String, V>> settings) {
         return settings.apply(client.consumer(Serdes.string(), values)).build();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            AVRO     | {"type": "string"} | is not defined
+            JSON     | {"$schema": "https://json-schema.org/draft/2020-12/schema", "type": "string"} | enumeration
+            PROTOBUF | import "google/type/date.proto"; message M { optional string a = 1; } | strung
+            """)
+    void shouldParseEachFormatWithTheShadedLibraries(SchemaType type, String text, String reason) {
+        String subject = "shaded-" + type;
+        var misspelled = new SchemaDefinition(type, text.replace("string", "strung"));
+
+        assertThat(schemas()
+                        .register(subject, new SchemaDefinition(type, text))
+                        .join()
+                        .id())
+                .isPositive();
+        assertThatThrownBy(() -> schemas().register(subject, misspelled).join()).hasMessageContaining(reason);
     }
 
     @Nested
