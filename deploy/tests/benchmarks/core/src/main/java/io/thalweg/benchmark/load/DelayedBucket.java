@@ -2,6 +2,7 @@ package io.thalweg.benchmark.load;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -28,6 +29,7 @@ final class DelayedBucket implements AutoCloseable {
 
     private static final String ROOT = "/benchmark/";
     private static final int THREADS = 64;
+    private static final int WRITE_BYTES = 1 << 20;
 
     private final NavigableMap<String, Path> objects = new ConcurrentSkipListMap<>();
     private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
@@ -88,7 +90,10 @@ final class DelayedBucket implements AutoCloseable {
         if (key.startsWith("catalogs/")) {
             catalogPuts.incrementAndGet();
         }
-        Files.copy(exchange.getRequestBody(), file);
+        // Small writes would cost this server more CPU time than the upload costs a broker.
+        try (var out = new BufferedOutputStream(Files.newOutputStream(file), WRITE_BYTES)) {
+            exchange.getRequestBody().transferTo(out);
+        }
         objects.put(key, file);
         exchange.sendResponseHeaders(200, -1);
     }

@@ -11,6 +11,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 
 /** Enables tiered storage on new brokers, and measures it. */
@@ -45,8 +46,8 @@ final class TierRun {
             tiers.enable(DelayedBucket.LOCATION, bucket.endpoint());
             if (transfers) {
                 compareWrites(bucket);
-                release();
-                replay(bucket);
+                release(topic);
+                results.putAll(replay(bucket, topic, 0));
                 long before = bucket.segmentPuts();
                 TimeUnit.SECONDS.sleep(workload.span().seconds());
                 results.put(Metric.IDLE_PUTS, (double) (bucket.segmentPuts() - before));
@@ -61,8 +62,8 @@ final class TierRun {
 
     /** The tiered write lies between two untiered ones, so that a drift in speed favors neither. */
     private void compareWrites(DelayedBucket bucket) throws InterruptedException {
-        writeOtherTopic("warm-up", true);
-        double untiered = writeOtherTopic("before", false);
+        warmUp(bucket);
+        double untiered = writeUntiered("before");
         long putsBefore = bucket.puts();
         double tiered = write(workload);
         results.put(
@@ -70,23 +71,34 @@ final class TierRun {
                 (double) tiers.remoteBytes(topic) / workload.records().totalBytes());
         long uploaded = awaitUploads(topic);
         results.put(Metric.PUTS_PER_GIB, (bucket.puts() - putsBefore) * GIB / uploaded);
-        untiered = (untiered + writeOtherTopic("after", false)) / 2;
+        untiered = (untiered + writeUntiered("after")) / 2;
         results.put(Metric.RECORDS_PER_SECOND, tiered);
         results.put(Metric.SHARE_OF_UNTIERED, tiered / untiered);
     }
 
-    private double writeOtherTopic(String suffix, boolean uploads) throws InterruptedException {
-        TopicSpec other =
-                workload.topic().other(topic + "-" + suffix, workload.topic().partitions());
+    /** Runs uploads and cold reads on every leader, so that neither is measured before it is JIT-compiled. */
+    private void warmUp(DelayedBucket bucket) throws InterruptedException {
+        String name = topic + "-warm-up";
+        writeNewTopic(name, true);
+        release(name);
+        for (int partition = 0; partition < workload.topic().partitions(); partition++) {
+            replay(bucket, name, partition);
+        }
+        driver.deleteTopic(name);
+    }
+
+    private double writeUntiered(String suffix) throws InterruptedException {
+        String name = topic + "-" + suffix;
+        double rate = writeNewTopic(name, false);
+        driver.deleteTopic(name);
+        return rate;
+    }
+
+    private double writeNewTopic(String name, boolean uploads) throws InterruptedException {
+        TopicSpec other = workload.topic().other(name, workload.topic().partitions());
         driver.createTopic(other);
         tiers.configure(other.name(), "remote.storage.enable", Boolean.toString(uploads));
-        double rate =
-                write(new Workload(workload.kind(), other, workload.producer(), workload.records(), workload.span()));
-        if (uploads) {
-            awaitUploads(other.name());
-        }
-        driver.deleteTopic(other.name());
-        return rate;
+        return write(new Workload(workload.kind(), other, workload.producer(), workload.records(), workload.span()));
     }
 
     /** Returns the acknowledged records per second. */
@@ -110,19 +122,23 @@ final class TierRun {
                 });
     }
 
-    private void release() {
-        tiers.configure(topic, "local.retention.ms", "0");
-        awaitUploads(topic);
-        Awaitility.await("the release of local records").atMost(TIMEOUT).until(() -> tiers.localStart(topic, 0) > 0);
+    private void release(String name) {
+        tiers.configure(name, "local.retention.ms", "0");
+        awaitUploads(name);
+        Awaitility.await("the release of local records")
+                .atMost(TIMEOUT)
+                .until(() -> IntStream.range(0, workload.topic().partitions())
+                        .allMatch(partition -> tiers.localStart(name, partition) > 0));
     }
 
     /** Reads the released records of one partition, none of which is cached. */
-    private void replay(DelayedBucket bucket) {
+    private Map<Metric, Double> replay(DelayedBucket bucket, String name, int partition) {
+        Map<Metric, Double> figures = new EnumMap<>(Metric.class);
         int recordBytes = workload.records().bytes();
         long written =
                 workload.records().totalBytes() / recordBytes / workload.topic().partitions();
-        long expected = Math.min(written, tiers.localStart(topic, 0));
-        try (LoadConsumer consumer = driver.consumer(topic, List.of(0))) {
+        long expected = Math.min(written, tiers.localStart(name, partition));
+        try (LoadConsumer consumer = driver.consumer(name, List.of(partition))) {
             long getsBefore = bucket.gets();
             long begin = System.nanoTime();
             consumer.toBegin();
@@ -130,15 +146,16 @@ final class TierRun {
             while (read < expected) {
                 read += consumer.poll(QUIET, value -> {});
                 if (read > 0) {
-                    results.putIfAbsent(Metric.FIRST_COLD_RECORD, secondsSince(begin) * 1e3);
+                    figures.putIfAbsent(Metric.FIRST_COLD_RECORD, secondsSince(begin) * 1e3);
                 }
                 if (secondsSince(begin) > TIMEOUT.toSeconds()) {
                     throw new IllegalStateException("only " + read + " of " + expected + " records arrived");
                 }
             }
             double bytes = (double) read * recordBytes;
-            results.put(Metric.REPLAY, bytes / 1e6 / secondsSince(begin));
-            results.put(Metric.GETS_PER_GIB, (bucket.gets() - getsBefore) * GIB / bytes);
+            figures.put(Metric.REPLAY, bytes / 1e6 / secondsSince(begin));
+            figures.put(Metric.GETS_PER_GIB, (bucket.gets() - getsBefore) * GIB / bytes);
+            return figures;
         }
     }
 
@@ -146,7 +163,7 @@ final class TierRun {
     private void restart(DelayedBucket bucket) {
         long before = bucket.segmentPuts();
         Backlog.write(driver, workload);
-        release();
+        release(topic);
         results.put(Metric.SEGMENTS, (double) (bucket.segmentPuts() - before));
         int controller = driver.controller();
         int victim = driver.leaders(topic).stream()
