@@ -32,8 +32,9 @@ final class SegmentScan {
     /** Reads blocks up to an offset, or until they have a total size. */
     void read(long fromOffset, long endOffset, int blockBytes, int totalBytes) {
         long offset = fromOffset;
+        var memory = new ReusedBuffer();
         do {
-            LogSlice slice = source.read(offset, endOffset, blockBytes);
+            LogSlice slice = source.read(offset, endOffset, blockBytes, memory);
             if (slice.isEmpty() || (!blocks.isEmpty() && slice.baseOffset() != offset)) {
                 throw new SourceChangedException(offset);
             }

@@ -57,13 +57,14 @@ public final class SegmentUpload implements TierStore.Body {
 
     @Override
     public Iterator<ByteBuffer> chunks() {
+        var memory = new ReusedBuffer();
         return IntStream.rangeClosed(0, blocks.size())
-                .mapToObj(i -> i < blocks.size() ? readAgain(blocks.get(i)) : ByteBuffer.wrap(footer))
+                .mapToObj(i -> i < blocks.size() ? readAgain(blocks.get(i), memory) : ByteBuffer.wrap(footer))
                 .iterator();
     }
 
-    private ByteBuffer readAgain(TierBlock block) {
-        ByteBuffer bytes = source.read(block.baseOffset(), block.nextOffset(), block.length())
+    private ByteBuffer readAgain(TierBlock block, ReusedBuffer memory) {
+        ByteBuffer bytes = source.read(block.baseOffset(), block.nextOffset(), block.length(), memory)
                 .batches();
         if (bytes.remaining() != block.length() || SegmentCodec.crc(bytes) != block.crc()) {
             throw new SourceChangedException(block.baseOffset());

@@ -9,6 +9,7 @@ import io.thalweg.metadata.model.TierSegment;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.IntFunction;
 
 /** The batches of a segment in the bucket, as the source of its replacement. A read ends with its block. */
 final class StoredBatches implements BatchSource {
@@ -25,7 +26,11 @@ final class StoredBatches implements BatchSource {
     }
 
     @Override
-    public LogSlice read(long fromOffset, long endOffsetExclusive, int maxBytes) {
+    public LogSlice read(long fromOffset, long endOffsetExclusive, int maxBytes, IntFunction<ByteBuffer> memory) {
+        return readBlock(fromOffset);
+    }
+
+    private LogSlice readBlock(long fromOffset) {
         TierBlock block = index.blockAt(fromOffset);
         ByteBuffer bytes = parts.block(segment, block).duplicate();
         Set<Long> aborted = new HashSet<>();
@@ -46,7 +51,7 @@ final class StoredBatches implements BatchSource {
 
     /** The base offset of the first batch that is neither below the log start nor too old; or the segment's end. */
     long retainedFrom(long logStart, RetentionLimits limits) {
-        LogSlice slice = read(logStart, segment.nextOffset(), 0);
+        LogSlice slice = readBlock(logStart);
         long start = slice.baseOffset();
         while (true) {
             for (RecordBatch batch : RecordBatches.of(slice.batches())) {
@@ -60,7 +65,7 @@ final class StoredBatches implements BatchSource {
             if (slice.nextOffset() == segment.nextOffset()) {
                 return start;
             }
-            slice = read(slice.nextOffset(), segment.nextOffset(), 0);
+            slice = readBlock(slice.nextOffset());
         }
     }
 

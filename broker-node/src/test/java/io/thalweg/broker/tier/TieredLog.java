@@ -103,7 +103,8 @@ final class TieredLog {
             TierBlock block = reader.index(segment).blockAt(offset);
             ByteBuffer bytes = reader.block(segment, block);
             assertThat(bytes)
-                    .isEqualTo(source.read(offset, block.nextOffset(), 1 << 20).batches());
+                    .isEqualTo(store.read(local.id(), offset, block.nextOffset(), 1 << 20)
+                            .batches());
             int number = 0;
             for (RecordBatch batch : RecordBatches.of(bytes)) {
                 assertThat(block.isAborted(number++)).isEqualTo(ABORTED.test(batch));
