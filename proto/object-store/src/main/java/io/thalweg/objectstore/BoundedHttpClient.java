@@ -61,11 +61,12 @@ record BoundedHttpClient(SdkHttpClient delegate, Duration timeout) implements Sd
         }
         var chunks = new ArrayDeque<InputStream>();
         try (var body = new RenewingStream(response.responseBody().get(), call)) {
-            byte[] chunk;
+            int length;
             do {
-                chunk = body.readNBytes(CHUNK_BYTES);
-                chunks.add(new ByteArrayInputStream(chunk));
-            } while (chunk.length == CHUNK_BYTES);
+                byte[] chunk = new byte[CHUNK_BYTES];
+                length = body.readNBytes(chunk, 0, CHUNK_BYTES);
+                chunks.add(new ByteArrayInputStream(chunk, 0, length));
+            } while (length == CHUNK_BYTES);
         }
         var content = new SequenceInputStream(new Enumeration<InputStream>() {
             @Override

@@ -34,6 +34,7 @@ final class S3Store implements ObjectStore {
 
     private static final int MAX_REGION_CHANGES = 2;
     private static final int MAX_PAGE_KEYS = 1000;
+    private static final int MAX_PRESIZED_BYTES = 4 << 20;
     private static final int BAD_REQUEST = 400;
     private static final int FORBIDDEN = 403;
     private static final int RANGE_NOT_SATISFIABLE = 416;
@@ -169,9 +170,12 @@ final class S3Store implements ObjectStore {
     /** A truncated response is retried. Otherwise it would look like a damaged object. */
     private static byte[] readWhole(GetObjectResponse response, InputStream body) {
         try {
-            byte[] content = body.readAllBytes();
-            if (response.contentLength() != null && content.length < response.contentLength()) {
-                throw new IOException("the response ended after " + content.length + " bytes");
+            long length = Objects.requireNonNullElse(response.contentLength(), -1L);
+            boolean presized = length >= 0 && length <= MAX_PRESIZED_BYTES;
+            byte[] content = presized ? new byte[(int) length] : body.readAllBytes();
+            int received = presized ? body.readNBytes(content, 0, content.length) : content.length;
+            if (received < length) {
+                throw new IOException("the response ended after " + received + " bytes");
             }
             return content;
         } catch (IOException e) {

@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 public final class RemoteReads {
     public static final int MAX_LOADS = 32;
 
-    static final int READ_AHEAD_BLOCKS = 8;
+    static final int READ_AHEAD_BLOCKS = 16;
 
     private static final Logger LOG = LoggerFactory.getLogger(RemoteReads.class);
     private static final int MAX_INDEX_LOADS = 8;
@@ -253,6 +253,10 @@ public final class RemoteReads {
                     TierBlock block = index(segment).blockAt(offset);
                     blocks.prefetch(load(segment, block));
                     offset = block.nextOffset();
+                }
+                if (segment != null && segment.nextOffset() < end) {
+                    // Otherwise the read-ahead would pause for this index at the end of the segment.
+                    var unused = index(new TierLog(log.root(), this).segmentAt(segment.nextOffset()));
                 }
             } catch (LoadCache.Miss | TierFailure ignored) {
                 // The next read continues the read-ahead, and reports a failure when it gets there.
