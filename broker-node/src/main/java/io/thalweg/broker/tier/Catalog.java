@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public record Catalog(String tierId, long writtenMillis, ClusterImage image) {
 
     private static final String PREFIX = "catalogs/";
-    private static final Pattern KEY = Pattern.compile(PREFIX + "[^/]+/\\d{20}-\\d+");
+    private static final Pattern KEY = Pattern.compile(PREFIX + "[^/]+/(\\d{20})-\\d+");
     private static final int FORMAT = 1;
     private static final int HEADER_BYTES = 2 * Integer.BYTES + Long.BYTES;
     private static final int PAGE_KEYS = 1_000;
@@ -69,6 +70,12 @@ public record Catalog(String tierId, long writtenMillis, ClusterImage image) {
     /** The keys of a tier's catalogs and of the drafts that a crash has left in a directory, oldest first. */
     static List<String> keys(TierStore store, String tierId) {
         return list(store, prefix(tierId));
+    }
+
+    /** Returns the metadata index in a catalog's key, or -1 for any other key. */
+    static long indexOf(String key) {
+        Matcher parts = KEY.matcher(key);
+        return parts.matches() ? Long.parseLong(parts.group(1)) : -1;
     }
 
     private static List<String> list(TierStore store, String prefix) {

@@ -32,13 +32,44 @@ public final class CatalogWriter {
         // A failed request may still store its catalog, which must then be superseded.
         written = null;
         var catalog = new Catalog(requireNonNull(image.tiering()).id().toString(), nowMillis, image);
+        List<String> keys = Catalog.keys(store, catalog.tierId());
+        requireSameHistory(catalog, keys);
         store.put(catalog.key(), catalog.encode());
-        List<String> older = Catalog.keys(store, catalog.tierId()).stream()
-                .filter(key -> key.compareTo(catalog.key()) < 0)
-                .toList();
+        List<String> older =
+                keys.stream().filter(key -> key.compareTo(catalog.key()) < 0).toList();
         // The previous catalog stays for a reader that has just listed it.
         older.subList(0, Math.max(0, older.size() - 1)).forEach(store::delete);
         written = image;
+    }
+
+    /**
+     * A cluster that was started from disk snapshots would take the original's later segments for garbage. Such a
+     * cluster commits no catalog, so it still lacks the original's commits when its own index has caught up.
+     */
+    private void requireSameHistory(Catalog next, List<String> keys) {
+        long committed = committedIndex(next);
+        if (keys.stream().allMatch(key -> Catalog.indexOf(key) <= committed)) {
+            return;
+        }
+        Catalog stored;
+        try {
+            stored = Catalog.newest(store, next.tierId());
+        } catch (TierFailure e) {
+            if (e.kind() == TierFailure.Kind.CORRUPT) {
+                return; // The next catalog replaces it.
+            }
+            throw e;
+        }
+        if (stored != null && (stored.image().index() > next.image().index() || committedIndex(stored) > committed)) {
+            throw new TierFailure(
+                    TierFailure.Kind.UNAVAILABLE,
+                    stored.key() + " is newer than this broker's metadata. If this persists, the cluster was started"
+                            + " from disk snapshots: stop it, and see docs/operations/tiering.md.");
+        }
+    }
+
+    private static long committedIndex(Catalog catalog) {
+        return requireNonNull(catalog.image().tiering()).catalogIndex();
     }
 
     private static boolean restoresAlike(ClusterImage before, ClusterImage after) {

@@ -45,7 +45,7 @@ public interface TierStore {
         /** The MD5 digest of the content, with which the server verifies the transfer. */
         byte[] md5();
 
-        /** Reads the content from its start, again on each call. Each heap buffer is valid until the next is requested. */
+        /** Reads the content from its start, again on each call. A heap buffer is valid until the next one. */
         Iterator<ByteBuffer> chunks();
     }
 }

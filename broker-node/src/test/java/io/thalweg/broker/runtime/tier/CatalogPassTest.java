@@ -89,6 +89,34 @@ final class CatalogPassTest {
     }
 
     @Test
+    void shouldPermitNoDeletionsInAClusterThatWasStartedFromASnapshot() {
+        run(first);
+        createTopic("after-the-snapshot");
+        run(first);
+        List<String> catalogs = List.copyOf(store.objects().keySet());
+        var copy = new LaggingMetadata(2, FeatureLevel.TIERING);
+        copy.elsewhere(new Command.FinaliseFeatures(FeatureLevel.TIERING));
+        copy.elsewhere(new TierChange.Enable(new TierLocation("/tier", "", ""), TIER).command());
+        var pass = new CatalogPass(new BrokerId(1), TierSettings.defaults(null), store, copy, () -> now);
+
+        for (int i = 0; i < 20; i++) {
+            now += INTERVAL_MILLIS;
+            pass.run(copy.image(), now);
+            copy.elsewhere(new Command.FinaliseFeatures(FeatureLevel.TIERING));
+        }
+
+        assertThat(copy.image().index()).isGreaterThan(metadata.image().index());
+        assertThat(requireNonNull(copy.image().tiering()).catalogIndex()).isZero();
+        assertThat(store.objects().keySet()).containsExactlyElementsOf(catalogs);
+        assertThat(pass.overdueMillis()).isPositive();
+
+        store.objects().clear();
+        now += INTERVAL_MILLIS;
+        pass.run(copy.image(), now);
+        assertThat(requireNonNull(copy.image().tiering()).catalogIndex()).isPositive();
+    }
+
+    @Test
     void shouldIgnoreADraftAndRejectACorruptCatalog() {
         var stored = store.objects().lastEntry();
         store.put(stored.getKey() + ".draft-1.tmp", new byte[1]);
