@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, afterEach, before, test } from "node:test";
 import { dailyUse } from "./daily-use";
+import { registry } from "./registry";
 import { AVRO_BASE64, AVRO_SCHEMA } from "./support/avro";
 import { Cluster, jsonLines } from "./support/cluster";
 import { soon } from "./support/soon";
@@ -263,6 +264,7 @@ test("a topic is created, written to, altered, emptied and deleted, each after i
 });
 
 dailyUse(cluster, () => user);
+registry(cluster, () => user);
 
 test("a group shows its lag, and is reset as its plan says", async () => {
   const group = "a/b?<i>c";

@@ -10,6 +10,7 @@ const FILES = [
   "v1/fetch",
   "v1/group",
   "v1/queue_admin",
+  "v1/schema",
   "v1/statistics",
   "v1/transaction",
   "console/console",

@@ -5,6 +5,7 @@ import type { FoundRecord, LetterRow } from "../protos";
 import { readRecord } from "../records/export";
 import { Copy } from "../records/payload";
 import { Content } from "../records/record";
+import { loadSchemas } from "../records/registry";
 import { WithDecoding } from "../records/topic-decoding";
 import { describeTopic } from "../topics/topic";
 import { type Children, Loaded, Name, Note, Time } from "../ui/parts";
@@ -24,11 +25,12 @@ const Fact = ({ name, children }: Children & { name: string }) => (
 );
 
 export function LetterDetails({ topic, letter }: { topic: string; letter: LetterRow }) {
-  const stored = usePoll<FoundRecord>(
-    async (signal, last) =>
-      last ?? readRecord(await describeTopic(topic, signal), letter.partition, Number(letter.offset), signal),
-    Number.POSITIVE_INFINITY,
-  );
+  const stored = usePoll<FoundRecord>(async (signal, last) => {
+    const record =
+      last ?? (await readRecord(await describeTopic(topic, signal), letter.partition, Number(letter.offset), signal));
+    await loadSchemas(letter.sourceTopic, [record]);
+    return record;
+  }, Number.POSITIVE_INFINITY);
   return (
     <div class="body record">
       <div class="note bad">

@@ -5,6 +5,7 @@ import { plural } from "../core/format";
 import { refresh, usePoll } from "../core/poll";
 import { go, link, type Query } from "../core/route";
 import type { LetterPage, LetterRow } from "../protos";
+import { loadSchemas } from "../records/registry";
 import { WithDecoding } from "../records/topic-decoding";
 import { Dialog } from "../ui/dialog";
 import { SearchField, Segments, valuesOf } from "../ui/fields";
@@ -32,6 +33,7 @@ async function readPage({ topic, query: { group, error, state, from } }: Props, 
     page.foreign += step.foreign;
     page.next = step.next;
   }
+  for (const { sourceTopic, key } of page.letters) await loadSchemas(sourceTopic, [{ key }]);
   return page;
 }
 

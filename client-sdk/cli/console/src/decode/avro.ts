@@ -122,3 +122,10 @@ export function avroDecoder(text: string): Decode {
     return new Decoding(bytes).whole(last, cut);
   };
 }
+
+/** Decodes the data after a schema id. */
+export function registeredAvro(text: string, imports: string[]): Decode {
+  const type = parseAvro([...imports, text].join("\n")).at(-1) ?? fail("the schema is empty");
+  // Confluent's serializers write a top-level `bytes` without its length.
+  return (bytes, cut) => (type.kind === "bytes" ? bytesText(bytes, type) : new Decoding(bytes).whole(type, cut));
+}

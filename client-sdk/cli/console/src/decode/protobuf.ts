@@ -136,3 +136,42 @@ export function protobufDecoder(schema: string, name: string): Decode {
     fail(`the schema has no message ${name}`);
   return (bytes, cut) => message(types, type, itemsOf(unframed(bytes), cut), 0);
 }
+
+/** Reads message indexes: a count, then the position of a message at each level of nesting. */
+function indexed(file: ProtoTypes, next: () => number): ProtoType {
+  const child = (parent: ProtoType | undefined, index: number) =>
+    [...file.values()].filter(
+      ({ kind, name }) => kind === "message" && file.get(name.replace(/\.?[^.]*$/, "")) === parent,
+    )[index] ?? fail("the schema has no message at the record's index");
+  const count = next();
+  if (count < 0) fail("the message indexes are invalid");
+  let type = child(undefined, count ? next() : 0);
+  for (let level = 1; level < count; level++) type = child(type, next());
+  return type;
+}
+
+/** Confluent's clients write zigzag indexes, its old Python client plain ones, and KafkaJS's client none. */
+const INDEX_ENCODINGS: ((reader: Reader) => bigint)[] = [
+  (reader) => zigzag(reader.varint()),
+  (reader) => reader.varint(),
+  () => 0n,
+];
+
+/** Decodes the data after a schema id. */
+export function registeredProtobuf(text: string, imports: string[]): Decode {
+  const file = parseProto(text);
+  const types = new Map([...imports.map(parseProto), file].flatMap((each) => [...each]));
+  return (bytes, cut) => {
+    let failure: unknown;
+    for (const encoding of INDEX_ENCODINGS) {
+      try {
+        const reader = new Reader(bytes);
+        const type = indexed(file, () => Number(encoding(reader)));
+        return message(types, type, itemsOf(reader.take(reader.left()), cut), 0);
+      } catch (thrown) {
+        failure ??= thrown;
+      }
+    }
+    throw failure;
+  };
+}

@@ -2,6 +2,7 @@
 import { avroDecoder } from "../decode/avro";
 import { protobufDecoder } from "../decode/protobuf";
 import type { Decode } from "../decode/reader";
+import { LOOKUPS, type Schema, schemaIdOf } from "../decode/registered";
 import { hex, readable } from "./bytes";
 import { type Format, fits, formatOf, guessFormat } from "./formats";
 
@@ -12,15 +13,12 @@ export type Part = (typeof PARTS)[number];
 export const SETTING_NAMES = PARTS.flatMap((part) => [part, `${part}-message`, `${part}-format`]);
 export type Settings = Record<string, string>;
 
-export interface Schema {
-  format: "Avro" | "Protobuf";
-  decode: Decode;
-}
-
 /** A format takes precedence over a schema. With neither, the bytes decide. */
 export interface Reading {
   format?: Format;
   schema?: Schema;
+  /** Selects the registered schemas that were fetched for these keys or values. */
+  subject?: string;
 }
 
 export type Decoding = Record<Part, Reading>;
@@ -36,7 +34,7 @@ export function parseSchema(part: Part, settings: Settings): Schema | undefined 
     : { format: "Protobuf", decode: protobufDecoder(text, settings[`${part}-message`]?.trim() ?? "") };
 }
 
-export function decodingOf(settings: Settings): Decoding {
+export function decodingOf(settings: Settings, topic = ""): Decoding {
   const reading = (part: Part): Reading => {
     const format = formatOf(settings[`${part}-format`] ?? "");
     try {
@@ -49,8 +47,15 @@ export function decodingOf(settings: Settings): Decoding {
       return { format, schema: { format: /^\s*[{["]/.test(settings[part] ?? "") ? "Avro" : "Protobuf", decode } };
     }
   };
-  return { key: reading("key"), value: reading("value") };
+  return {
+    key: { ...reading("key"), subject: `${topic}-key` },
+    value: { ...reading("value"), subject: `${topic}-value` },
+  };
 }
+
+/** The registered schema whose id the bytes carry, or else the schema that a user pasted. */
+export const schemaFor = (bytes: Uint8Array, { subject = "", schema }: Reading) =>
+  LOOKUPS.get(subject)?.schemas.get(schemaIdOf(bytes)) ?? schema;
 
 export function decoded(decode: Decode, bytes: Uint8Array, wholeSize: number): { json?: string; why?: string } {
   try {
@@ -61,11 +66,9 @@ export function decoded(decode: Decode, bytes: Uint8Array, wholeSize: number): {
 }
 
 /** The text that lists show and searches read. The label names a format that the user did not choose. */
-export function textOf(
-  bytes: Uint8Array,
-  wholeSize: number,
-  { format, schema }: Reading = {},
-): { text: string; label?: string } {
+export function textOf(bytes: Uint8Array, wholeSize: number, reading: Reading = {}): { text: string; label?: string } {
+  const { format } = reading;
+  const schema = schemaFor(bytes, reading);
   if (format) return fits(format, bytes) ? { text: format.print(bytes) } : { text: hex(bytes), label: "hex" };
   const text = (schema && decoded(schema.decode, bytes, wholeSize).json) ?? readable(bytes, bytes.length < wholeSize);
   if (text !== null) return { text };

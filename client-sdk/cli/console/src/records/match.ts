@@ -2,7 +2,7 @@
 import { fail } from "../decode/reader";
 import type { FoundRecord } from "../protos";
 import { fromBase64 } from "./bytes";
-import { type Decoding, PARTS, type Reading, textOf } from "./decoding";
+import { type Decoding, PARTS, type Reading, schemaFor, textOf } from "./decoding";
 import { FORMATS } from "./formats";
 
 export type Match = (record: FoundRecord) => boolean;
@@ -21,7 +21,8 @@ export function textMatch(text: string, decoding: Decoding): Match {
     const bytes = fromBase64(base64);
     return (
       fold(FORMATS.text.print(bytes)).includes(wanted) ||
-      (!!(reading.format ?? reading.schema) && fold(textOf(bytes, bytes.length, reading).text).includes(wanted))
+      (!!(reading.format ?? schemaFor(bytes, reading)) &&
+        fold(textOf(bytes, bytes.length, reading).text).includes(wanted))
     );
   };
   return (record) =>
@@ -67,5 +68,7 @@ export function fieldMatch(condition: string, reading: Reading): Match {
       : withoutTrailingZeros(fold(value)) === withoutTrailingZeros(wanted);
   return ({ value, valueSize }) =>
     !!value &&
-    valuesAt(parseExactly(textOf(fromBase64(value), valueSize, { schema: reading.schema }).text), path).some(accepts);
+    valuesAt(parseExactly(textOf(fromBase64(value), valueSize, { ...reading, format: undefined }).text), path).some(
+      accepts,
+    );
 }

@@ -3,10 +3,11 @@ import { useMemo, useState } from "preact/hooks";
 import { size } from "../core/format";
 import { isSingleObject } from "../decode/avro";
 import { protobufByNumbers } from "../decode/protobuf";
+import type { Schema } from "../decode/registered";
 import { Segments } from "../ui/fields";
 import { Note } from "../ui/parts";
 import { fromBase64, hexDump, jsonTokens, readable, type Token } from "./bytes";
-import { decoded, type Reading, type Schema, textOf } from "./decoding";
+import { decoded, type Reading, schemaFor, textOf } from "./decoding";
 import { copy } from "./export";
 import { FORMATS, type Format, fits, guessFormat } from "./formats";
 
@@ -40,7 +41,7 @@ export function Preview({
 }
 
 export function Payload({ name, base64, reading }: { name: string; base64?: string; reading: Reading }) {
-  const { cut, views, usual, copied, note } = useMemo(() => viewsOf(base64 ?? "", reading), [base64, reading]);
+  const { cut, views, usual, copied, note, id } = useMemo(() => viewsOf(base64 ?? "", reading), [base64, reading]);
   const [chosen, setView] = useState("");
   const view = chosen in views ? chosen : usual;
   const content = useMemo(() => views[view]?.(), [views, view]);
@@ -55,6 +56,7 @@ export function Payload({ name, base64, reading }: { name: string; base64?: stri
     <div>
       <div class="actions">
         <h3>{name}</h3>
+        {id && <span class="chip">schema id {id}</span>}
         <Segments label={`${name} as`} options={Object.keys(views)} value={view} choose={setView} />
         <Copy label={`Copy ${name.toLowerCase()}`} text={() => copied(view)} />
       </div>
@@ -83,8 +85,10 @@ function noteOn(bytes: Uint8Array, schema?: Schema, why?: string) {
 
 const titleOf = ({ name }: Format) => name.replace(/^./, (first) => first.toUpperCase());
 
-function viewsOf(base64: string, { format: chosen, schema }: Reading) {
+function viewsOf(base64: string, reading: Reading) {
   const bytes = fromBase64(base64);
+  const chosen = reading.format;
+  const schema = schemaFor(bytes, reading);
   const shown = bytes.subarray(0, SHOWN_BYTES);
   const cut = shown.length < bytes.length;
   const text = readable(shown, cut);
@@ -108,7 +112,7 @@ function viewsOf(base64: string, { format: chosen, schema }: Reading) {
   const copied = (view: string) =>
     (view === format && json) ||
     ([FORMATS.hex, ...binary].find((each) => titleOf(each) === view) ?? FORMATS.text).print(bytes);
-  return { cut, views, usual, copied, note: noteOn(bytes, schema, why) };
+  return { cut, views, usual, copied, note: noteOn(bytes, schema, why), id: schema?.id };
 }
 
 export function Copy({ label, text }: { label: string; text: () => string }) {

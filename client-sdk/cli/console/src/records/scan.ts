@@ -2,16 +2,22 @@
 import { call, Failure, type Request } from "../core/api";
 import { pause } from "../core/poll";
 import type { Topic } from "../topics/topic";
+import { loadSchemas } from "./registry";
 
 /** Waits its turn while other searches keep the broker busy. */
 export async function scan(topic: Topic, request: Request<"ConsoleService/ScanRecords">, signal: AbortSignal) {
   for (;;) {
     try {
-      return await call(
+      const response = await call(
         "ConsoleService/ScanRecords",
         { topic: topic.name, topicId: topic.topicId, ...request },
         signal,
       );
+      await loadSchemas(
+        topic.name,
+        response.ranges.flatMap(({ records }) => records),
+      );
+      return response;
     } catch (thrown) {
       if (Failure.of(thrown).reason !== "BUSY") throw thrown;
       await pause(1000, signal);

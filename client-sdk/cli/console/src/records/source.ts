@@ -9,6 +9,7 @@ import { type Decoding, type Reading, whyOf } from "./decoding";
 import { completed } from "./export";
 import { keysFor } from "./formats";
 import { fieldMatch, isDecoded, type Match, textMatch } from "./match";
+import { registryNotes, usesRegistry } from "./registry";
 import { scan } from "./scan";
 import { range, type Scan, Search } from "./search";
 
@@ -34,11 +35,11 @@ function keysOf({ key }: Query, { format }: Reading): string[] {
   throw new Failure("USAGE", `the key is not in the format ${format?.name}`, `write ${format?.syntax}`);
 }
 
-function matchesOf({ text, field }: Query, decoding: Decoding): Match[] {
+function matchesOf({ text, field }: Query, decoding: Decoding, decodes: boolean): Match[] {
   try {
     return [
       ...(field ? [fieldMatch(field, decoding.value)] : []),
-      ...(text && isDecoded(decoding) ? [textMatch(text, decoding)] : []),
+      ...(text && decodes ? [textMatch(text, decoding)] : []),
     ];
   } catch (thrown) {
     throw new Failure(
@@ -50,14 +51,15 @@ function matchesOf({ text, field }: Query, decoding: Decoding): Match[] {
 }
 
 /** The broker evaluates what it can see in the stored bytes. For the rest, it sends the records to the browser. */
-function scanning(topic: Topic, query: Query, decoding: Decoding): Scan {
+async function scanning(topic: Topic, query: Query, decoding: Decoding): Promise<Scan> {
+  const decodes = isDecoded(decoding) || (!!query.text && (await usesRegistry(topic.name)));
   const conditions = {
-    text: isDecoded(decoding) ? "" : query.text,
+    text: decodes ? "" : query.text,
     keys: keysOf(query, decoding.key),
     sinceMillis: query.since,
     untilMillis: query.until,
   };
-  const matches = matchesOf(query, decoding);
+  const matches = matchesOf(query, decoding, decodes);
   if (matches.length === 0) return (step, signal) => scan(topic, { ...step, ...conditions }, signal);
   return async (step, signal) => {
     const limit = Math.max(step.limit, Math.ceil(BULK_RECORDS / step.ranges.length));
@@ -120,7 +122,7 @@ export function searching(topic: Topic, query: Query, decoding: Decoding): Sourc
       const ranges = logs.map(({ partition, start, end }) =>
         range(partition, Math.max(start, lowest), Math.min(end, highest + 1)),
       );
-      begun = { search: new Search(ranges, newestFirst, scanning(topic, query, decoding)), notes };
+      begun = { search: new Search(ranges, newestFirst, await scanning(topic, query, decoding)), notes };
     }
     const { search, notes } = begun;
     do {
@@ -129,7 +131,7 @@ export function searching(topic: Topic, query: Query, decoding: Decoding): Sourc
         scanned: search.scanned,
         progress: search.progress(),
         more: search.goesBeyond(wanted),
-        notes: [...notes, ...search.notes()],
+        notes: [...notes, ...search.notes(), ...registryNotes(topic.name)],
       });
     } while (await search.step(wanted, signal));
   };
@@ -146,7 +148,7 @@ export function following(topic: Topic, { text, key, field, partition }: Query, 
     const ranges = logs.map((log) =>
       range(log.partition, seen.get(log.partition) ?? (first ? log.end : log.start), log.end),
     );
-    const search = new Search(ranges, true, scanning(topic, { text, key, field }, decoding));
+    const search = new Search(ranges, true, await scanning(topic, { text, key, field }, decoding));
     while (await search.step(LIVE_RECORDS, signal));
     for (const log of logs) seen.set(log.partition, Math.max(log.end, seen.get(log.partition) ?? 0));
     if (search.notes().length) skipped = search.notes();
@@ -156,7 +158,7 @@ export function following(topic: Topic, { text, key, field, partition }: Query, 
       scanned: found.scanned + search.scanned,
       progress: 1,
       more: true,
-      notes: [...notes, ...skipped],
+      notes: [...notes, ...skipped, ...registryNotes(topic.name)],
     };
   };
   return async (_wanted, signal, show) => {

@@ -37,7 +37,7 @@ export function WithDecoding({ topic, query = {}, children }: Children & { topic
     }),
   );
   const id = JSON.stringify(settings);
-  const decoding = useMemo(() => decodingOf(settings), [id]);
+  const decoding = useMemo(() => decodingOf(settings, topic), [id]);
   const keep = (changes: Settings) => {
     for (const [name, value] of Object.entries(changes)) {
       if (value && value !== (shared?.[name] ?? "auto")) localStorage.setItem(itemOf(name), value);

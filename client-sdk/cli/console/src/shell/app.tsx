@@ -13,6 +13,8 @@ import { OverviewPage } from "../overview/page";
 import { BrokerPage } from "../overview/settings";
 import { QueuesPage } from "../queues/list";
 import { QueuePage } from "../queues/page";
+import { SubjectsPage } from "../schemas/list";
+import { SubjectPage } from "../schemas/page";
 import { TopicsPage } from "../topics/list";
 import { TopicPage } from "../topics/page";
 import { TransactionsPage } from "../transactions/list";
@@ -73,6 +75,8 @@ function Page({ path: [section, name, ...rest], query }: Route) {
       return name ? <BrokerPage id={name} /> : <OverviewPage />;
     case "topics":
       return name ? <TopicPage name={name} path={rest} query={query} /> : <TopicsPage />;
+    case "schemas":
+      return name ? <SubjectPage subject={name} version={query.version} /> : <SubjectsPage />;
     case "groups":
       return name ? <GroupPage name={name} /> : <GroupsPage />;
     case "queues":
@@ -117,6 +121,7 @@ function Sidebar({ section, skip }: { section: string; skip: () => void }) {
       <nav aria-label="Console">
         {entry("", "pulse", "Overview")}
         {entry("topics", "topics", "Topics")}
+        {entry("schemas", "schemas", "Schemas")}
         {entry("groups", "groups", "Groups")}
         {entry("queues", "queues", "Queues")}
         {entry("transactions", "transactions", "Transactions")}

@@ -14,6 +14,7 @@ const ICONS = {
   groups: "M3 12h6m0 0c5 0 3-7 9-7h3M9 12h12M9 12c5 0 3 7 9 7h3",
   queues: "M4 7v10M9 7v10m4-5h8m-3-3 3 3-3 3",
   transactions: "M8 4H4v16h4m8-16h4v16h-4m-7-8 2 2 4-4",
+  schemas: "M9 4H7v6l-3 2 3 2v6h2m6-16h2v6l3 2-3 2v6h-2",
   letter: "M4 6h16v12H4zm0 1 8 6 8-6",
   lock: "M5 11h14v9H5zM8 11V8a4 4 0 0 1 8 0v3",
   search: "M4 11a7 7 0 1 0 14 0 7 7 0 0 0-14 0m12 5 5 5",

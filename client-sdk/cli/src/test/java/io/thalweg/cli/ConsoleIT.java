@@ -50,7 +50,8 @@ final class ConsoleIT {
             DescribeSession LogIn LogOut CheckHealth ListTopics ScanRecords PlanReset ProduceRecord DescribeCluster
             DescribeVoters DescribeTopic ListReassignments DescribeStatistics DescribeLag DescribeGroup ListUsers
             ListRules ListTokens ListQuotas DescribeTopicUsage ListDeadLetters PlanLetters ListTransactions
-            DescribeTransaction ListQueues DescribeQueue""";
+            DescribeTransaction ListQueues DescribeQueue GetSchema CheckSchema ListSubjects ListSchemas
+            GetSchemaConfig""";
 
     /**
      * Call, request and the expected audit line. Nobody is logged in, so changes of access are denied;
@@ -70,6 +71,9 @@ final class ConsoleIT {
             GroupService/DeleteGroup        | {"group":"g"}                      | DeleteGroup group:g done
             QueueAdminService/AlterQueue    | {"group":"q"}                      | AlterQueue group:q done
             QueueAdminService/DeleteQueue   | {"group":"q"}                      | DeleteQueue group:q done
+            SchemaService/RegisterSchema | {"subject":"s","schema":{"text":"\\"int\\""}} | RegisterSchema subject:s done
+            SchemaService/AlterSchemaConfig | {"subject":"s","mode":"READWRITE"} | AlterSchemaConfig subject:s done
+            SchemaService/DeleteSchemas     | {"subject":"s"}                    | DeleteSchemas subject:s done
             TransactionService/AbortTransaction | {"transactionalId":"t"} | AbortTransaction transactional-id:t failed
             ConsoleService/CreateUser       | {"user":"a"}                       | CreateUser login-failed
             ConsoleService/SetPassword      | {"user":"a","secret":"a long one"} | AlterUser login-failed

@@ -1,5 +1,20 @@
 package io.thalweg.cli.console;
 
+import io.thalweg.proto.v1.SchemaVersion;
+import io.thalweg.proto.v1.RegisterSchemaRequest;
+import io.thalweg.proto.v1.ListSubjectsResponse;
+import io.thalweg.proto.v1.ListSubjectsRequest;
+import io.thalweg.proto.v1.ListSchemasResponse;
+import io.thalweg.proto.v1.ListSchemasRequest;
+import io.thalweg.proto.v1.GetSchemaConfigRequest;
+import io.thalweg.proto.v1.GetSchemaResponse;
+import io.thalweg.proto.v1.GetSchemaRequest;
+import io.thalweg.proto.v1.DeleteSchemasResponse;
+import io.thalweg.proto.v1.DeleteSchemasRequest;
+import io.thalweg.proto.v1.CheckSchemaResponse;
+import io.thalweg.proto.v1.CheckSchemaRequest;
+import io.thalweg.proto.v1.SchemaConfigResponse;
+import io.thalweg.proto.v1.AlterSchemaConfigRequest;
 import com.google.protobuf.Internal;
 import com.google.protobuf.Message;
 import io.thalweg.cli.terminal.CommandFailure;
@@ -106,6 +121,7 @@ final class CallTable {
 
     CallTable() {
         addForwardedCalls();
+        addSchemaCalls();
         addOwnCalls();
     }
 
@@ -164,6 +180,17 @@ final class CallTable {
                 DescribeTransactionResponse.class,
                 (wire, method, asked) ->
                         wire.askTransactionCoordinator(asked.getTransactionalId(), method, asked.toByteArray()));
+    }
+
+    private void addSchemaCalls() {
+        change("SchemaService/AlterSchemaConfig", AlterSchemaConfigRequest.class, SchemaConfigResponse.class);
+        question("SchemaService/CheckSchema", CheckSchemaRequest.class, CheckSchemaResponse.class);
+        change("SchemaService/DeleteSchemas", DeleteSchemasRequest.class, DeleteSchemasResponse.class);
+        question("SchemaService/GetSchema", GetSchemaRequest.class, GetSchemaResponse.class);
+        question("SchemaService/GetSchemaConfig", GetSchemaConfigRequest.class, SchemaConfigResponse.class);
+        question("SchemaService/ListSchemas", ListSchemasRequest.class, ListSchemasResponse.class);
+        question("SchemaService/ListSubjects", ListSubjectsRequest.class, ListSubjectsResponse.class);
+        change("SchemaService/RegisterSchema", RegisterSchemaRequest.class, SchemaVersion.class);
     }
 
     private void addOwnCalls() {

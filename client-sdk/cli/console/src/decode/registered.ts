@@ -1,0 +1,54 @@
+// Keys and values in the registry's format: a zero, a schema id of four bytes, and the data.
+import type { GetSchemaResponse } from "../protos";
+import { utf8 } from "../records/bytes";
+import { registeredAvro } from "./avro";
+import { registeredProtobuf } from "./protobuf";
+import { type Decode, fail, viewOf } from "./reader";
+
+export interface Schema {
+  format: "Avro" | "Protobuf" | "JSON";
+  decode: Decode;
+  /** Present if the schema is from the registry. */
+  id?: number;
+}
+
+const HEADER_BYTES = 5;
+
+/** Zero if the bytes carry no id. */
+export const schemaIdOf = (bytes: Uint8Array) =>
+  bytes.length >= HEADER_BYTES && bytes[0] === 0 ? Math.max(0, viewOf(bytes).getInt32(1)) : 0;
+
+const json: Decode = (bytes, cut) => {
+  const text = utf8(bytes, cut) ?? fail("the data is not UTF-8");
+  if (!cut) JSON.parse(text);
+  return text;
+};
+
+/** Parses on first use, so that the record view reports a schema that the console cannot parse. */
+export function registeredSchema(id: number, { version, dependencies }: GetSchemaResponse): Schema {
+  const { type, text } = version?.schema ?? fail("the response has no schema");
+  const imports = dependencies.map(({ schema }) => schema?.text ?? "");
+  const format = type === "AVRO" ? "Avro" : type === "JSON" ? "JSON" : "Protobuf";
+  let parsed: Decode | undefined;
+  const decode: Decode = (bytes, cut) => {
+    parsed ??= { Avro: registeredAvro, Protobuf: registeredProtobuf, JSON: () => json }[format](text, imports);
+    return parsed(bytes.subarray(HEADER_BYTES), cut);
+  };
+  return { id, format, decode };
+}
+
+/** What the page knows about the ids in one topic's keys, or in its values. */
+export interface Lookups {
+  schemas: Map<number, Schema>;
+  /** The ids without a schema. The text is the cause, or empty if the id does not exist. */
+  misses: Map<number, string>;
+  /** The ids of the subject's versions. */
+  ownIds?: Promise<number[]>;
+  /** Why the registry is unavailable. */
+  outage?: string;
+  /** When the three fields above are reset. */
+  expiresMillis: number;
+}
+
+/** By subject, such as `orders-value`. */
+export const LOOKUPS = new Map<string, Lookups>();

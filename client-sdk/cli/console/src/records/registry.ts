@@ -1,0 +1,86 @@
+// Fetches the schemas of records before they are shown or searched, because decoding is synchronous.
+import { call, Failure, SESSION_CHANGED } from "../core/api";
+import { LOOKUPS, type Lookups, registeredSchema, schemaIdOf } from "../decode/registered";
+import { listVersions } from "../schemas/calls";
+import { fromBase64 } from "./bytes";
+import { PARTS, type Part } from "./decoding";
+
+const MAX_SUBJECTS = 200;
+const MAX_SCHEMAS = 2000;
+/** Binary data can look like any number of ids. */
+const MAX_MISSES = 20;
+const RETRY_MILLIS = 30_000;
+const TIMEOUT_MILLIS = 10_000;
+const LONG_BYTES = 8;
+
+addEventListener(SESSION_CHANGED, () => LOOKUPS.clear());
+
+function putNewest<K, V>(map: Map<K, V>, key: K, value: V, maxSize: number) {
+  map.delete(key);
+  map.set(key, value);
+  const [oldest = key] = map.keys();
+  if (map.size > maxSize) map.delete(oldest);
+}
+
+function lookupsOf(subject: string): Lookups {
+  const last = LOOKUPS.get(subject);
+  const lookups =
+    last && last.expiresMillis > Date.now()
+      ? last
+      : { schemas: last?.schemas ?? new Map(), misses: new Map(), expiresMillis: Date.now() + RETRY_MILLIS };
+  putNewest(LOOKUPS, subject, lookups, MAX_SUBJECTS);
+  return lookups;
+}
+
+function ownIds(subject: string): Promise<number[]> {
+  const lookups = lookupsOf(subject);
+  lookups.ownIds ??= listVersions({ subject }, AbortSignal.timeout(TIMEOUT_MILLIS)).then(
+    (versions) => versions.map(({ id }) => id),
+    () => [],
+  );
+  return lookups.ownIds;
+}
+
+async function load(subject: string, start: Uint8Array) {
+  const id = schemaIdOf(start);
+  const lookups = lookupsOf(subject);
+  const { schemas, misses, outage } = lookups;
+  if (!id || schemas.has(id) || misses.has(id) || outage) return;
+  // A long also starts with a zero, and its next bytes may equal the id of an unrelated schema.
+  const doubtful = start.length === LONG_BYTES || misses.size >= MAX_MISSES;
+  if (doubtful && !(await ownIds(subject)).includes(id)) return;
+  try {
+    const request = { id, includeDependencies: true };
+    const response = await call("SchemaService/GetSchema", request, AbortSignal.timeout(TIMEOUT_MILLIS));
+    putNewest(schemas, id, registeredSchema(id, response), MAX_SCHEMAS);
+  } catch (thrown) {
+    const { reason, message } = Failure.of(thrown);
+    if (reason === "SCHEMA_NOT_FOUND") misses.set(id, "");
+    else if (reason === "FORBIDDEN") misses.set(id, message);
+    else lookups.outage = message;
+  }
+}
+
+/** Never fails: a key or value without a schema is shown as bytes. */
+export async function loadSchemas(topic: string, records: Partial<Record<Part, string>>[]) {
+  for (const part of PARTS) {
+    for (const { [part]: base64 } of records) {
+      if (base64?.startsWith("A")) await load(`${topic}-${part}`, fromBase64(base64.slice(0, 12)));
+    }
+  }
+}
+
+/** Whether the topic has a subject, or the page has seen a registered schema in its records. */
+export async function usesRegistry(topic: string): Promise<boolean> {
+  const subjects = PARTS.map((part) => `${topic}-${part}`);
+  if (subjects.some((subject) => LOOKUPS.get(subject)?.schemas.size)) return true;
+  return (await Promise.all(subjects.map(ownIds))).flat().length > 0;
+}
+
+/** Warns that lists show bytes, and that searches miss records, because a schema could not be fetched. */
+export function registryNotes(topic: string): string[] {
+  const cause = PARTS.flatMap((part) => LOOKUPS.get(`${topic}-${part}`) ?? [])
+    .flatMap(({ outage, misses }) => [outage, ...misses.values()])
+    .find(Boolean);
+  return cause ? [`some records are shown and searched as bytes, because their schema is unavailable: ${cause}`] : [];
+}

@@ -1,0 +1,58 @@
+// The schema registry, on the cluster of tasks.test.ts.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Cluster } from "./support/cluster";
+import type { Visitor } from "./support/visitor";
+
+const staff = (...more: object[]) =>
+  JSON.stringify({ type: "record", name: "Staff", fields: [{ name: "badge", type: "int" }, ...more] });
+
+async function manage(user: Visitor) {
+  await user.open("schemas");
+  await user.submit("Register schema", { Subject: "staff-value", Schema: staff() }, "Show plan");
+  await user.press("Register schema");
+  await user.sees("Version 1, id 1");
+  await user.submit("Register schema", { Schema: staff({ name: "team", type: "string" }) }, "Show plan");
+  await user.page.locator(".plan .note", { hasText: "team" }).waitFor();
+  await user.press("Back");
+  await user.fill({ Schema: staff({ name: "team", type: "string", default: "" }) });
+  await user.press("Show plan");
+  await user.press("Register schema");
+  await user.press("Changes since version 1");
+  await user.seesIn("Schema text", /\n +"name": "badge".*\n\+ +"name": "team"/s);
+  await user.findsAccessible();
+
+  await user.press("Set compatibility");
+  await user.choose("Level", "FULL");
+  await user.press("Set compatibility");
+  await user.sees("compatibility FULL");
+  await user.submit("Delete version");
+  await user.seesColumn("Versions", 5, ["deleted", "active"]);
+  await user.open("schemas");
+  await user.seesIn("Subjects", "staff-valueAvroFULL11");
+}
+
+async function read(cluster: Cluster, user: Visitor) {
+  await cluster.call("AdminService/CreateTopic", { name: "staff", partitions: 1 });
+  const base64 = (hex: string) => Buffer.from(hex, "hex").toString("base64");
+  // The key is a long, although schema 1 could decode it.
+  const key = base64("0000000001808001");
+  for (const value of ["0000000001808001", "0000000002ce49046f70", "000000006301"])
+    await cluster.call("ConsoleService/ProduceRecord", { topic: "staff", key, value: base64(value) });
+  const second = '{"badge":4711,"team":"op"}';
+  for (const search of ["text=4711", "field=team%3Dop"]) {
+    await user.open(`topics/staff?${search}`);
+    await user.seesColumn("Records", 5, [second]);
+  }
+  await user.follow((await user.column("Records", 3)).join());
+  await user.seesIn("Value", '"badge": 4711');
+  await user.sees("schema id 2");
+  await user.open("topics/staff");
+  await user.seesColumn("Records", 5, ["hex 00 00 00 00 63 01", second, '{"badge":8192}']);
+  assert.equal((await user.column("Records", 4))[0], "long 25198593");
+}
+
+export function registry(cluster: Cluster, user: () => Visitor) {
+  test("a schema is registered, checked, compared and deleted", () => manage(user()));
+  test("records with registered schemas are shown and searched without setup", () => read(cluster, user()));
+}

@@ -1,0 +1,57 @@
+// Records with registered schemas, and the differences between versions.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { registeredSchema } from "../src/decode/registered";
+import { diff } from "../src/schemas/text";
+
+function decoder(type: string, text: string, ...imports: string[]) {
+  const of = (text: string) => ({
+    subject: "",
+    version: 1,
+    id: 1,
+    deleted: false,
+    schema: { type, text, references: [] },
+  });
+  const { decode } = registeredSchema(1, { version: of(text), dependencies: imports.map(of) });
+  return (hex: string) => decode(Buffer.from(`0000000001${hex}`, "hex"));
+}
+
+test("message indexes select a message of the schema itself, in each client's encoding", () => {
+  const decode = decoder(
+    "PROTOBUF",
+    "package p; enum E { X = 0; } message A { int32 a = 1; } message B { map<string, int32> m = 1; message C { q.M c = 1; } }",
+    "package q; message M { int32 units = 1; }",
+  );
+  assert.equal(decode("000807"), '{"a":7}');
+  assert.equal(decode("0807"), '{"a":7}');
+  assert.equal(decode("0402000a020807"), '{"c":{"units":7}}');
+  assert.equal(decode("0201000a020807"), '{"c":{"units":7}}');
+  assert.throws(() => decode("02080807"), /no message/);
+});
+
+test("Avro uses its references, and JSON must be JSON", () => {
+  const decode = decoder("AVRO", '{"type":"array","items":"E"}', '{"type":"enum","name":"E","symbols":["A","B"]}');
+  assert.equal(decode("020200"), '["B"]');
+  assert.equal(decoder("AVRO", '"bytes"')("00ff"), '"AP8="');
+  assert.equal(decoder("JSON", "{}")("7b7d"), "{}");
+  assert.throws(() => decoder("JSON", "{}")("7b"));
+});
+
+test("a diff is minimal, and contains both texts even if they are huge", () => {
+  assert.equal(
+    diff([..."abcde"], [..."axcdye"])
+      .flat()
+      .join(""),
+    " a-b+x c d+y e",
+  );
+  assert.equal(
+    diff([..."aa"], [..."aaa"])
+      .flat()
+      .join(""),
+    " a a+a",
+  );
+  const numbers = (step: number) => Array.from({ length: 50_000 }, (_, index) => `${index * step}`);
+  const lines = diff(numbers(2), numbers(3));
+  const without = (omitted: string) => lines.filter(([sign]) => sign !== omitted).map(([, text]) => text);
+  assert.deepEqual([without("+"), without("-")], [numbers(2), numbers(3)]);
+});
